@@ -92,7 +92,7 @@ async function buildLibrary() {
     outfile: "dist/browser.mjs",
   };
   const forBrowser = await esbuild.build(browser);
-  run("node_modules/typescript/bin/tsc", "--project", ".config/tsconfig.types.json");
+  run("node_modules/native-typescript/bin/tsc", "--project", ".config/tsconfig.types.json");
   writeFileSync(join(dist, "types/package.json"), '{ "type": "module" }\n');
   return [forNode.metafile, forBrowser.metafile];
 }
