@@ -1,6 +1,9 @@
 // Programs and options that do not work with the control groups of a machine.
 import { expect, test } from "vitest";
+import { inEra } from "../../src/compiler/catalog/release.ts";
 import { settingOf } from "../../src/compiler/model/cluster.ts";
+import type { Targets } from "../../src/compiler/targets/target.ts";
+import { ownTargets } from "../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../kit/analyse.ts";
 import { help, messages, whole } from "../kit/findings.ts";
 
@@ -33,9 +36,20 @@ test.each([
   expect(messages("cgroups-unsupported", text)).toHaveLength(count);
 });
 
+/** Without the later releases of a program: advice depends on what these can do. */
+function targetsUntil(program: string, until: string): Targets {
+  const programs = new Map(ownTargets().programs);
+  for (const [name, target] of programs) {
+    const releases = target.releases.filter((release) => inEra({ until }, release));
+    if (target.program === program) programs.set(name, { ...target, releases });
+  }
+  return { ...ownTargets(), programs };
+}
+
 test("the remedies are in the order in which most operators try them", () => {
-  const remedies = (os: string) =>
-    help("cgroups-unsupported", cluster(`os = ${os}`, "isolation = [cgroups/cpu, cgroups/mem]"));
+  const agents = "version = 1.11.0  isolation = [cgroups/cpu, cgroups/mem]";
+  const targets = targetsUntil("mesos", "1.11.0-0.9.0");
+  const remedies = (os: string) => help("cgroups-unsupported", cluster(`os = ${os}`, agents), { targets });
   expect(remedies("rhel9")).toBe(
     "use release 1.11.0-0.5.1 or newer (no package for Red Hat Enterprise Linux 9), or boot with the kernel options `systemd.unified_cgroup_hierarchy=0 systemd.legacy_systemd_cgroup_controller=1` and set `cgroups = v1`, or remove `cgroups/cpu` and `cgroups/mem`",
   );

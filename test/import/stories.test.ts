@@ -3,6 +3,8 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
 import { describe, expect, test } from "vitest";
+import { inEra } from "../../src/compiler/catalog/release.ts";
+import { ownTargets } from "../../src/compiler/workspace/workspace.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { readStory, type Part } from "../kit/story.ts";
@@ -10,9 +12,10 @@ import { readStory, type Part } from "../kit/story.ts";
 /**
  * A story has the files of the nodes: `-- m1 m2 /etc/mesos/zk --`, or `-- m1 /etc/x -> /y --` for a link. `{node}` in a file is the
  * node's name, and a path that ends with a slash is an empty directory. The output is `-- cluster.mesos --`, and `-- terminal --`
- * with the exit code.
+ * with the exit code. A release that import has to guess is `{newest mesos tarball}` there: the last one with this packaging.
  */
 const input = /^([\w. -]+?) (\/[^>]*?)(?: -> (.+))?$/;
+const placeholder = /\{newest \S+ \w+\}/g;
 const folder = join(import.meta.dirname, "../../fixtures/imports");
 const stories = fastGlob.sync("*.story", { cwd: folder }).sort();
 
@@ -33,10 +36,24 @@ describe.each(stories)("%s", (name) => {
     const inputs = parts.filter(({ title }) => input.test(title)).map(({ title, text }) => `-- ${title} --\n${text}`);
     const told = Object.entries(outputs).map(([title, text]) => `-- ${title} --\n${text}`);
     const actual = [question, ...inputs, ...told].join("");
-    if (process.env["UPDATE"] === "1") writeFileSync(path, actual);
-    else expect(actual).toBe(written);
+    if (process.env["UPDATE"] === "1") writeFileSync(path, withPlaceholders(actual, written));
+    else expect(actual).toBe(written.replaceAll(placeholder, releaseFor));
   });
 });
+
+function releaseFor(text: string): string {
+  const [, program, packaging = ""] = text.slice(1, -1).split(" ");
+  const target = [...ownTargets().programs.values()].find((each) => each.program === program);
+  const layouts = target?.packagings[packaging] ?? [];
+  return target?.releases.findLast((release) => layouts.some((layout) => inEra(layout, release))) ?? text;
+}
+
+/** Keeps the placeholders of a story that is rewritten. */
+function withPlaceholders(actual: string, written: string): string {
+  let story = actual;
+  for (const [text] of written.matchAll(placeholder)) story = story.replaceAll(releaseFor(text), text);
+  return story;
+}
 
 /** No secret is in the copy of what the machines have, and the new cluster file changes nothing that they don't survive. */
 async function expectSafe(home: string): Promise<void> {

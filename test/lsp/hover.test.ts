@@ -69,13 +69,18 @@ Requires a key, a certificate and a build with SSL support.`,
 const { releases = [], defaultRelease = "" } = ownTargets().programs.get("mesos-master") ?? {};
 const known = `${releases.length} releases, 0.19.0 to ${releases.at(-1) ?? ""}`;
 
+const releaseCard = (release: string) => said(around("").replace("1.11.0", release.replace(".", "|.")));
+
 test.each([
-  [defaultRelease, `- one of ${known}\n- default\n- used by masters`],
   ["1.9.0", `- one of ${known}\n- used by masters`],
   ["1.5.15", `- unknown release; known are ${known}`],
 ])("the release %s", async (release, expected) => {
-  const card = await said(around("").replace("1.11.0", release.replace(".", "|.")));
-  expect(card).toBe(`**\`${release}\`** · Mesos agent, Mesos master\n\n${expected}`);
+  expect(await releaseCard(release)).toBe(`**\`${release}\`** · Mesos agent, Mesos master\n\n${expected}`);
+});
+
+test("the default release and the latest one are called so", async () => {
+  expect(await releaseCard(defaultRelease)).toContain("\n- default\n- used by masters");
+  expect(await releaseCard(releases.at(-1) ?? "")).toContain(`\n- latest of ${releases.length} releases\n`);
 });
 
 test.each([

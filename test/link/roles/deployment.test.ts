@@ -196,9 +196,7 @@ describe("sections", () => {
     ["ids = { s1: 1 }", "option-unknown: unknown option `ids` for Mesos agent 1.11.0"],
     ["isolation = a  isolation = b", "duplicate-setting: `isolation` is set twice"],
   ])("%s is refused", (role, sentence) => {
-    expect(found(program({ role: role })).map((one) => one.replace(/agent \d+\.\d+\.\d+/, "agent 1.11.0"))).toEqual([
-      sentence,
-    ]);
+    expect(found(program({ cluster: "versions { mesos = 1.11.0 }", role }))).toEqual([sentence]);
   });
 });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { clusterOf, found, memberOn, textOf } from "../linking.ts";
 
 function program(ensemble: string, agents = ""): string {
-  return `cluster c
+  return `cluster c { versions { mesos = 1.11.0 } }
 node m[1..3]
 node s[1..2]
 ensemble main on m[1..3] { ${ensemble} }
