@@ -32,13 +32,8 @@ const fullService: Service = aService({
 });
 
 describe.each([
-  ["systemd", "debian8", "service"],
-  ["systemd", "centos7", "service"],
-  ["systemd", "ubuntu16.04", "service"],
-  ["systemd", "debian9", "service"],
   ["systemd", "debian12", "service"],
   ["upstart", "centos6", "conf"],
-  ["upstart", "ubuntu14.04", "conf"],
 ])("%s on %s", (init, platform, extension) => {
   it("runs an agent", () => {
     expectGolden(`init/${init}-${platform}/agent.${extension}`, definition(init, platform, agent, 1));
@@ -49,19 +44,162 @@ describe.each([
   });
 });
 
-describe("a SysV script", () => {
-  const script = definition("sysv", "debian7", fullService);
+/** The lines that go (`-`) and come (`+`), without their indentation. */
+function difference(before: string, after: string): readonly string[] {
+  const { hunks } = structuredPatch("", "", before, after, "", "", { context: 0 });
+  return hunks.flatMap(({ lines }) => lines.map((line) => line.charAt(0) + line.slice(1).trim()));
+}
 
-  it("runs a service that uses every feature", () => expectGolden("init/sysv.sh", script));
+describe("an older systemd", () => {
+  const service = aService({ user: "probe", directories: ["/data"], kill: "process" });
+  const before230 = [
+    "-StartLimitIntervalSec=0",
+    "+StartLimitInterval=0",
+    "-ExecStartPre=+/bin/mkdir -p -- /data",
+    "-ExecStartPre=+/bin/chown -- probe: /data",
+    "+PermissionsStartOnly=true",
+    "+ExecStartPre=/bin/mkdir -p -- /data",
+    "+ExecStartPre=/bin/chown -- probe: /data",
+  ];
 
   it.each([
-    ["debian7", agent],
-    ["centos6", agent],
-    ["centos6", fullService],
-  ])("differs on %s for $name", (platform, service) => {
-    const { hunks } = structuredPatch("", "", script, definition("sysv", platform, service, 1), "", "", { context: 0 });
-    const differences = hunks.map(({ oldStart, lines }) => `@@ ${oldStart}\n${lines.join("\n")}\n`);
-    expectGolden(`init/sysv-${platform}-${service.name}.diff`, differences.join(""));
+    ["debian9", []],
+    ["ubuntu16.04", before230],
+    ["centos7", [...before230, "-TasksMax=infinity"]],
+    ["debian8", [...before230, "-Delegate=yes", "-TasksMax=infinity"]],
+  ])("gets only what it knows on %s", (platform, lines) => {
+    const newest = definition("systemd", "debian12", service);
+    expect(difference(newest, definition("systemd", platform, service))).toEqual(lines);
+  });
+
+  it("has the limit of starts in [Service], and needs no further permissions for root", () => {
+    expect(definition("systemd", "debian8", agent)).toContain(
+      "[Service]\nType=simple\nStartLimitInterval=0\nExecStartPre=/bin/mkdir -p -- /var/lib/mesos\nExecStart=",
+    );
+  });
+});
+
+it.each([agent, fullService])("a newer upstart starts $name by runlevel, and writes its log", (service) => {
+  expect(difference(definition("upstart", "centos6", service), definition("upstart", "ubuntu14.04", service))).toEqual([
+    "-# rc's own scripts start and stop the network.",
+    "-start on stopped rc RUNLEVEL=[2345]",
+    "-stop on starting rc RUNLEVEL=[!2345]",
+    "+start on runlevel [2345]",
+    "+stop on runlevel [!2345]",
+    "+console log",
+    `-exec >>/var/log/${service.name}.log 2>&1`,
+  ]);
+});
+
+// What all scripts have in common runs in test/reality/sysv.test.ts.
+describe("a SysV script", () => {
+  const plain = definition("sysv", "debian7");
+
+  it("has the names and limits of its service", () => {
+    const lines = plain.split("\n").map((line) => line.trim());
+    expect(lines.filter((line) => /probe|16384|\b[23]0\b/i.test(line))).toEqual([
+      "# Provides:          probe",
+      "# Short-Description: Probe of the tests",
+      "# Description:       Probe of the tests",
+      "name=probe",
+      "script=/etc/init.d/probe",
+      "pid_file=/var/run/probe.pid",
+      "program_file=/var/run/probe.program",
+      "log_file=/var/log/probe.log",
+      "ulimit -n 16384",
+      "exec setsid /usr/bin/probe --port=80",
+      "# Without a name of its own, `killall probe` would end it together with the program.",
+      "sleep 20 &",
+      "[ -x /usr/bin/probe ] || return 5",
+      "if ! ended_within 30; then",
+      'echo "$name is down; its supervisor (process $supervisor) starts it again within 20 s"',
+    ]);
+  });
+
+  const asUser = [
+    "-exec setsid /usr/bin/probe --port=80",
+    "+# Unlike su and runuser, chroot neither forks nor asks PAM, whose limits would take the place of ours.",
+    `+exec setsid chroot --userspec=zk: --groups="$(id -G zk | tr ' ' ',')" / \\`,
+  ];
+
+  it.each<[Partial<Service>, readonly string[]]>([
+    [
+      { after: ["zookeeper"] },
+      [
+        "-# Required-Start:    $network $remote_fs $syslog",
+        "-# Required-Stop:     $network $remote_fs $syslog",
+        "+# Required-Start:    $network $remote_fs $syslog zookeeper",
+        "+# Required-Stop:     $network $remote_fs $syslog zookeeper",
+      ],
+    ],
+    [
+      { command: ["/usr/bin/probe", "50% of $HOME", "it's\nend"] },
+      ["-exec setsid /usr/bin/probe --port=80", "+exec setsid /usr/bin/probe '50% of $HOME' 'it'\\''s", "+end'"],
+    ],
+    [{ environment: [{ name: "A", value: '-Da="b c" %h $x' }] }, [`+export A='-Da="b c" %h $x'`]],
+    [
+      { environmentFile: "/etc/a" },
+      ["+set -a", "+# shellcheck source=/dev/null", "+. /etc/a", "+set +a", "+[ -r /etc/a ] || return 6"],
+    ],
+    [{ directories: ["/a", "/b"], workingDirectory: "/b" }, ["+mkdir -p -- /a /b", "+cd -- /b"]],
+    [{ user: "zk" }, [...asUser, "+/usr/bin/probe --port=80"]],
+    [
+      { user: "zk", directories: ["/a", "/b"], workingDirectory: "/b" },
+      [
+        "+mkdir -p -- /a /b",
+        "+chown -- zk: /a /b",
+        ...asUser,
+        '+/bin/sh -c "cd -- \\"\\$0\\" && exec \\"\\$@\\"" /b \\',
+        "+/usr/bin/probe --port=80",
+      ],
+    ],
+    [
+      { restart: "on-failure", successStatus: [3] },
+      ['+normal="0 129 130 141 143 3"', '+case " $normal " in', '+*" $status "*) break ;;', "+esac"],
+    ],
+    [
+      { kill: "process" },
+      [
+        '-kill -s "$1" -- "-$program" 2>/dev/null || kill -s "$1" "$program" 2>/dev/null || true',
+        "+# To it alone: what it has started outlives it.",
+        '+kill -s "$1" "$program" 2>/dev/null || true',
+        "-# What it has left behind.",
+        '-kill -s KILL -- "-$program" 2>/dev/null',
+      ],
+    ],
+  ])("follows %j", (settings, lines) => {
+    expect(difference(plain, definition("sysv", "debian7", aService(settings)))).toEqual(lines);
+  });
+
+  it("has a header for chkconfig, a lock file and other helpers on Red Hat", () => {
+    expect(difference(plain, definition("sysv", "centos6", aService(), 1))).toEqual([
+      "+#",
+      "+# chkconfig: 2345 81 18",
+      "+# description: Probe of the tests",
+      "+# pidfile: /var/run/probe.pid",
+      "-script=/etc/init.d/probe",
+      "+script=/etc/rc.d/init.d/probe",
+      "+lock_file=/var/lock/subsys/probe",
+      '+touch "$lock_file"',
+      '-rm -f "$pid_file"',
+      '+rm -f "$pid_file" "$lock_file"',
+      '-start-stop-daemon --start --quiet --background --pidfile "$pid_file" --startas "$script" -- supervise || return 1',
+      '+setsid /bin/sh "$script" supervise </dev/null >/dev/null 2>&1 &',
+      '-rm -f "$pid_file" "$program_file"',
+      '+rm -f "$pid_file" "$program_file" "$lock_file"',
+      '+if [ -e "$lock_file" ]; then',
+      '+echo "$name is dead, and $lock_file is still there"',
+      "+return 2",
+      "+fi",
+      '-log_daemon_msg "$1" "$name"',
+      '-"$2"',
+      "-code=$?",
+      '-log_end_msg "$code"',
+      '-return "$code"',
+      '+action "$1 $name: " "$2"',
+      "-. /lib/lsb/init-functions",
+      "+. /etc/rc.d/init.d/functions",
+    ]);
   });
 });
 

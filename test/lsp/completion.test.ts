@@ -1,5 +1,8 @@
 // Which completions are suggested, and in which order?
 import { expect, test } from "vitest";
+import { optionIn } from "../../src/compiler/catalog/option.ts";
+import { codes } from "../../src/compiler/codes.generated.ts";
+import { ownTargets } from "../../src/compiler/workspace/workspace.ts";
 import { accept, labelsAt, offered, offeredAt } from "./accept.ts";
 import { openTexts } from "./in-memory.ts";
 
@@ -132,6 +135,22 @@ test("the options that most clusters set come first, and deprecated ones last", 
   const others = labels.slice(common.length, labels.indexOf("init"));
   expect(others.length).toBeGreaterThan(30);
   expect(others).toEqual([...others].sort());
+});
+
+test("all operating systems are suggested, and all codes that a comment can allow", async () => {
+  expect(new Set(await labelsAt("cluster c { os = | }\n"))).toEqual(
+    new Set([...ownTargets().platforms.keys(), "file", "secret"]),
+  );
+  const allowable = [...codes].filter(([, { allowable }]) => allowable !== false).map(([code]) => code);
+  expect(new Set(await labelsAt("# mesosc: allow |\n"))).toEqual(new Set(allowable));
+});
+
+test.each(["|", "on m1 { | }"])("the options of the release are suggested at %s, and no others", async (place) => {
+  const labels = await labelsAt(around(place));
+  const options = [...(ownTargets().programs.get("mesos-master")?.options.values() ?? [])];
+  const suggested = options.filter(({ name }) => labels.includes(name));
+  const known = options.filter((facts) => optionIn(facts, "1.11.0") !== undefined);
+  expect(suggested.map(({ name }) => name)).toEqual(known.map(({ name }) => name));
 });
 
 test("cgroups takes the versions of control groups", async () => {

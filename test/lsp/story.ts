@@ -267,15 +267,16 @@ const requests: Readonly<Record<string, Draw>> = {
       const labels = hints.flatMap(({ label }) => (label as InlayHintLabelPart[]).map(({ value }) => value));
       const places = await about<Location[]>("definition", line);
       const hover = await about<Hover | null>("hover", line);
-      const notes = [
-        ...links
-          .filter(({ range }) => range.start.line === line)
-          .map(({ range, target = "" }) => `  link ${textIn(text, range)} → ${short(target)}`),
+      const own = links.filter(({ range }) => range.start.line === line);
+      let notes = [
+        ...own.map(({ range, target = "" }) => `  link ${textIn(text, range)} → ${short(target)}`),
         ...places.map((place) => `  → ${short(place.uri)}:${placeText(place.range)}`),
         ...(hover === null ? [] : [indent((hover.contents as { value: string }).value)]),
       ].join("\n");
+      // All lines of a list lead to the file that they name.
+      for (const { range } of own) notes = notes.replaceAll(textIn(text, range), "/PATH");
       lines.push(labels.length === 0 ? shown : `${shown} ⟨${labels.join("")}⟩`);
-      if (notes !== before && notes !== "") lines.push(notes);
+      if (notes !== before) lines.push(notes === "" ? "  no answer" : notes);
       before = notes;
     }
     return lines.join("\n");
@@ -288,6 +289,7 @@ const requests: Readonly<Record<string, Draw>> = {
   },
 };
 
+/** test/lsp/completion.test.ts compares the longer lists with the data. */
 const maxShown = 12;
 
 function drawCompletions(items: readonly CompletionItem[]): string {
@@ -300,12 +302,11 @@ function drawCompletions(items: readonly CompletionItem[]): string {
       ...(text === label ? [] : [`⇒ ${JSON.stringify(text)}`]),
     ].join(" ");
   });
-  const rest = sorted.length - lines.length;
   const [only] = sorted;
   const documentation = sorted.length === 1 ? (only?.documentation as { value: string } | undefined)?.value : undefined;
   return [
     ...lines,
-    ...(rest > 0 ? [`… and ${rest} more`] : []),
+    ...(sorted.length > maxShown ? ["… and more"] : []),
     ...(documentation === undefined ? [] : ["", documentation]),
   ].join("\n");
 }

@@ -1,9 +1,12 @@
 // Does the cluster of the walkthrough compile to the reviewed files?
+import { createHash } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { dump } from "js-yaml";
 import { expect, test } from "vitest";
 import { check, compile } from "../../src/surfaces/library/api.ts";
 import { contentsOf, temporaryFolder } from "../kit/folder.ts";
+import { expectGolden } from "../kit/golden.ts";
 
 const folder = fileURLToPath(new URL("../../fixtures/walkthrough", import.meta.url));
 const text = readFileSync(`${folder}/cluster.mesos`, "utf8");
@@ -17,15 +20,61 @@ async function compiled(program: string, expected = 0): Promise<Record<string, s
   return contentsOf(out);
 }
 
+interface ListedFile {
+  readonly path: string;
+  readonly mode?: string;
+  readonly sha256?: string;
+  readonly target?: string;
+  readonly owner: string;
+  readonly group: string;
+  readonly services: readonly string[];
+  readonly origin: readonly string[];
+}
+
+type ListedNodes = Readonly<Record<string, { readonly files: readonly ListedFile[] }>>;
+
+/** Compiles the walkthrough into `out`, and takes the manifest out of there: nobody can review its digests. */
+async function compileInto(out: string): Promise<ListedNodes> {
+  const result = await compile({ source: { file: "cluster.mesos" }, folder });
+  await result.write(out);
+  const { nodes } = JSON.parse(readFileSync(`${out}/mesosc.json`, "utf8")) as { nodes: ListedNodes };
+  rmSync(`${out}/mesosc.json`);
+  return nodes;
+}
+
 test("file for file", async () => {
   if (process.env["UPDATE"] === "1") {
     rmSync(`${folder}/expect`, { recursive: true, force: true });
-    await (await compile({ source: { file: "cluster.mesos" }, folder })).write("expect", {});
+    await compileInto(`${folder}/expect`);
   }
   const out = temporaryFolder();
-  const result = await compile({ source: { file: "cluster.mesos" }, folder });
-  await result.write(out);
+  await compileInto(out);
   expect(contentsOf(out)).toEqual(contentsOf(`${folder}/expect`));
+});
+
+test("the manifest has each file with its mode and digest, and each link with its target", async () => {
+  const out = temporaryFolder();
+  const listed: Record<string, string> = {};
+  for (const [node, { files }] of Object.entries(await compileInto(out))) {
+    for (const { path, mode = "", sha256 = "", target } of files)
+      listed[node + path] = target === undefined ? `${mode} ${sha256}` : `-> ${target}`;
+  }
+  const digest = (text: string): string => createHash("sha256").update(text).digest("hex");
+  const written = Object.entries(contentsOf(out)).map(([path, content]) => [
+    path,
+    content.replace(/(?<=^0\d+ ).*/s, digest),
+  ]);
+  expect(listed).toEqual(Object.fromEntries(written));
+});
+
+test.each(["master1", "slave1"])("the manifest says what %s runs, and what its files are for", async (node) => {
+  const { files = [], ...facts } = (await compileInto(temporaryFolder()))[node] ?? {};
+  const rows = files.map(({ path, owner, group, services, origin }) => [
+    path,
+    `${owner}:${group} for ${services.join(", ")}, from [${origin.join("; ")}]`,
+  ]);
+  const yaml = dump({ ...facts, files: Object.fromEntries(rows) as unknown }, { flowLevel: 3, lineWidth: -1 });
+  expectGolden(`walkthrough/manifest/${node}.txt`, yaml);
 });
 
 test("a master has the configuration and services of its programs", async () => {
