@@ -23,6 +23,7 @@ export function groupsOfSeveral<Item, Key>(
   items: readonly Item[],
   keyOf: (item: Item) => Key | undefined,
 ): Map<Key, Group<Item>> {
+  if (items.length < 2) return new Map();
   const seen = new Set<Key>();
   const repeated = new Set<Key>();
   for (const item of items) {

@@ -143,8 +143,8 @@ export function mapText(text: Text, change: (text: string) => string): Text {
 
 /** Joins texts; the result is a secret if one of them is. */
 export function joinTexts(texts: readonly Text[], separator = ""): Text {
-  const joined = texts.map(revealOutline).join(separator);
-  return texts.every((text) => typeof text === "string") ? joined : new Secret(joined);
+  if (texts.every((text) => typeof text === "string")) return texts.join(separator);
+  return new Secret(texts.map(revealOutline).join(separator));
 }
 
 /** Whether a text matches a pattern, even if it is a secret. */
@@ -155,6 +155,11 @@ export function matches(text: Text, pattern: RegExp): boolean {
 /** The length of a text in UTF-8. */
 export function byteLength(text: Text): number {
   return encoder.encode(reveal(text)).length;
+}
+
+/** Whether a text has more bytes than this. A character of a string takes three at most, so most texts need no counting. */
+export function isLongerThan(text: Text, bytes: number): boolean {
+  return reveal(text).length * 3 > bytes && byteLength(text) > bytes;
 }
 
 const encoder = new TextEncoder();

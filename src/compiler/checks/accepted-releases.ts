@@ -2,7 +2,8 @@
 import { compareReleases, inEra } from "../catalog/release.ts";
 import { advisedRelease } from "../model/advised-release.ts";
 import type { Role } from "../model/cluster.ts";
-import { firstOfEach, groupBy } from "../../support/group-by.ts";
+import { firstOfEach } from "../../support/group-by.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** Whether upstream supports the releases of all these roles together. What isn't refused may still not be supported. */
 export function areSupported(roles: readonly Role[]): boolean {
@@ -14,17 +15,20 @@ export function areSupported(roles: readonly Role[]): boolean {
  * accepts, and that `other` can install.
  */
 export function refusedReleases(role: Role, other: Role, by: "accepts" | "supports" = "accepts") {
-  const [oldest] = firstOfEach(other.members, ({ release }) => release).toSorted((left, right) =>
-    compareReleases(left.release, right.release),
-  );
+  const [oldest] = releasesOf(other).toSorted((left, right) => compareReleases(left.release, right.release));
   if (oldest === undefined) return [];
-  return [...groupBy(role.members, ({ release }) => release)].flatMap(([release, [member]]) => {
-    const facts = role.target.contracts.releases?.find((each) => each.of === other.kind && inEra(each, release));
-    if (facts === undefined || inEra(facts[by] ?? facts.accepts, oldest.release)) return [];
+  const refused = [];
+  for (const member of releasesOf(role)) {
+    const facts = role.target.contracts.releases?.find((each) => each.of === other.kind && inEra(each, member.release));
+    if (facts === undefined || inEra(facts[by] ?? facts.accepts, oldest.release)) continue;
     const { accepts, otherwise } = facts;
     const accepted = other.target.releases.filter((each) => inEra(accepts, each));
     const nearest = advisedRelease(other.members, accepts.since === undefined ? accepted.toReversed() : accepted);
     const needs = nearest ?? { release: accepts.since ?? accepts.until ?? "", remark: "" };
-    return [{ member, other: oldest, accepts, needs, otherwise }];
-  });
+    refused.push({ member, other: oldest, accepts, needs, otherwise });
+  }
+  return refused;
 }
+
+/** A member for each release of a role. */
+const releasesOf = memoize(({ members }: Role) => firstOfEach(members, ({ release }) => release));

@@ -1,7 +1,7 @@
 // account-missing: tasks that run as an account which agents don't have.
 import { formatList } from "../diagnostics/wording.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { settingOf } from "../model/cluster.ts";
+import { membersOf, settingOf } from "../model/cluster.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import { settingSpan } from "../model/spans.ts";
 import { accountsFor, packagedAccount } from "../model/task-accounts.ts";
@@ -21,7 +21,7 @@ framework marathon on m[1..2] { mesos_user = marathon }
                                              ^^^^^^^^ missing on a1 and a2`,
   good: ["= marathon", "= root"],
   *run(cluster) {
-    const packaged = new Set(cluster.roles.flatMap(({ members }) => members.map(packagedAccount)));
+    const packaged = new Set(membersOf(cluster.roles).map(packagedAccount));
     const needed = cluster.agents.flatMap(({ members }) =>
       members.flatMap((agent) => accountsFor(agent, cluster).map((account) => ({ agent, account }))),
     );

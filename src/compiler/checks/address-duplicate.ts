@@ -1,7 +1,7 @@
 // address-duplicate: two nodes with the same address, either declared or set by an option.
 import { formatList } from "../diagnostics/wording.ts";
 import { memoize } from "../../support/memoize.ts";
-import { type Address, type Cluster, type Member, settingOf } from "../model/cluster.ts";
+import { membersOf, type Address, type Cluster, type Member, settingOf, type Node } from "../model/cluster.ts";
 import { nodeNames } from "../model/role-title.ts";
 import { type Finding, declareCheck } from "./check.ts";
 import { removeSetting } from "./fixes.ts";
@@ -9,6 +9,7 @@ import { groupBy, groupsOfSeveral } from "../../support/group-by.ts";
 import { isLoopback, isWildcard } from "../model/loopback.ts";
 import { writtenSettings } from "../model/member-settings.ts";
 import { spanKey } from "../model/spans.ts";
+import { isWrittenIn } from "../model/option-relations.ts";
 
 /** Settings that hold the address of a single machine. Two services can share an address if `beside` differs. */
 const addresses: readonly { readonly key: string; readonly beside?: string }[] = [
@@ -17,6 +18,8 @@ const addresses: readonly { readonly key: string; readonly beside?: string }[] =
   { key: "advertise_ip", beside: "advertise_port" },
   { key: "clientPortAddress" },
 ];
+
+type Addressed = Node & { readonly address: Address };
 
 export default declareCheck({
   code: "address-duplicate",
@@ -29,12 +32,13 @@ node m3      at 10.0.0.2
                 ^^^^^^^^ already used by m2`,
   good: ["10.0.0.2", "10.0.0.3"],
   *run(cluster) {
-    const addressed = cluster.nodes.flatMap(({ name, address }) => (address === undefined ? [] : [{ name, address }]));
+    const addressed = cluster.nodes.filter((node): node is Addressed => node.address !== undefined);
     const sharers = groupsOfSeveral(addressed, ({ address }) => canonical(address));
-    const pairs = addressed.flatMap((second) => {
-      const [first = second] = sharers.get(canonical(second.address)) ?? [];
-      return first === second ? [] : [[first, second] as const];
-    });
+    const pairs: (readonly [Addressed, Addressed])[] = [];
+    for (const second of addressed) {
+      const first = sharers.get(canonical(second.address))?.[0];
+      if (first !== undefined && first !== second) pairs.push([first, second]);
+    }
     // Report a copied pattern once, no matter how many nodes it declares.
     const copies = groupBy(pairs, (pair) => pair.map(({ address }) => spanKey(address.span)).join(" "));
     for (const [[first, second], ...more] of copies.values()) {
@@ -55,8 +59,10 @@ node m3      at 10.0.0.2
 function* settings(cluster: Cluster): Generator<Finding> {
   const services = groupBy(cluster.roles, ({ target, kind, name }) => (kind === "framework" ? name : target));
   for (const roles of services.values()) {
+    const members = membersOf(roles);
     for (const { key, beside } of addresses) {
-      const members = roles.flatMap((role) => role.members);
+      // Derived ones are the addresses of the nodes, which are compared already.
+      if (!roles.some((role) => isWrittenIn(role, key))) continue;
       for (const group of groupsOfSeveral(members, (member) => addressOf(member, key, beside)).values()) {
         // If all of them are derived from the addresses of the nodes, these are reported instead.
         for (const { setting, span } of writtenSettings(group, key).slice(-1)) {

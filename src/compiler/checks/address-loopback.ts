@@ -8,6 +8,7 @@ import { firstOfEach } from "../../support/group-by.ts";
 import { isLoopback, isLoopbackAddress, isWildcard } from "../model/loopback.ts";
 import { writtenSettings } from "../model/member-settings.ts";
 import { spanKey } from "../model/spans.ts";
+import { isWrittenIn } from "../model/option-relations.ts";
 
 /** Settings that hold an address others connect to, or that determine it. */
 const announced = ["ip", "advertise_ip", "hostname", "clientPortAddress"];
@@ -72,7 +73,7 @@ function unreachableIn({ nodes, ensembles, roles }: Cluster): readonly Announced
 /** The addresses that a role's members announce and others cannot reach. */
 function announcedBy(role: Role): readonly Announced[] {
   const names = role.members.length > 1 ? [...announced, ...forwarding] : announced;
-  const settings = names.flatMap((key) => writtenSettings(role.members, key));
+  const settings = names.filter((key) => isWrittenIn(role, key)).flatMap((key) => writtenSettings(role.members, key));
   const variables = [...new Set(role.members.map((member) => member.environment))].flat();
   return [
     ...settings.map(({ setting: { option, text }, span }) => ({ what: option.name, text, span })),

@@ -4,37 +4,37 @@ import type { Member, Role, Setting } from "../model/cluster.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { writtenSettings } from "../model/member-settings.ts";
 import { applies } from "../model/conditions.ts";
-import { isIneffective, optionsWith } from "../model/option-relations.ts";
+import { isIneffective, keysWith } from "../model/option-relations.ts";
 import { spanKey } from "../model/spans.ts";
+import type { Span } from "../text/source.ts";
 
 type CautionKind = "ineffective" | "insecure" | "risky";
 type CautionsOf<Kind extends CautionKind> = NonNullable<OptionFacts[Kind]>[number];
 
-/** The written settings and variables of a role to which such a caution applies. */
-export function cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind) {
-  const options = optionsWith(role.target, kind).flatMap((facts) => {
-    const cautions: readonly CautionsOf<Kind>[] = facts[kind] ?? [];
-    const written =
-      cautions.length === 0 ? [] : keysOf(facts, role).flatMap((key) => writtenSettings(role.members, key));
-    return written.flatMap(({ setting, members, span }) =>
-      cautions.flatMap((caution) => {
-        const member = members.find((each) => counts(kind, setting, each) && applies(caution, each, setting));
-        return member === undefined ? [] : [{ setting, member, caution, span }];
-      }),
-    );
-  });
-  return [...options, ...cautionedVariables(role, kind)];
+/** A caution, and one of the members that it applies to. */
+interface Cautioned<Kind extends CautionKind> {
+  readonly setting: Setting;
+  readonly member: Member;
+  readonly caution: CautionsOf<Kind>;
+  readonly span: Span;
 }
 
-/** `authProvider.1` and `authProvider.sasl` for `authProvider.N`. */
-function keysOf(facts: OptionFacts, { members }: Role): readonly string[] {
-  if (!facts.name.endsWith(".N")) return [facts.name];
-  const settings = members.flatMap((member) => [...member.settings]);
-  return [...new Set(settings.filter(([, { option }]) => option.facts === facts).map(([key]) => key))];
+/** The written settings and variables of a role to which such a caution applies. */
+export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): Generator<Cautioned<Kind>> {
+  for (const key of keysWith(role, kind)) {
+    for (const { setting, members, span } of writtenSettings(role.members, key)) {
+      const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
+      for (const caution of cautions) {
+        const member = members.find((each) => applies(caution, each, setting) && counts(kind, setting, each));
+        if (member !== undefined) yield { setting, member, caution, span };
+      }
+    }
+  }
+  if (role.members.some(({ environment }) => environment.length > 0)) yield* cautionedVariables(role, kind);
 }
 
 /** Only for programs with the releases of the library that reads the variables. */
-function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind) {
+function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind): readonly Cautioned<Kind>[] {
   const lists = role.target.variables.filter(({ program }) => program === role.target.program);
   const found = role.members.flatMap((member) =>
     member.environment.flatMap(({ name, text, origin, keySpan }) => {

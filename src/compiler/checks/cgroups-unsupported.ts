@@ -30,6 +30,7 @@ agents on a[1..2] {
   *checkRole(role) {
     for (const limit of role.target.cgroups) {
       const members = role.members.filter((member) => isLimited(limit, member));
+      if (members.length === 0) continue;
       const groups = groupBy(members, (member) => {
         const { cgroups } = member.node;
         return [spanKey(spanOf(limit, member)), cgroups, otherCgroups(limit, member)?.kernelOptions].join(" ");

@@ -16,7 +16,7 @@ import type { ClusterRecord } from "../record/record.ts";
 import type { Span } from "../text/source.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { spanKey } from "../model/spans.ts";
-import { whileKnown } from "../../support/secret.ts";
+import { ifKnown, whileKnown } from "../../support/secret.ts";
 
 /** What a check found. */
 export interface Finding extends Words {
@@ -69,7 +69,7 @@ export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Clus
 
 /** A check that looks at one role at a time. */
 export function declareRoleCheck({ checkRole, ...rule }: Rule & { readonly checkRole: Find<[Role]> }): Check {
-  return makeCheck(rule, ({ roles }) => roles.flatMap((role) => whileKnown(() => checkRole(role))));
+  return makeCheck(rule, ({ roles }) => inEachRole(roles, checkRole));
 }
 
 /** A check that compares the cluster with the previous compile into the same directory. */
@@ -87,9 +87,20 @@ export function declareCertificateCheck({
   ...rule
 }: Rule & { readonly checkFiles: Find<[Role, PemReader]> }): Check {
   const check = makeCheck(rule, ({ roles }, _, pem) =>
-    pem === undefined ? [] : roles.flatMap((role) => whileKnown(() => checkFiles(role, pem))),
+    pem === undefined ? [] : inEachRole(roles, (role) => checkFiles(role, pem)),
   );
   return { ...check, readsCertificates: true };
+}
+
+/** A missing secret ends the work on one role only. */
+function inEachRole(roles: readonly Role[], find: Find<[Role]>): readonly (Finding | Diagnostic)[] {
+  const found: (Finding | Diagnostic)[] = [];
+  for (const role of roles) {
+    ifKnown(() => {
+      for (const each of find(role)) found.push(each);
+    });
+  }
+  return found;
 }
 
 function makeCheck(rule: Rule, find: Find<[Cluster, ClusterRecord?, PemReader?]>): Check {

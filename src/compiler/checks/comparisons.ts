@@ -6,7 +6,7 @@ import { settingOf, type Cluster, type Member, type Role, type Setting } from ".
 import { effectiveText } from "../model/effective-text.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { effectiveValue, numericValue, wordsOf, writtenSettings } from "../model/member-settings.ts";
-import { optionsWith } from "../model/option-relations.ts";
+import { isWrittenIn, optionsWith } from "../model/option-relations.ts";
 import { isWritten } from "../model/spans.ts";
 import { formatTime } from "../model/timing.ts";
 import { usesEnsemble } from "../model/zk-uses.ts";
@@ -69,6 +69,7 @@ export function* contradictions(cluster: Cluster, isRelevant: (comparison: Compa
 /** The first contradiction for each value of `key`, with the written settings. Two defaults are not compared. */
 function* between(role: Role, key: string, comparison: Comparison, otherRole: Role) {
   const { option, of } = comparison;
+  if (!isWrittenIn(role, key) && !isWrittenIn(otherRole, option)) return;
   const seconds = representatives(otherRole, option);
   for (const member of representatives(role, key)) {
     const setting = writtenSetting(member, key);

@@ -23,8 +23,9 @@ masters on m[1..3]
   *run(cluster) {
     for (const role of cluster.roles) {
       for (const ensemble of cluster.ensembles) {
-        if (role === ensemble || !usesEnsemble(role, ensemble, cluster)) continue;
+        if (role === ensemble) continue;
         for (const { member, other, accepts, otherwise } of refusedReleases(role, ensemble).slice(0, 1)) {
+          if (!usesEnsemble(role, ensemble, cluster)) continue;
           const release = workingRelease(other, (each) => inEra(accepts, each.release));
           yield {
             span: role.span,

@@ -28,8 +28,8 @@ node m3 at 10.0.3.1 { rack = r3 }`,
   *run(cluster) {
     const found = quorumsOf(cluster).flatMap(({ title, nodes, span }) => {
       const shared = failureDomains
-        .filter((key) => countDomains(cluster, key) > 1)
         .flatMap((key) => concentration(nodes, key))
+        .filter(({ key }) => countDomains(cluster, key) > 1)
         .slice(0, 1);
       return shared.map((each) => ({ ...each, title, span, count: nodes.length }));
     });

@@ -1,6 +1,6 @@
 // hostname-duplicate: two nodes that announce the same host name for the same kind of service.
 import { formatList } from "../diagnostics/wording.ts";
-import { type Cluster, settingOf } from "../model/cluster.ts";
+import { membersOf, type Cluster, settingOf } from "../model/cluster.ts";
 import { nodeNames } from "../model/role-title.ts";
 import { declareCheck } from "./check.ts";
 import { removeSetting } from "./fixes.ts";
@@ -18,7 +18,7 @@ masters on m[1..3] { hostname = "mesos.example.com" }
   good: ["mesos.example.com", "${node.name}.example.com"],
   *run(cluster) {
     for (const { what, roles } of services(cluster)) {
-      const members = roles.flatMap((role) => role.members);
+      const members = membersOf(roles);
       const groups = groupsOfSeveral(members, (member) => settingOf(member, "hostname")?.text.toLowerCase());
       for (const [hostname, group] of groups) {
         // Several agents can run on one node.

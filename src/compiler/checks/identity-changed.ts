@@ -93,9 +93,9 @@ function changesOf(member: Member, previous: ClusterRecord) {
   const before = formerService(member, previous);
   // A service that does not find its state starts as a new one.
   if (before === undefined || movedState(member, before) !== undefined) return [];
-  const changes = member.role.target.identity.flatMap((identity) =>
-    changeOf(member, identity, (option) => formerValue(before, member, option)),
-  );
+  const changes = member.role.target.identity
+    .map((identity) => changeOf(member, identity, (option) => formerValue(before, member, option)))
+    .filter((change) => change !== undefined);
   const refused = changes.filter(({ extension }) => extension === undefined || meets(member, extension) !== true);
   const [{ extension } = { extension: undefined }] = refused;
   const isEnough = extension !== undefined && refused.every((change) => change.extension !== undefined);
@@ -108,11 +108,11 @@ function changesOf(member: Member, previous: ClusterRecord) {
 function changeOf(member: Member, identity: IdentityOption, formerOf: (option: string) => RecordValue | undefined) {
   const { announced = identity.option, extensibleWith } = identity;
   const option = settingOf(member, announced) === undefined ? identity.option : announced;
-  if (!inEra(identity, member.release) || member.invalidOptions.has(option)) return [];
+  if (!inEra(identity, member.release) || member.invalidOptions.has(option)) return undefined;
   const before = formerOf(announced) ?? formerOf(identity.option);
   const after = optionValue(member, option);
-  if (isEquivalent(before, after)) return [];
+  if (isEquivalent(before, after)) return undefined;
   const numbers = optionOf(member, option)?.type === "resources" ? "amounts" : "labels";
   const extension = isAddition(before, after, numbers) ? extensibleWith : undefined;
-  return [{ member, option, before: before && printRecordValue(before), extension }];
+  return { member, option, before: before && printRecordValue(before), extension };
 }

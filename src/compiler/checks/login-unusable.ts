@@ -9,7 +9,7 @@ import { passedText } from "../model/secret-settings.ts";
 import { mapText, matches, type Text } from "../../support/secret.ts";
 import { declareRoleCheck, type Finding } from "./check.ts";
 import { writtenSettings } from "../model/member-settings.ts";
-import { optionsWith } from "../model/option-relations.ts";
+import { keysWith } from "../model/option-relations.ts";
 import { applies } from "../model/conditions.ts";
 
 export default declareRoleCheck({
@@ -33,8 +33,8 @@ ensemble main on m[1..3] {
     },
   },
   *checkRole(role) {
-    for (const { name } of optionsWith(role.target, "logins")) {
-      for (const { setting, members, span } of writtenSettings(role.members, name)) {
+    for (const key of keysWith(role, "logins")) {
+      for (const { setting, members, span } of writtenSettings(role.members, key)) {
         if (setting.value.kind === "content")
           yield* findProblems(setting, members[0]).map((found) => ({ span, ...found }));
       }

@@ -7,7 +7,7 @@ import { type Member, settingOf } from "../model/cluster.ts";
 import { programTitle } from "../model/role-title.ts";
 import { declareRoleCheck } from "./check.ts";
 import { wordsOf, writtenSettings } from "../model/member-settings.ts";
-import { isIneffective, optionsWith } from "../model/option-relations.ts";
+import { isIneffective, keysWith } from "../model/option-relations.ts";
 import { wordSpan, writtenKey } from "../model/spans.ts";
 
 export default declareRoleCheck({
@@ -22,11 +22,11 @@ agents on a* { isolation = [cgroups/cpu, cgroups/memory] }
                                          ^^^^^^^^^^^^^^ did you mean \`cgroups/mem\`?`,
   good: ["cgroups/memory", "cgroups/mem"],
   *checkRole(role) {
-    for (const facts of optionsWith(role.target, "modules")) {
-      for (const { setting, members } of writtenSettings(role.members, facts.name)) {
+    for (const key of keysWith(role, "modules")) {
+      for (const { setting, members } of writtenSettings(role.members, key)) {
         const [member] = members;
         if (isIneffective(setting, member)) continue;
-        const { values: known = [] } = setting.option;
+        const { values: known = [], facts } = setting.option;
         for (const name of wordsOf(setting.value)) {
           const elsewhere = otherEras(facts.words ?? [], name);
           if (known.includes(name) || (elsewhere === undefined && mayProvide(member, name))) continue;

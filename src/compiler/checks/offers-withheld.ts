@@ -3,7 +3,7 @@ import { listOf } from "../catalog/condition.ts";
 import { inEra } from "../catalog/release.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { formatList } from "../diagnostics/wording.ts";
-import { type Framework, type Member, settingOf } from "../model/cluster.ts";
+import { membersOf, type Framework, type Member, settingOf } from "../model/cluster.ts";
 import { effectiveText, optionOf } from "../model/effective-text.ts";
 import { roleTitle } from "../model/role-title.ts";
 import { lackOf } from "../model/abilities.ts";
@@ -64,7 +64,7 @@ framework marathon on m[1..2]
     },
   ],
   *run({ masters, agents, frameworks }) {
-    const members = agents.flatMap((role) => role.members);
+    const members = membersOf(agents);
     const [master] = masters?.members ?? [];
     if (master === undefined || members.length === 0) return;
     for (const framework of frameworks.filter(takesOffers)) {
@@ -94,8 +94,9 @@ function* checkSpelling(
   frameworks: readonly Framework[],
 ): Generator<Finding> {
   const own = roleOf(instance) ?? "*";
+  if (own === "*") return;
   const reserved = [...new Set(agents.flatMap((agent) => [...rolesFor(agent, "cpus"), ...rolesFor(agent, "mem")]))];
-  if (own === "*" || reserved.some((role) => isWithin(own, role))) return;
+  if (reserved.some((role) => isWithin(own, role))) return;
   const taken = frameworks.flatMap(({ members: [first] }) => (first && roleOf(first)) ?? []);
   const free = reserved.filter((role) => role !== "*" && !taken.some((each) => isWithin(each, role)));
   const near = nearest(own, free);

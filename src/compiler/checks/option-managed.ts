@@ -1,10 +1,11 @@
 // option-managed: an option that mesosc sets, or that would keep the service from running.
 import { inEra } from "../catalog/release.ts";
-import type { Member } from "../model/cluster.ts";
+import type { Role } from "../model/cluster.ts";
 import { declareRoleCheck } from "./check.ts";
 import { removeSetting } from "./fixes.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { spanKey } from "../model/spans.ts";
+import { keysWith } from "../model/option-relations.ts";
 
 export default declareRoleCheck({
   code: "option-managed",
@@ -18,8 +19,8 @@ ensemble main on m[1..3] { server.1 = "10.0.0.7:2888:3888" }
   good: `
 node m1      at 10.0.0.7
 node m[2..3] at 10.0.0.[2..3]`,
-  *checkRole({ members }) {
-    const managed = members.flatMap((member) => managedSettings(member));
+  *checkRole(role) {
+    const managed = managedSettings(role);
     for (const { span, setting, facts, member, value } of firstOfEach(managed, ({ span }) => spanKey(span))) {
       const { why, instead, help } = facts;
       yield {
@@ -37,12 +38,14 @@ node m[2..3] at 10.0.0.[2..3]`,
 });
 
 /** Settings with another value than the one that mesosc determines, if it is one that may be written. */
-function managedSettings(member: Member) {
-  return [...member.settings.values()].flatMap((setting) => {
-    const { managed: facts } = setting.option.facts;
-    const span = setting.keySpan;
-    if (facts === undefined || span === undefined || !inEra(facts, member.release)) return [];
-    const value = facts.follows && (member.observer ? "observer" : "participant");
-    return value === setting.text.toLowerCase() ? [] : [{ span, setting, facts, member, value }];
-  });
+function* managedSettings(role: Role) {
+  for (const key of keysWith(role, "managed")) {
+    for (const member of role.members) {
+      const setting = member.settings.get(key);
+      const facts = setting?.option.facts.managed;
+      if (setting?.keySpan === undefined || facts === undefined || !inEra(facts, member.release)) continue;
+      const value = facts.follows && (member.observer ? "observer" : "participant");
+      if (value !== setting.text.toLowerCase()) yield { span: setting.keySpan, setting, facts, member, value };
+    }
+  }
 }

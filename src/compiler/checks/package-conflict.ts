@@ -1,6 +1,6 @@
 // package-conflict: two services on a node that need different versions of the same package.
 import { formatList } from "../diagnostics/wording.ts";
-import { type Member, membersOn } from "../model/cluster.ts";
+import { type Member, membersOn, nodesWithSeveral } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { nodeNames, roleDoes, roleTitle } from "../model/role-title.ts";
 import type { Span } from "../text/source.ts";
@@ -20,7 +20,7 @@ agents on m[1..3] { packaging = apache }
                                 ^^^^^^ masters use mesosphere 1.11.0`,
   good: ["agents", "masters on m[1..3] { packaging = apache }\nagents"],
   *run(cluster) {
-    const conflicts = cluster.nodes.flatMap((node) => {
+    const conflicts = nodesWithSeveral(cluster).flatMap((node) => {
       const packaged = membersOn(cluster, node).filter(isPackaged);
       return [...groupBy(packaged, ({ role }) => role.target.program).values()].flatMap(([first, ...others]) => {
         const second = others.find((other) => packageOf(first) !== packageOf(other));

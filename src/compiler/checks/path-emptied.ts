@@ -5,7 +5,7 @@ import { roleTitle } from "../model/role-title.ts";
 import { declareCheck } from "./check.ts";
 import { isSystemDirectory, isWithin, normalizePath } from "./directories.ts";
 import { writtenSettings } from "../model/member-settings.ts";
-import { optionsWith } from "../model/option-relations.ts";
+import { keysWith } from "../model/option-relations.ts";
 
 export default declareCheck({
   code: "path-emptied",
@@ -18,7 +18,7 @@ agents on a* { work_dir = "/data/mesos"  fetcher_cache_dir = "/data/mesos" }
   good: ['fetcher_cache_dir = "/data/mesos', 'fetcher_cache_dir = "/data/fetch'],
   *run(cluster) {
     for (const role of cluster.roles) {
-      for (const { name: key } of optionsWith(role.target, "emptied")) {
+      for (const key of keysWith(role, "emptied")) {
         for (const { setting, members, span } of writtenSettings(role.members, key)) {
           const path = normalizePath(setting.text);
           const [held] = members.flatMap((member) => heldIn(path, member, setting, cluster));

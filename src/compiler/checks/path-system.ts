@@ -15,7 +15,8 @@ masters on m[1..3] { log_dir = "/var/log" }
                                ^^^^^^^^^^ system directory`,
   good: ["/var/log", "/var/log/mesos"],
   *checkRole(role) {
-    const keys = new Set(role.members.flatMap((member) => layoutOf(member)?.service.directories ?? []));
+    const layouts = new Set(role.members.map(layoutOf));
+    const keys = new Set([...layouts].flatMap((layout) => layout?.service.directories ?? []));
     for (const key of keys) {
       for (const { setting, span } of key.startsWith("/") ? [] : writtenSettings(role.members, key)) {
         const path = normalizePath(setting.text);

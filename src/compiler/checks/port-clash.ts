@@ -2,13 +2,13 @@
 import { replaceText, type Fix } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { memoize } from "../../support/memoize.ts";
-import { type Member, type Node, type Role, membersOn } from "../model/cluster.ts";
+import { type Cluster, type Node, type Role, membersOn } from "../model/cluster.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import { type Finding, declareCheck } from "./check.ts";
 import { addSetting } from "./fixes.ts";
 import { groupBy, groupsOfSeveral } from "../../support/group-by.ts";
 import { blockSetting } from "../model/member-settings.ts";
-import { type Port, portsOf } from "../model/ports.ts";
+import { portsOfAll, type Port, portsOf } from "../model/ports.ts";
 import { spanKey } from "../model/spans.ts";
 
 export default declareCheck({
@@ -25,19 +25,11 @@ framework marathon on m[1..2] { http_port = 5050 }
                                             ^^^^ already used by masters`,
   good: ["5050", "8081"],
   *run(cluster) {
-    const clashes = cluster.nodes.flatMap((node) => clashesIn(membersOn(cluster, node)));
     // One mistake causes a conflict on each node of a role. Report it once, with all the nodes.
-    const groups = groupBy(clashes, (pair) =>
+    const groups = groupBy(clashesIn(cluster), (pair) =>
       pair.map(({ span, key, port }) => `${spanKey(span)} ${key} ${port}`).join(" "),
     );
-    const portsOn = memoize(
-      (node: Node) =>
-        new Set(
-          membersOn(cluster, node)
-            .flatMap(portsOf)
-            .map(({ port }) => port),
-        ),
-    );
+    const portsOn = memoize((node: Node) => new Set(portsOfAll(membersOn(cluster, node)).map(({ port }) => port)));
     for (const group of groups.values()) {
       const [[first, second]] = group;
       const { key, port } = second;
@@ -67,7 +59,8 @@ framework marathon on m[1..2] { http_port = 5050 }
 
 /** Services of the operating system can be switched off, and the cluster file doesn't say so. */
 function* clashesWithSystem({ members, target }: Role): Generator<Finding> {
-  const clashes = members.flatMap((member) =>
+  const exposed = members.filter(({ node }) => node.platform.ports !== undefined);
+  const clashes = exposed.flatMap((member) =>
     (member.node.platform.ports ?? []).flatMap((system) => {
       const { port, address } = system;
       const own = portsOf(member).find((each) => each.port === port && (each.address ?? address) === address);
@@ -92,12 +85,14 @@ function* clashesWithSystem({ members, target }: Role): Generator<Finding> {
 }
 
 /** Each port that is used twice. The one to report is the second: the written one, or the later one if both or neither were. */
-function clashesIn(members: readonly Member[]): readonly (readonly [Port, Port])[] {
-  return [...groupsOfSeveral(members.flatMap(portsOf), ({ port }) => port).values()].flatMap(([holder, ...others]) =>
-    others.map((port) =>
-      port.origin === "written" || holder.origin === "implied" ? ([holder, port] as const) : ([port, holder] as const),
-    ),
-  );
+function* clashesIn(cluster: Cluster): Generator<readonly [Port, Port]> {
+  for (const node of cluster.nodes) {
+    const ports = portsOfAll(membersOn(cluster, node));
+    for (const [holder, ...others] of groupsOfSeveral(ports, ({ port }) => port).values()) {
+      for (const port of others)
+        yield port.origin === "written" || holder.origin === "implied" ? [holder, port] : [port, holder];
+    }
+  }
 }
 
 function formatUse({ member, purpose, key, origin }: Port): string {

@@ -10,7 +10,7 @@ import { normalizePath } from "./directories.ts";
 /** By name and, because a machine keeps its address if the node is renamed, by address. */
 const lookup = memoize(({ nodes }: ClusterRecord) => ({
   byName: new Map(nodes.map((node) => [node.name, node])),
-  byAddress: new Map(nodes.flatMap((node) => (node.address === undefined ? [] : [[node.address, node] as const]))),
+  byAddress: new Map(nodes.map((node) => [node.address, node])),
 }));
 
 export function formerNode({ name, address }: Node, former: ClusterRecord): NodeRecord | undefined {
@@ -26,14 +26,10 @@ export function formerService(member: Member, former: ClusterRecord): ServiceRec
   const { target, instance } = member.role;
   const all = formerNode(member.node, former)?.services.filter(({ program }) => program === target.name) ?? [];
   const hasName = ({ name }: ServiceRecord): boolean => name === layoutOf(member)?.service.name;
+  if (instance === undefined && all.length === 1) return all[0];
   // Several, if nobody knows where the state is.
   const withState = all.filter((before) => movedState(member, before) === undefined);
-  return (
-    withState.find(hasName) ??
-    withState[0] ??
-    all.find(hasName) ??
-    (instance === undefined && all.length === 1 ? all[0] : undefined)
-  );
+  return withState.find(hasName) ?? withState[0] ?? all.find(hasName);
 }
 
 /** What the former service had for an option: its own value, or the default. */
@@ -46,7 +42,8 @@ export function movedState(member: Member, before: ServiceRecord) {
   const { stateDirectories, statePaths, rollout } = member.role.target;
   for (const option of [...stateDirectories, ...statePaths]) {
     // Some state has a directory of its own only if that is set, such as the transaction logs of ZooKeeper.
-    const names = [option, rollout.data?.[option]?.unset].flatMap((name) => name ?? []);
+    const instead = rollout.data?.[option]?.unset;
+    const names = instead === undefined ? [option] : [option, instead];
     if (names.some((name) => member.invalidOptions.has(name))) continue;
     const from = firstValue(names, (name) => formerValue(before, member, name));
     const to = firstValue(names, (name) => optionValue(member, name));

@@ -2,13 +2,13 @@
 import type { NumberRange } from "../catalog/types/ranges.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { memoize } from "../../support/memoize.ts";
-import { type Member, type Setting, membersOn, settingOf } from "../model/cluster.ts";
+import { membersOf, type Cluster, type Setting, membersOn, settingOf } from "../model/cluster.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import { type Span, partOf, spanText } from "../text/source.ts";
 import { declareCheck } from "./check.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { defaultOffer, offeredPorts, without } from "./offered-ports.ts";
-import { type Port, portsOf } from "../model/ports.ts";
+import { type Port, portsOfAll } from "../model/ports.ts";
 import { spanKey, isWritten } from "../model/spans.ts";
 
 export default declareCheck({
@@ -25,10 +25,8 @@ agents on a* {
 }`,
   good: ["5000..6000", "5000..5050, 5052..6000"],
   *run(cluster) {
-    const agents = cluster.agents.flatMap(({ members }) => members);
-    const clashes = agents.flatMap((agent) => clashesOf(agent, membersOn(cluster, agent.node).flatMap(portsOf)));
     // Report several ports in one range, or one port on many nodes, only once.
-    const groups = groupBy(clashes, ({ written, port, range }) =>
+    const groups = groupBy(clashesIn(cluster), ({ written, port, range }) =>
       written === undefined ? `${spanKey(port.span)} ${port.port}` : `${spanKey(written)} ${range.first}`,
     );
     for (const group of groups.values()) {
@@ -60,17 +58,19 @@ agents on a* {
   },
 });
 
-/** The ports of services on its node that an agent offers, and the range with each. */
-function clashesOf(agent: Member, ports: readonly Port[]) {
-  if (agent.invalidOptions.has("resources")) return [];
-  const setting = settingOf(agent, "resources");
-  const ranges = setting === undefined ? defaultOffer : rangesIn(setting);
-  return ports.flatMap((port) => {
-    const range = ranges.find(({ first, last }) => first <= port.port && port.port <= last);
-    if (range === undefined) return [];
-    const written = isWritten(setting) && ranges !== defaultOffer ? rangeSpan(setting, range) : undefined;
-    return [{ agent, port, range, written }];
-  });
+/** The ports of services that an agent on their node offers, and the range with each. */
+function* clashesIn(cluster: Cluster) {
+  for (const agent of membersOf(cluster.agents)) {
+    if (agent.invalidOptions.has("resources")) continue;
+    const setting = settingOf(agent, "resources");
+    const ranges = setting === undefined ? defaultOffer : rangesIn(setting);
+    for (const port of portsOfAll(membersOn(cluster, agent.node))) {
+      const range = ranges.find(({ first, last }) => first <= port.port && port.port <= last);
+      if (range === undefined) continue;
+      const written = isWritten(setting) && ranges !== defaultOffer ? rangeSpan(setting, range) : undefined;
+      yield { agent, port, range, written };
+    }
+  }
 }
 
 const rangesIn = memoize(offeredPorts);

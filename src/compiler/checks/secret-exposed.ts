@@ -42,7 +42,7 @@ framework chronos on m[1..2] { http_credentials = secret("env:OPERATOR") }
 function* shownSecrets(role: Role): Generator<Finding> {
   const { shows } = role.target.status;
   if (shows === undefined) return;
-  for (const [setting, member] of distinctSettings(role)) {
+  for (const { setting, member } of distinctSettings(role)) {
     const { secret, value, option } = setting;
     const isSecret = secret !== undefined || option.facts.sensitive === true;
     const isShown = isSecret && value.kind !== "content" && value.kind !== "zk" && !mayBePublic(setting);

@@ -3,6 +3,7 @@ import { formatList } from "../diagnostics/wording.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { declareCheck } from "./check.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { membersOf } from "../model/cluster.ts";
 
 export default declareCheck({
   code: "service-not-enabled",
@@ -14,7 +15,7 @@ cluster c { os = debian12  init = sysv }
         ^ enable the services once on each node`,
   good: ["  init = sysv", ""],
   *run({ roles, span }) {
-    const members = roles.flatMap((role) => role.members);
+    const members = membersOf(roles);
     const groups = groupBy(members, ({ init, initFlavour }) => init.flavours[initFlavour]?.enable);
     for (const [command, group] of groups) {
       const services = [...new Set(group.flatMap((member) => layoutOf(member)?.service.name ?? []))];

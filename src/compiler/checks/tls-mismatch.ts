@@ -1,11 +1,12 @@
 // tls-mismatch: agents or frameworks without TLS and masters that require it, or the other way round.
 import { formatList } from "../diagnostics/wording.ts";
-import { type Member, settingOf } from "../model/cluster.ts";
+import { type Member, type Role, settingOf } from "../model/cluster.ts";
 import { findEnabled, tlsVariablesOf } from "../model/libprocess-tls.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import type { Span } from "../text/source.ts";
 import { declareCheck } from "./check.ts";
 import { hasValue } from "../model/option-values.ts";
+import { memoize } from "../../support/memoize.ts";
 
 export default declareCheck({
   code: "tls-mismatch",
@@ -48,15 +49,19 @@ agents on a[1..2]`,
   *run({ masters, agents, frameworks }) {
     const master = masters?.members[0];
     if (masters === undefined || master === undefined) return;
+    const requiredBy = memoize(({ members }: Role) =>
+      members.map((member) => tlsOf(member, master)).filter((tls) => tls.at && !tls.isOptional),
+    );
     for (const role of [...agents, ...frameworks]) {
       for (const [strict, other] of [
         [masters, role],
         [role, masters],
       ] as const) {
-        const required = strict.members.map((member) => tlsOf(member, master)).find((tls) => tls.at && !tls.isOptional);
+        const required = requiredBy(strict).at(0);
+        if (required?.at === undefined) continue;
         const without = other.members.filter((member) => tlsOf(member, master).at === undefined);
         const [lacking] = without;
-        if (required?.at === undefined || lacking === undefined) continue;
+        if (lacking === undefined) continue;
         const nodes = without.length === other.members.length ? [] : nodeNames(without);
         const otherwise =
           required.optional === undefined

@@ -2,7 +2,7 @@
 import type { Member, Setting } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { programTitle } from "../model/role-title.ts";
-import { ifKnown, matches } from "../../support/secret.ts";
+import { isKnown, matches } from "../../support/secret.ts";
 import type { Alteration, Transport } from "../targets/target.ts";
 import { workingRelease } from "../model/abilities.ts";
 import { declareRoleCheck } from "./check.ts";
@@ -60,8 +60,6 @@ framework marathon on m[1..2] { framework_name = "long running" }
                                                  ^^^^^^^^^^^^^^ whitespace, \`*\`, \`?\` and \`[\` are not supported`,
   good: ["1.5.5", "1.5.10"],
   *checkRole(role) {
-    const mayBeAltered = ({ secret, text }: Setting): boolean =>
-      Object.values(changes).some(({ pattern }) => ifKnown(() => matches(secret ?? text, pattern)) === true);
     for (const { setting, member, transport } of passedSettings(role, mayBeAltered)) {
       const alteration = alterationOf(setting, transport);
       if (alteration === undefined) continue;
@@ -80,6 +78,16 @@ framework marathon on m[1..2] { framework_name = "long running" }
     }
   },
 });
+
+const anyChange = new RegExp(
+  Object.values(changes)
+    .map(({ pattern }) => pattern.source)
+    .join("|"),
+);
+
+function mayBeAltered({ secret, text }: Setting): boolean {
+  return isKnown(secret ?? text) && matches(secret ?? text, anyChange);
+}
 
 /** The first alteration that the value would suffer. */
 function alterationOf(

@@ -1,7 +1,7 @@
 // value-too-long: a value that exceeds the length of a command-line argument or environment variable.
-import type { Member, Setting } from "../model/cluster.ts";
+import type { Member } from "../model/cluster.ts";
 import { programTitle } from "../model/role-title.ts";
-import { byteLength, isKnown, type Text } from "../../support/secret.ts";
+import { byteLength, isKnown, isLongerThan, type Text } from "../../support/secret.ts";
 import type { Span } from "../text/source.ts";
 import { type Finding, declareRoleCheck } from "./check.ts";
 import { settingSpan, writtenKey } from "../model/spans.ts";
@@ -28,16 +28,20 @@ masters on m[1..3] { cluster = file("name.txt") }
       label: "longer than 128 KiB",
       help: "shorten it, or use the path of a file if the option accepts one",
     });
-    const isTooLong = ({ secret, text }: Setting): boolean =>
-      isKnown(secret ?? text) && byteLength(secret ?? text) > maxBytes;
-    for (const { setting, member, transport } of passedSettings(role, isTooLong)) {
+    for (const { setting, member, transport } of passedSettings(role, ({ secret, text }) =>
+      isTooLong(secret ?? text),
+    )) {
       if (transport.by === "file") continue;
       yield tooLong(settingSpan(setting, role), writtenKey(setting), setting.secret ?? setting.text, member);
     }
     for (const member of role.members) {
       for (const { name, text, keySpan } of member.environment) {
-        if (isKnown(text) && byteLength(text) > maxBytes) yield tooLong(keySpan, name, text, member);
+        if (isTooLong(text)) yield tooLong(keySpan, name, text, member);
       }
     }
   },
 });
+
+function isTooLong(text: Text): boolean {
+  return isKnown(text) && isLongerThan(text, maxBytes);
+}

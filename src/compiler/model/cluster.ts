@@ -173,12 +173,19 @@ export function membersOn(cluster: Cluster, node: Node): readonly Member[] {
   return membersByNode(cluster).get(node) ?? [];
 }
 
-const membersByNode = memoize(({ roles }: Cluster) =>
-  groupBy(
-    roles.flatMap((role) => role.members),
-    ({ node }) => node,
-  ),
-);
+/** The nodes where services can be in each other's way. */
+export function nodesWithSeveral(cluster: Cluster): readonly Node[] {
+  return cluster.nodes.filter((node) => membersOn(cluster, node).length > 1);
+}
+
+const membersByNode = memoize(({ roles }: Cluster) => groupBy(membersOf(roles), ({ node }) => node));
+
+/** The members of all these roles. `flatMap` takes ten times as long, and there can be thousands. */
+export function membersOf(roles: readonly Role[]): readonly Member[] {
+  const members: Member[] = [];
+  for (const role of roles) for (const member of role.members) members.push(member);
+  return members;
+}
 
 /** The member's setting of an option. */
 export function settingOf(member: Member, key: string): Setting | undefined {
@@ -187,7 +194,7 @@ export function settingOf(member: Member, key: string): Setting | undefined {
 
 /** All settings of a member, sorted by name (by code unit). */
 export function settingsOf({ settings }: Member): Setting[] {
-  return [...settings.keys()].sort().flatMap((key) => settings.get(key) ?? []);
+  return [...settings.values()].sort((left, right) => (left.option.name < right.option.name ? -1 : 1));
 }
 
 declare const checked: unique symbol;

@@ -5,7 +5,7 @@ import { settingOf, type Member, type Role, type Setting } from "./cluster.ts";
 import { optionOf } from "./effective-text.ts";
 import type { SettingSyntax } from "../syntax/syntax.ts";
 import type { Span } from "../text/source.ts";
-import { groupBy, type Group } from "../../support/group-by.ts";
+import type { Group } from "../../support/group-by.ts";
 import { isWritten, settingSpan, spanKey } from "./spans.ts";
 
 /** A setting, and the members that it applies to. */
@@ -29,21 +29,26 @@ export function settingGroups(
 ): readonly SettingGroup[] {
   // Checks ask for each option that they know. Most of these are not set.
   if (!members.some(({ settings }) => settings.has(key))) return [];
-  // Most members share their settings, so compute each key once.
-  const keys = new Map<Setting, string | undefined>();
-  const groups = groupBy(members, (member) => {
+  const groups = new Map<string, SettingGroup>();
+  // Most members share their settings.
+  const groupOf = new Map<Setting, SettingGroup>();
+  for (const member of members) {
     const setting = settingOf(member, key);
-    if (setting === undefined) return undefined;
-    if (!keys.has(setting)) {
-      const isRelevant = which === "all" || isWritten(setting);
-      keys.set(setting, isRelevant ? `${spanKey(settingSpan(setting, member.role))}=${setting.text}` : undefined);
+    if (setting === undefined || (which === "written" && !isWritten(setting))) continue;
+    const known = groupOf.get(setting);
+    if (known !== undefined) {
+      known.members.push(member);
+      continue;
     }
-    return keys.get(setting);
-  });
-  return [...groups.values()].flatMap((group) => {
-    const setting = settingOf(group[0], key);
-    return setting === undefined ? [] : [{ setting, members: group, span: settingSpan(setting, group[0].role) }];
-  });
+    const span = settingSpan(setting, member.role);
+    const name = `${spanKey(span)}=${setting.text}`;
+    const other = groups.get(name);
+    other?.members.push(member);
+    const group = other ?? { setting, members: [member], span };
+    groups.set(name, group);
+    groupOf.set(setting, group);
+  }
+  return [...groups.values()];
 }
 
 /** `key = value` in a role's own block, for settings of mesosc that are not in the model (`ids`, `peerPort`). */

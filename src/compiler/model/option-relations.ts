@@ -1,13 +1,14 @@
 // Evaluates what the data says about an option beside others: conflicts, requirements, and settings that do nothing.
 import { ownCondition, type Conditional } from "../catalog/condition.ts";
 import type { OptionFacts } from "../catalog/option.ts";
-import { memoizeByText } from "../../support/memoize.ts";
+import { memoize, memoizeByText } from "../../support/memoize.ts";
 import type { Member, Role, Setting } from "./cluster.ts";
 import { applies } from "./conditions.ts";
 import { wordOf } from "./option-values.ts";
 import { isPassed } from "./secret-settings.ts";
 import type { ProgramTarget } from "../targets/target.ts";
 import { isWritten } from "./spans.ts";
+import { distinctSettings } from "./transport.ts";
 
 /** The options for which the data of the program says `fact`. Those are few, and a cluster can have thousands of roles. */
 export const optionsWith: (target: ProgramTarget, fact: keyof OptionFacts) => readonly OptionFacts[] = memoizeByText(
@@ -15,13 +16,34 @@ export const optionsWith: (target: ProgramTarget, fact: keyof OptionFacts) => re
     [...target.options.values()].filter((facts) => facts[fact as keyof OptionFacts] !== undefined),
 );
 
+/** The same for the options that a member of the role has a setting for. They are even fewer. */
+export function keysWith(role: Role, fact: keyof OptionFacts): readonly string[] {
+  const keys: string[] = [];
+  for (const { option } of optionsSetIn(role).values()) if (option.facts[fact] !== undefined) keys.push(option.name);
+  return keys;
+}
+
+/** Whether the cluster file sets the option for a member of the role. */
+export function isWrittenIn(role: Role, key: string): boolean {
+  return isWritten(optionsSetIn(role).get(key));
+}
+
+/** One of the settings of each option: a written one, if there is any. */
+const optionsSetIn = memoize((role: Role): ReadonlyMap<string, Setting> => {
+  const options = new Map<string, Setting>();
+  for (const { setting } of distinctSettings(role)) {
+    if (!isWritten(options.get(setting.option.name))) options.set(setting.option.name, setting);
+  }
+  return options;
+});
+
 /** The relations that apply to a role's members because of a setting, whether they are satisfied or not. */
 export function* relationsOf(role: Role, kind: "conflicts" | "requires") {
-  for (const member of role.members) {
-    for (const setting of member.settings.values()) {
-      const relations = setting.option.facts[kind];
-      if (relations === undefined || !isPassed(setting) || isIneffective(setting, member)) continue;
-      for (const relation of relations)
+  for (const key of keysWith(role, kind)) {
+    for (const member of role.members) {
+      const setting = member.settings.get(key);
+      if (setting === undefined || !isPassed(setting) || isIneffective(setting, member)) continue;
+      for (const relation of setting.option.facts[kind] ?? [])
         if (applies(relation, member, setting)) yield { member, setting, relation, word: wordIn(relation, setting) };
     }
   }

@@ -38,35 +38,43 @@ const betweenMembers: readonly PortFacts[] = [
   { setting: "electionPort", purpose: "elections" },
 ];
 
-export function portsOf(member: Member): readonly Port[] {
+export const portsOf = memoize((member: Member): readonly Port[] => {
   const { role } = member;
-  const server = serversOf(role).get(member);
-  const alone = role.kind !== "ensemble" || role.servers.length < 2;
-  return [...role.target.ports, ...(alone ? [] : betweenMembers)].flatMap((facts): Port[] => {
-    // An invalid value was reported; the intended port is unknown.
-    if (member.invalidOptions.has(facts.setting) || !applies(facts, member)) return [];
-    const outside = outsideOptions(member, facts.setting);
-    const text = effectiveText(member, facts.setting) ?? outside?.text ?? facts.fallback;
-    const port = portOfServer(server, facts.setting) ?? Number(text);
-    // 0 means any free port, or disables the service.
-    if (!Number.isInteger(port) || port <= 0) return [];
-    const setting = settingOf(member, facts.setting);
-    const own = blockSetting(role, facts.setting)?.value?.span;
-    const written = isWritten(setting) ? setting.valueSpan : (own ?? outside?.span);
-    const address = facts.address && effectiveText(member, facts.address);
-    return [
-      {
-        member,
-        port,
-        address: address === undefined || isWildcard(address) ? undefined : address,
-        purpose: facts.purpose,
-        page: facts.page,
-        key: facts.setting,
-        origin: written === undefined ? "implied" : "written",
-        span: written ?? role.span,
-      },
-    ];
-  });
+  const hasPeers = role.kind === "ensemble" && role.servers.length > 1;
+  const all = hasPeers ? [...role.target.ports, ...betweenMembers] : role.target.ports;
+  return all.map((facts) => portFor(facts, member)).filter((port) => port !== undefined);
+});
+
+/** The ports of several members, such as all on one node. */
+export function portsOfAll(members: readonly Member[]): readonly Port[] {
+  const ports: Port[] = [];
+  for (const member of members) ports.push(...portsOf(member));
+  return ports;
+}
+
+/** Undefined if the member doesn't open it. */
+function portFor(facts: PortFacts, member: Member): Port | undefined {
+  const { role } = member;
+  const key = facts.setting;
+  // An invalid value was reported; the intended port is unknown.
+  if (member.invalidOptions.has(key) || !applies(facts, member)) return undefined;
+  const outside = outsideOptions(member, key);
+  const port = portOfServer(member, key) ?? Number(effectiveText(member, key) ?? outside?.text ?? facts.fallback);
+  // 0 means any free port, or disables the service.
+  if (!Number.isInteger(port) || port <= 0) return undefined;
+  const setting = settingOf(member, key);
+  const written = isWritten(setting) ? setting.valueSpan : (blockSetting(role, key)?.value?.span ?? outside?.span);
+  const address = facts.address && effectiveText(member, facts.address);
+  return {
+    member,
+    port,
+    address: address === undefined || isWildcard(address) ? undefined : address,
+    purpose: facts.purpose,
+    page: facts.page,
+    key,
+    origin: written === undefined ? "implied" : "written",
+    span: written ?? role.span,
+  };
 }
 
 /** A port that isn't set by an option, but by an environment variable or a Java property. */
@@ -84,6 +92,6 @@ function outsideOptions({ environment, jvm }: Member, name: string): { text: str
   return { text, span: partOf(span, at + start.length, at + start.length + text.length) };
 }
 
-function portOfServer(server: EnsembleServer | undefined, key: string): number | undefined {
-  return key === "peerPort" || key === "electionPort" ? server?.[key] : undefined;
+function portOfServer(member: Member, key: string): number | undefined {
+  return key === "peerPort" || key === "electionPort" ? serversOf(member.role).get(member)?.[key] : undefined;
 }

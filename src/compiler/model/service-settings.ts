@@ -4,6 +4,7 @@ import { parseDuration } from "../catalog/types/amount.ts";
 import type { Text } from "../../support/secret.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
+import { memoizeText } from "../../support/memoize.ts";
 
 export interface ServiceLimits {
   /** The number of files that it may have open. */
@@ -30,10 +31,10 @@ function numberOf(member: Member, key: string): number {
   return value?.kind === "duration" ? Math.ceil(value.milliseconds / 1000) : defaultOf(key);
 }
 
-function defaultOf(key: string): number {
+const defaultOf = memoizeText((key): number => {
   const value = language.service.find(({ name }) => name === key)?.default[0]?.value;
   return typeof value === "number" ? value : (parseDuration(value ?? "") ?? 0) / 1000;
-}
+});
 
 /** The account that runs the service. */
 export function accountOf({ user }: Member, { service }: LayoutFacts): string {

@@ -9,24 +9,33 @@ import { groupBy } from "../../support/group-by.ts";
 
 /** The settings that `isRelevant` selects, with the way each reaches its program. */
 export function* passedSettings(role: Role, isRelevant: (setting: Setting) => boolean) {
-  for (const [setting, member] of distinctSettings(role)) {
-    if (!isRelevant(setting)) continue;
+  for (const { setting, member } of distinctSettings(role).filter((each) => isRelevant(each.setting))) {
     const transport = transportOf(setting, member);
     if (transport !== undefined) yield { setting, member, transport };
   }
 }
 
+interface MemberSetting {
+  readonly setting: Setting;
+  readonly member: Member;
+}
+
 /** Each setting once for every release and packaging that members with it have. */
-export const distinctSettings = memoize(({ members }: Role): readonly (readonly [Setting, Member])[] =>
-  [...groupBy(members, ({ packaging, release }) => `${packaging} ${release}`).values()].flatMap((group) => {
+export const distinctSettings = memoize(({ members }: Role): readonly MemberSetting[] => {
+  const distinct: MemberSetting[] = [];
+  for (const group of groupBy(members, ({ packaging, release }) => `${packaging} ${release}`).values()) {
     // Most settings are shared by many members.
-    const settings = new Map<Setting, Member>();
+    const seen = new Set<Setting>();
     for (const member of group) {
-      for (const setting of member.settings.values()) if (!settings.has(setting)) settings.set(setting, member);
+      for (const setting of member.settings.values()) {
+        if (seen.has(setting)) continue;
+        seen.add(setting);
+        distinct.push({ setting, member });
+      }
     }
-    return [...settings];
-  }),
-);
+  }
+  return distinct;
+});
 
 /** Undefined if the value arrives unchanged in a file, or if the program only gets the path of a file with the content. */
 export function transportOf(setting: Setting, member: Member): Transport | undefined {

@@ -34,23 +34,20 @@ export function derivationOf(role: Role, key: string): DerivedValue | undefined 
 }
 
 /** The uses of a role, in the order of its members. A URL that nobody knows is left out. */
-export const zkUses = memoize((role: Role): readonly ZkUse[] =>
-  Object.keys(role.target.derived).flatMap((key) => {
+export const zkUses = memoize((role: Role): readonly ZkUse[] => {
+  const uses: ZkUse[] = [];
+  for (const key of Object.keys(role.target.derived)) {
     const derivation = derivationOf(role, key);
     const purpose = derivation === undefined ? undefined : purposes[derivation];
-    if (derivation === undefined || purpose === undefined) return [];
-    const known = settingGroups(role.members, key, "all").filter(({ setting }) => !isUnknown(setting.value));
-    return known.map(({ setting, members }) => ({
-      role,
-      key,
-      purpose,
-      setting,
-      members,
-      servers: derivation !== "own-zk-path" && setting.value.kind === "zk" ? setting.value.servers : undefined,
-      path: pathOf(setting, derivation),
-    }));
-  }),
-);
+    if (derivation === undefined || purpose === undefined) continue;
+    for (const { setting, members } of settingGroups(role.members, key, "all")) {
+      if (isUnknown(setting.value)) continue;
+      const servers = derivation !== "own-zk-path" && setting.value.kind === "zk" ? setting.value.servers : undefined;
+      uses.push({ role, key, purpose, setting, members, servers, path: pathOf(setting, derivation) });
+    }
+  }
+  return uses;
+});
 
 function pathOf({ value, text }: Setting, derivation: DerivedValue): string | undefined {
   if (derivation === "own-zk-path") return text.replace(/\/$/, "");
