@@ -5,9 +5,9 @@ import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Role } from "../model/cluster.ts";
 import { roleTitle } from "../model/role-title.ts";
-import type { DeclarationSyntax, FileSyntax, WordSyntax } from "../syntax/syntax.ts";
+import type { FileSyntax, WordSyntax } from "../syntax/syntax.ts";
 import { visit } from "../syntax/walk.ts";
-import type { Span } from "../text/source.ts";
+import { spanText, type Span } from "../text/source.ts";
 import unusedDeclaration from "./codes/unused-declaration.ts";
 import type { Declarations } from "./names/declarations.ts";
 import type { Findings } from "./names/findings.ts";
@@ -21,14 +21,15 @@ export function collectUses(files: readonly FileSyntax[]): ReadonlyMap<string, r
   return merge(files.map(usesInFile));
 }
 
-const usesInFile = memoize(({ declarations }: FileSyntax) => merge(declarations.map(usesIn)));
-
-const usesIn = memoize((declaration: DeclarationSyntax): ReadonlyMap<string, readonly Span[]> => {
+const usesInFile = memoize(({ declarations }: FileSyntax): ReadonlyMap<string, readonly Span[]> => {
   const uses = new Map<string, Span[]>();
-  visit(declaration, (syntax) => {
-    if (syntax.kind === "let-reference") add(uses, syntax.name, [nameIn(syntax)]);
-    if (syntax.kind === "interpolation") add(uses, syntax.path, [nameIn(syntax)]);
-  });
+  for (const declaration of declarations) {
+    if (!spanText(declaration.span).includes("$")) continue;
+    visit(declaration, (syntax) => {
+      if (syntax.kind === "let-reference") add(uses, syntax.name, [nameIn(syntax)]);
+      if (syntax.kind === "interpolation") add(uses, syntax.path, [nameIn(syntax)]);
+    });
+  }
   return uses;
 });
 
@@ -56,7 +57,9 @@ export function reportUnused(
     const message = `unused ${what === "let" ? "variable" : what} \`${text}\``;
     report(diagnose(unusedDeclaration, span, { what, message, label: "unused" }));
   };
-  const targets = new Set(references.map(({ target }) => target));
+  const targets = new Set(
+    references.filter(({ kind }) => kind === "let" || kind === "group").map(({ target }) => target),
+  );
   for (const { name } of declarations.lets.values()) if (name && !targets.has(name.span)) unused(name, "let");
   for (const { name } of declarations.groups.values()) if (name && !targets.has(name.span)) unused(name, "group");
   const used = references.filter(({ kind }) => kind === "ensemble").map(({ target }) => target);

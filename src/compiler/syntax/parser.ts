@@ -75,7 +75,7 @@ export class MesosParser extends Recovery {
     ]);
     this.ACTION(() => {
       const errors = this.problems.slice(before);
-      for (const declaration of [found].flat()) {
+      for (const declaration of "kind" in found ? [found] : found) {
         const block = "block" in declaration ? declaration.block?.span : undefined;
         const hasError = errors.some(({ span }) => block === undefined || !isWithin(span, block));
         declarations.push(hasError ? { ...declaration, hasError } : declaration);

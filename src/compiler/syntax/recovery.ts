@@ -158,7 +158,7 @@ export class Recovery extends EmbeddedActionsParser {
     makeWord(token);
     const text = this.tookComma() ? token.image.slice(0, -1) : token.image;
     const word = { kind: "word", text, span: this.since(token) } as const;
-    const isOpen = text.lastIndexOf("[") > text.lastIndexOf("]");
+    const isOpen = text.includes("[") && text.lastIndexOf("[") > text.lastIndexOf("]");
     if (isOpen) this.missing("`]`", word);
     const isClosed = this.isNext(t.RightBracket) && this.isJoined();
     return (this.dropUnopened("line") && isClosed) || isOpen ? { ...word, hasError: true } : word;

@@ -1,8 +1,9 @@
 // Collects what linking finds: each problem and each reference once, however many nodes they concern.
 import type { Report } from "../../catalog/value-type.ts";
 import type { Diagnostic } from "../../diagnostics/code.ts";
-import type { Source } from "../../text/source.ts";
+import type { Source, Span } from "../../text/source.ts";
 import type { Reference } from "./references.ts";
+import { memoize } from "../../../support/memoize.ts";
 
 export interface Findings {
   readonly report: Report;
@@ -17,6 +18,7 @@ export function collectFindings(): Findings {
   const diagnostics: Diagnostic[] = [];
   const references: Reference[] = [];
   const isNew = createFilter();
+  const targetsAt = memoize((_: Source) => new Map<number, Set<Span>>());
   return {
     diagnostics,
     references,
@@ -26,7 +28,11 @@ export function collectFindings(): Findings {
     },
     note(reference) {
       const { span, target } = reference;
-      if (isNew(span.source, `${span.start} ${target.source.uri} ${target.start}`)) references.push(reference);
+      const starts = targetsAt(span.source);
+      const targets = starts.get(span.start) ?? new Set<Span>();
+      if (targets.has(target)) return;
+      starts.set(span.start, targets.add(target));
+      references.push(reference);
     },
   };
 }

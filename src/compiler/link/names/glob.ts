@@ -9,7 +9,8 @@ export function isGlob(text: string): boolean {
 export function compileGlob(text: string): (name: string) => boolean {
   const pattern = text.replace(/\*+/g, "*");
   const least = pattern.replaceAll("*", "").length;
-  return (name) => name.length >= least && matches(pattern, name);
+  const [start = ""] = pattern.split(/[*?]/);
+  return (name) => name.length >= least && name.startsWith(start) && matches(pattern, name);
 }
 
 function matches(pattern: string, name: string): boolean {

@@ -1,8 +1,14 @@
 // Names of nodes in the order and the form that people expect.
 import { collapseRanges } from "./collapse-ranges.ts";
 
+/** Made when it is needed: that takes a tenth of a short command's time. */
+let collator: Intl.Collator | undefined;
+
 /** `zk2` before `zk10`. */
-export const compareNames = new Intl.Collator("en", { numeric: true }).compare;
+export function compareNames(left: string, right: string): number {
+  collator ??= new Intl.Collator("en", { numeric: true });
+  return collator.compare(left, right);
+}
 
 /** `m[1..3], x`: each name once, in order. */
 export function joinNames(names: readonly string[]): string {

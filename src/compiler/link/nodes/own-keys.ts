@@ -4,7 +4,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import unknownSetting from "../codes/unknown-setting.ts";
-import type { Block } from "../values/blocks.ts";
+import type { Block, Entry } from "../values/blocks.ts";
 import { languageNames, languageSetting } from "../values/language-settings.ts";
 
 /** Short names are similar by chance: `unit` isn't a misspelt `init`. */
@@ -12,7 +12,8 @@ const minLength = 5;
 
 /** `uses` has the paths of all interpolations: where `${node.packging}` is used, the key is meant. */
 export function checkOwnKeys(blocks: Iterable<Block>, uses: { has(path: string): boolean }, report: Report): void {
-  const all = [...blocks].flatMap(({ settings }) => [...settings.values()]);
+  const all: Entry[] = [];
+  for (const { settings } of blocks) for (const entry of settings.values()) all.push(entry);
   const known = languageNames("node");
   for (const [key, entries] of groupBy(all, (entry) => entry.key)) {
     const isHead = key === "name" || key === "address";

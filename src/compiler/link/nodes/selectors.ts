@@ -71,12 +71,14 @@ export function createSelectors(
   }
 
   function selectTerms(terms: readonly WordSyntax[], trail: readonly string[]): Selection {
-    const selected = terms.map((term) => selectTerm(term, trail));
     const nodes = new Map<NodeDraft, SelectedNode>();
-    for (const node of selected.flatMap((selection) => selection.nodes)) {
-      if (!nodes.has(node.draft)) nodes.set(node.draft, node);
+    let isValid = true;
+    for (const term of terms) {
+      const selection = selectTerm(term, trail);
+      isValid &&= selection.isValid;
+      for (const node of selection.nodes) if (!nodes.has(node.draft)) nodes.set(node.draft, node);
     }
-    return { nodes: [...nodes.values()], isValid: selected.every(({ isValid }) => isValid) };
+    return { nodes: [...nodes.values()], isValid };
   }
 
   function selectTerm(term: WordSyntax, trail: readonly string[]): Selection {
@@ -102,7 +104,10 @@ export function createSelectors(
       return nothing;
     }
     const globs = patterns.map(compileGlob);
-    const drafts = [...nodes.drafts.values()].filter(({ node }) => globs.some((glob) => glob(node.name)));
+    const drafts: NodeDraft[] = [];
+    nodes.drafts.forEach((draft, name) => {
+      if (globs.some((glob) => glob(name))) drafts.push(draft);
+    });
     noteNodes(term, drafts);
     const isComplete = !patterns.some(nodes.matchesRefused);
     if (drafts.length === 0 && isComplete) {

@@ -1,5 +1,5 @@
 // Which options the blocks of a role set, by whatever name.
-import type { Datum } from "../../catalog/datum.ts";
+import type { Datum, DatumEntry } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import type { Release } from "../../catalog/release.ts";
 import { readValue } from "../../catalog/types.ts";
@@ -13,7 +13,7 @@ import { optionAreas, type Entry } from "../values/blocks.ts";
 import { languageSetting } from "../values/language-settings.ts";
 import { makeSetting, readSetting, reportLiteralSecrets, type Interpret } from "../values/read-setting.ts";
 import { isEnsemblePath, readEnsemblePath, readZk, zkPart } from "../values/zk.ts";
-import type { EffectiveSection, EffectiveSettings } from "./cascade.ts";
+import type { EffectiveEntry, EffectiveSection, EffectiveSettings } from "./cascade.ts";
 import { diagnoseDeprecated, diagnoseUnknown } from "./check-key.ts";
 import type { RoleContext, SettingSource } from "./context.ts";
 import { derivationsIn, isZkPart } from "./derive.ts";
@@ -45,8 +45,8 @@ export function assignOptions(
     }
   };
   for (const { entry, depth } of settings.values()) {
-    for (const { option, interpret } of optionsOf(entry, release, context)) {
-      add({ ...sourceOf(entry, option, interpret, context), depth, keySpan: entry.keySpan });
+    for (const assignment of optionsOf(entry, release, context)) {
+      add(assignEntry({ entry, depth }, assignment, context));
     }
   }
   for (const { entry, depth } of settings.values()) {
@@ -124,11 +124,17 @@ function readMaster(option: Option, context: RoleContext): Interpret {
       : readValue(datum, option, complain);
 }
 
-function sourceOf(entry: Entry, option: Option, interpret: Interpret | undefined, context: RoleContext): SettingSource {
+function assignEntry(
+  { entry, depth }: EffectiveEntry,
+  { option, interpret }: Assignment,
+  context: RoleContext,
+): AssignedOption {
   const { resolver } = context;
   const isPerNode = resolver.dependsOnNode(entry.value);
   return {
     option,
+    depth,
+    keySpan: entry.keySpan,
     isPerNode,
     read(node, tick) {
       const view = isPerNode ? viewOf(node, resolver) : undefined;
@@ -150,10 +156,11 @@ function assignSection(section: EffectiveSection, option: Option, context: RoleC
     isPerNode,
     read(node, tick) {
       const view = isPerNode ? viewOf(node, resolver) : undefined;
-      const data = entries.flatMap((entry) => {
+      const data: DatumEntry[] = [];
+      for (const entry of entries) {
         const value = resolver.datum(entry.value, view);
-        return value === undefined ? [] : [{ key: entry.key, keySpan: entry.keySpan, value }];
-      });
+        if (value !== undefined) data.push({ key: entry.key, keySpan: entry.keySpan, value });
+      }
       const isBegun = entries.length === 0 && !spanText(span).endsWith("}");
       if (data.length < entries.length || isBegun) return "invalid";
       const map: Datum = { kind: "map", entries: data, span };

@@ -22,6 +22,7 @@ import { languageOption, levelNames } from "../values/language-settings.ts";
 import { readSetting } from "../values/read-setting.ts";
 import { entriesOfLevels, type EffectiveSettings } from "./cascade.ts";
 import { unknownRelease } from "./releases.ts";
+import { memoize, memoizeByText } from "../../../support/memoize.ts";
 
 /** A service whose deployment is read. */
 interface Service {
@@ -63,7 +64,7 @@ export function createDeploymentReader(
 
 /** What the cluster's or a node's block says about deployments. */
 function entriesIn({ settings, sections }: Block): readonly Entry[] {
-  if (settings.size + sections.size === 0) return [];
+  if (sections.size === 0 && !levelNames.some((key) => settings.has(key))) return [];
   const versions = sections.get("versions")?.entries.values() ?? [];
   return [...levelNames.flatMap((key) => settings.get(key) ?? []), ...versions];
 }
@@ -97,12 +98,11 @@ function written(
   knows?: (program: ProgramTarget, text: string) => boolean,
 ): Written | undefined {
   const { target, settings, node, context } = service;
-  const others = knows === undefined ? [] : [...context.targets.programs.values()];
   for (const { level, entry } of entriesOfLevels(key, target.program, settings, node, context)) {
     const found = readText(entry, key, service);
     const isForAll = level !== "role" && entry.area !== "versions";
     const isKnown = (program: ProgramTarget): boolean => knows?.(program, found?.value ?? "") === true;
-    if (!isForAll || isKnown(target) || !others.some(isKnown)) return found;
+    if (!isForAll || isKnown(target) || ![...context.targets.programs.values()].some(isKnown)) return found;
   }
   return undefined;
 }
@@ -207,12 +207,18 @@ function packagingsIn(target: ProgramTarget, release: Release, platform: Platfor
 }
 
 function defaultPackaging(target: ProgramTarget, platform: Platform, release: Release): Found<string> {
-  const usual = target.defaultPackaging[platform.family] ?? target.defaultPackaging["*"];
-  const available = packagingsIn(target, release, platform);
-  const value = usual !== undefined && available.includes(usual) ? usual : (available[0] ?? usual ?? "");
-  const how = `mesosc's default packaging of ${target.title} on ${platform.name}`;
-  return { value, origin: { kind: "default", how } };
+  return defaultPackagings(target)(platform, release);
 }
+
+const defaultPackagings = memoize((target: ProgramTarget) =>
+  memoizeByText((platform: Platform, release: Release): Found<string> => {
+    const usual = target.defaultPackaging[platform.family] ?? target.defaultPackaging["*"];
+    const available = packagingsIn(target, release, platform);
+    const value = usual !== undefined && available.includes(usual) ? usual : (available[0] ?? usual ?? "");
+    const how = `mesosc's default packaging of ${target.title} on ${platform.name}`;
+    return { value, origin: { kind: "default", how } };
+  }),
+);
 
 /** The init system in the platform's flavour. */
 function initOf(service: Service): Pick<Deployment, "init" | "initFlavour"> {

@@ -4,14 +4,14 @@ import { inEra, type Release } from "../../catalog/release.ts";
 import { readText } from "../../catalog/types.ts";
 import type { Value } from "../../catalog/value.ts";
 import { pluralize } from "../../diagnostics/wording.ts";
-import { memoize } from "../../../support/memoize.ts";
+import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import type { Setting } from "../../model/cluster.ts";
 import { instanceSuffix } from "../../model/layout-of.ts";
 import { findEnabled, tlsVariablesIn } from "../../model/libprocess-tls.ts";
 import { majority } from "../../model/majority.ts";
 import type { Origin } from "../../model/origin.ts";
 import type { DerivedValue } from "../../targets/derived-value.ts";
-import type { Platform } from "../../targets/target.ts";
+import type { Platform, ProgramTarget } from "../../targets/target.ts";
 import type { Span } from "../../text/source.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
 import { makeSetting } from "../values/read-setting.ts";
@@ -36,17 +36,32 @@ type Assigned = ReadonlyMap<string, { readonly keySpan: Span }>;
 
 /** The derivations of a target for the options that a release has. */
 export function derivationsIn(release: Release, { target, instance }: RoleContext): readonly Derivation[] {
-  return Object.entries(target.derived).flatMap(([name, derivation]): readonly Derivation[] => {
+  const { first, further } = derivationsByInstance(target, release);
+  return instance === undefined ? first : further;
+}
+
+const derivationsByInstance = memoizeByText((target: ProgramTarget, release: Release) => ({
+  first: findDerivations(target, release, "first"),
+  further: findDerivations(target, release, "further"),
+}));
+
+function findDerivations(target: ProgramTarget, release: Release, instance: "first" | "further"): Derivation[] {
+  const derivations: Derivation[] = [];
+  for (const [name, derivation] of Object.entries(target.derived)) {
     const option = findOption(target, release, name);
-    if (option?.name !== name) return [];
-    if (typeof derivation === "string") return [{ option, from: derivation, unless: [] }];
+    if (option?.name !== name) continue;
+    if (typeof derivation === "string") {
+      derivations.push({ option, from: derivation, with: undefined, unless: [] });
+      continue;
+    }
     const { with: other, unless = [] } = derivation;
-    const isFurther = derivation.for !== undefined && instance !== undefined;
+    const isFurther = derivation.for !== undefined && instance === "further";
     const isForOthers = derivation.for === undefined || other !== undefined;
-    if (!inEra(derivation, release) || !(isFurther || isForOthers)) return [];
+    if (!inEra(derivation, release) || !(isFurther || isForOthers)) continue;
     const from = "from" in derivation ? derivation.from : { value: derivation.value };
-    return [{ option, from, with: isFurther ? undefined : other, unless }];
-  });
+    derivations.push({ option, from, with: isFurther ? undefined : other, unless });
+  }
+  return derivations;
 }
 
 /** Sources for the options that aren't `assigned`. */
@@ -57,7 +72,7 @@ export function deriveOptions(
   context: RoleContext,
 ): readonly SettingSource[] {
   return derivationsIn(release, context)
-    .filter(({ option, unless }) => ![option.name, ...unless].some((name) => assigned.has(name)))
+    .filter(({ option, unless }) => !assigned.has(option.name) && !unless.some((name) => assigned.has(name)))
     .filter(({ with: other }) => other === undefined || assigned.has(other))
     .map(({ option, from, with: other }): SettingSource => {
       if (from === "tls-variables") return passTlsVariables(option, effective, release, context);
@@ -98,6 +113,7 @@ function passTlsVariables(
     option,
     isPerNode,
     read(node, tick) {
+      if (entries.length === 0) return undefined;
       const variables = readEnvironment(entries, isPerNode ? viewOf(node, resolver) : undefined, context);
       const known = tlsVariablesIn(target, release);
       const enabled = findEnabled(variables, known);

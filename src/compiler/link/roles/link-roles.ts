@@ -30,7 +30,8 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const known = new Map<string, KnownEnsemble>();
   const ensembles: Ensemble[] = [];
   const none = { instance: undefined, masters: undefined, mastersZk: () => undefined, defaultZk: () => undefined };
-  const common = { ...context, ...none, ensembles: known, mastersPath: defaultMastersPath };
+  const shared = { ...context, ensembles: known };
+  const common = { ...shared, ...none, mastersPath: defaultMastersPath };
   const originals: Originals = new Map(
     declarations.ensembles.flatMap((syntax) =>
       syntax.name === undefined || isAlias(syntax) ? [] : [[syntax.name.text, syntax.name.span]],
@@ -67,14 +68,15 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const { masters, zk: mastersZk } = linkMasters();
 
   const contextOf = (role: RoleDraft, statePath: string): RoleContext => ({
-    ...common,
     target: role.target,
     instance: role.instance,
+    masters: undefined,
     statePath,
     mastersPath:
       mastersZk?.value.kind === "text" ? mastersZk.value.text : (mastersZk?.value.path ?? defaultMastersPath),
     mastersZk: () => zkDefaults.ofMasters(role, mastersZk),
     defaultZk: () => zkDefaults.ofEnsemble(role, statePath, mastersZk),
+    ...shared,
   });
 
   const agentDrafts = draftUnnamedFirst(

@@ -4,6 +4,7 @@ import { optionIn, type Option, type OptionFacts } from "../../catalog/option.ts
 import type { RoleKind } from "../../catalog/role-kind.ts";
 import type { ProgramTarget } from "../../targets/target.ts";
 import type { SectionArea } from "./blocks.ts";
+import { memoize } from "../../../support/memoize.ts";
 
 /** The kinds of blocks. */
 export type Place = "cluster" | "node" | RoleKind;
@@ -75,8 +76,8 @@ export const sectionsIn: Readonly<Record<Place, readonly SectionArea[]>> = {
 };
 
 /** The sections that a role can have with a program. Only programs with a file for it have `jvm`. */
-export function sectionsOf({ role, packagings }: ProgramTarget): readonly SectionArea[] {
+export const sectionsOf = memoize(({ role, packagings }: ProgramTarget): readonly SectionArea[] => {
   const files = Object.values(packagings).flatMap((layouts) => layouts.flatMap((layout) => layout.files));
   const runsOnJava = files.some(({ view = {} }) => Object.values(view).some((path) => path.startsWith("jvm.")));
   return sectionsIn[role].filter((area) => area !== "jvm" || runsOnJava);
-}
+});

@@ -1,6 +1,6 @@
 // Which values may differ from node to node: only those are read for each node.
 import { maxReferences } from "../../../support/limits.ts";
-import type { ValueSyntax } from "../../syntax/syntax.ts";
+import type { ValueSyntax, WordSyntax } from "../../syntax/syntax.ts";
 
 /** `definition` returns the value of a let. */
 export function createDependence(
@@ -9,6 +9,7 @@ export function createDependence(
   const depends = new Map<ValueSyntax, boolean>();
 
   function dependsOnNode(value: ValueSyntax, depth: number): boolean {
+    if (value.kind === "word") return false;
     const known = depends.get(value);
     if (known !== undefined) return known;
     // For lets that refer to themselves.
@@ -18,11 +19,9 @@ export function createDependence(
     return found;
   }
 
-  function looksAtNode(value: ValueSyntax, depth: number): boolean {
+  function looksAtNode(value: Exclude<ValueSyntax, WordSyntax>, depth: number): boolean {
     const within = (inner: ValueSyntax): boolean => dependsOnNode(inner, depth);
     switch (value.kind) {
-      case "word":
-        return false;
       case "string":
         return value.parts.some((part) => part.kind === "interpolation" && pathLooksAtNode(part.path, depth));
       case "let-reference":

@@ -91,7 +91,7 @@ function resolveWhole(value: ValueSyntax, node: NodeView | undefined, context: C
   // Alone, an interpolation is the value itself: with `heap = 2GB` at the node, `"${node.heap}"` is a size.
   const isAlone = value.kind === "string" && value.parts.length === 1 && value.parts[0]?.kind === "interpolation";
   const isWord = isAlone && datum?.kind === "string" && /^[\w.*?%+/-]+$/.test(datum.text);
-  return isWord ? { ...datum, kind: "word" } : datum;
+  return isWord ? { kind: "word", text: datum.text, span: datum.span } : datum;
 }
 
 function resolve(value: ValueSyntax, scope: Scope, context: Context): Datum | undefined {

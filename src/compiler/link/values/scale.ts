@@ -6,22 +6,22 @@ import { maxValueSize } from "../../../support/limits.ts";
 import { revealOutline } from "../../../support/secret.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 
-/** Returns the datum, or reports that it is too large. The parts of a list or map must have been measured before. */
+/** Returns the datum, or reports that it is too large. */
 export function createScale(report: Report): (datum: Datum) => Datum | undefined {
   const weights = new WeakMap<Datum, number>();
-  const weightOf = (datum: Datum): number => weights.get(datum) ?? 1;
   const sum = (parts: readonly Datum[]): number => parts.reduce((total, part) => total + weightOf(part), 1);
-  return (datum) => {
+
+  function weightOf(datum: Datum): number {
+    if (datum.kind === "word") return 1;
+    if (datum.kind !== "list" && datum.kind !== "map") return revealOutline(datum.text).length + 1;
     const weight =
-      datum.kind === "list"
-        ? sum(datum.items)
-        : datum.kind === "map"
-          ? sum(datum.entries.map(({ value }) => value))
-          : revealOutline(datum.text).length + 1;
-    if (weight <= maxValueSize) {
-      weights.set(datum, weight);
-      return datum;
-    }
+      weights.get(datum) ?? sum(datum.kind === "list" ? datum.items : datum.entries.map(({ value }) => value));
+    weights.set(datum, weight);
+    return weight;
+  }
+
+  return (datum) => {
+    if (weightOf(datum) <= maxValueSize) return datum;
     const data = { key: "value", found: "too large", range: `at most ${maxValueSize} characters` };
     return report(diagnose(outOfRange, datum.span, data));
   };
