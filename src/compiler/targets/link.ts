@@ -3,7 +3,6 @@ import type { MessageFacts } from "../catalog/message.ts";
 import type { OptionFacts } from "../catalog/option.ts";
 import type { Shape, Shapes } from "../catalog/shape.ts";
 import type { Source } from "../text/source.ts";
-import { inCurrentForm } from "./earlier-forms.ts";
 import type {
   ClientFacts,
   InitManifest,
@@ -16,14 +15,14 @@ import type {
 } from "./target.ts";
 import { isInitManifest, type OptionRow, type RawTarget, type RawTargets } from "./target-files.ts";
 
-/** The files must be valid, with options in their current form: they are built in, or `loadTargets` has seen to that. */
+/** The files must be valid, and in their current form: they are built in, or `loadTargets` has seen to that. */
 export function linkTargets(raw: RawTargets): Targets {
   const programs = new Map<string, ProgramTarget>();
   const inits = new Map<string, InitTarget>();
   const variables = new Map(raw.variables.map((source) => [variableSetName(source), linkVariables(source)]));
   const shapes = linkShapes(raw.shapes);
   for (const target of raw.targets) {
-    const manifest = inCurrentForm(JSON.parse(target.manifest.text)) as InitManifest | ProgramManifest;
+    const manifest = JSON.parse(target.manifest.text) as InitManifest | ProgramManifest;
     if (isInitManifest(manifest))
       inits.set(manifest.name, { ...manifest, templates: templatesOf(target), source: target.manifest });
     else programs.set(manifest.name, linkProgram(manifest, target, variables, shapes));
@@ -150,8 +149,8 @@ function linkOption(
   shapes: Shapes,
 ): OptionFacts {
   const { environment = prefix === undefined ? null : prefix + capitals(row.name) } = row;
-  if (environment === null) delete row.environment;
-  else row.environment = environment;
+  if (environment !== null) row.environment = environment;
+  else if (row.environment === null) delete row.environment;
   if (row.shape !== undefined || row.type === "resources") row.shapes = shapes;
   if ((fileUrls[row.name] ?? fileUrls["*"]) !== undefined) row.takesFileUrl = true;
   return row as OptionFacts;

@@ -3,10 +3,10 @@ import type { Disk } from "../../support/disk.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
 import targetInvalid from "./codes/target-invalid.ts";
-import { optionsInCurrentForm } from "./earlier-forms.ts";
+import { inCurrentForm, optionsInCurrentForm } from "./earlier-forms.ts";
 import { linkTargets } from "./link.ts";
 import type { Targets } from "./target.ts";
-import type { RawTargets } from "./target-files.ts";
+import type { RawTarget, RawTargets } from "./target-files.ts";
 
 export interface LoadedTargets {
   /** Without the targets that have errors. */
@@ -35,10 +35,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     const { valid, diagnostics: errors } = validateTargets(raw, existingTargets(targets, all.shapes));
     diagnostics.push(...errors);
     all = {
-      targets: [
-        ...all.targets,
-        ...valid.targets.map((target) => ({ ...target, options: target.options.map(withCurrentOptions) })),
-      ],
+      targets: [...all.targets, ...valid.targets.map(inTodaysForm)],
       platforms: [...all.platforms, ...valid.platforms],
       variables: [...all.variables, ...valid.variables.map(withCurrentOptions)],
       shapes: [...all.shapes, ...valid.shapes],
@@ -49,7 +46,15 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
   return { targets, diagnostics };
 }
 
-/** Only for people's own targets: to convert the built-in options would take a twentieth of a short command's time. */
+/** Only for people's own targets: to convert those that are built in would take a tenth of a short command's time. */
+function inTodaysForm(target: RawTarget): RawTarget {
+  return { ...target, manifest: withCurrentManifest(target.manifest), options: target.options.map(withCurrentOptions) };
+}
+
+function withCurrentManifest({ uri, name, text }: Source): Source {
+  return { uri, name, text: JSON.stringify(inCurrentForm(JSON.parse(text))) };
+}
+
 function withCurrentOptions({ uri, name, text }: Source): Source {
   return { uri, name, text: JSON.stringify(optionsInCurrentForm(JSON.parse(text))) };
 }
