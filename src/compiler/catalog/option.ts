@@ -317,7 +317,7 @@ export interface DefaultFacts {
 
 /** The option that stands for a numbered or named key: `authProvider.N` for `authProvider.1`. */
 export function familyOf(key: string): string {
-  return key.replace(/\.[^.]+$/, ".N");
+  return key.includes(".") ? key.replace(/\.[^.]+$/, ".N") : key;
 }
 
 /** An option as one release has it. */

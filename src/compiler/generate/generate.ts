@@ -59,12 +59,13 @@ function fixedByProgram(programs: readonly Running[]): NodeTree["fixed"] {
 }
 
 function fixedSettings({ role, release, settings }: Member): Readonly<Record<string, string>> {
-  const fixed = usualSettings(role.target, release).flatMap(([name, usual]) => {
+  const fixed: Record<string, string> = {};
+  for (const [name, usual] of usualSettings(role.target, release)) {
     const setting = settings.get(name);
     const text = setting === undefined ? usual : fixedText(settingValue(setting));
-    return text === undefined ? [] : [[name, text] as const];
-  });
-  return Object.fromEntries(fixed);
+    if (text !== undefined) fixed[name] = text;
+  }
+  return fixed;
 }
 
 /** The defaults of what a running service can't change. */
@@ -89,12 +90,19 @@ function finish(draft: Draft, latest: LatestFiles): TreeFile {
 
 /** Two secrets are never equal. */
 function isEqual(left: TreeFile, right: TreeFile): boolean {
-  const fields = ["kind", "content", "mode", "owner", "group"] as const;
-  const lists = ["services", "origins"] as const;
   return (
-    fields.every((name) => left[name] === right[name]) &&
-    lists.every((name) => left[name].join() === right[name].join())
+    left.content === right.content &&
+    left.kind === right.kind &&
+    left.mode === right.mode &&
+    left.owner === right.owner &&
+    left.group === right.group &&
+    isSameList(left.services, right.services) &&
+    isSameList(left.origins, right.origins)
   );
+}
+
+function isSameList(left: readonly string[], right: readonly string[]): boolean {
+  return left.length === right.length && left.every((item, index) => item === right[index]);
 }
 
 /** Whether two drafts of the same path have the same setting as their content, and the same readers. */
@@ -104,7 +112,7 @@ function isSame(left: Draft, right: Draft): boolean {
     left.setting === right.setting &&
     left.owner === right.owner &&
     left.secretOwner === right.secretOwner &&
-    left.services.join() === right.services.join()
+    isSameList(left.services, right.services)
   );
 }
 

@@ -28,16 +28,17 @@ export function runningOn(cluster: Cluster, node: Node): Running[] {
 export function allDrafts(programs: readonly Running[]): Draft[] {
   // Several programs can have the same package, so each of its services is dealt with once.
   const services = new Set(programs.map(({ service }) => service.name));
-  return programs.flatMap((running) => {
+  const drafts: Draft[] = [];
+  for (const running of programs) {
     const { layout, member, service } = running;
-    const drafts = [...programFiles(running), ...initFiles(member, service, "files")];
+    drafts.push(...programFiles(running), ...initFiles(member, service, "files"));
     for (const name of layout.switchedOff ?? []) {
       if (services.has(name)) continue;
       services.add(name);
       drafts.push(...initFiles(member, { ...service, name, secret: false }, "switchedOff"));
     }
-    return drafts;
-  });
+  }
+  return drafts;
 }
 
 /** The files of a node without duplicates, sorted by path. `fileClashes` has checked that duplicates have the same content. */

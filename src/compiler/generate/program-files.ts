@@ -34,7 +34,8 @@ export interface Draft extends Omit<TreeFile, "content" | "origins"> {
 /** All files of a program except those of the init system. */
 export function programFiles(installation: Installation): Draft[] {
   const settings = [...installation.member.settings.values()];
-  const drafts = settings.flatMap((setting) => settingFile(installation, setting));
+  const drafts: Draft[] = [];
+  for (const setting of settings) drafts.push(...settingFile(installation, setting));
   for (const { text, content, origin } of installation.member.environment)
     if (content !== undefined) drafts.push(contentFile(installation, String(text), { text: content, origin }));
   for (const facts of installation.layout.files) {

@@ -5,6 +5,8 @@ import { isPassed } from "../model/secret-settings.ts";
 import { accountOf, jvmArguments, limitsOf } from "../model/service-settings.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./record.ts";
 import { contentValue, defaultOf, settingValue } from "./value.ts";
+import type { LayoutFacts } from "../targets/target.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** The cluster can have errors: what they are about is left out. */
 export function recordOf(cluster: Cluster): ClusterRecord {
@@ -14,10 +16,12 @@ export function recordOf(cluster: Cluster): ClusterRecord {
 export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
   const members = membersOn(cluster, node);
   const running = members.map((member) => layoutOf(member)?.service.name);
-  const services = members.flatMap((member) => {
-    const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
-    return serviceRecord(member, off?.join(" ")) ?? [];
-  });
+  const services = members
+    .map((member) => {
+      const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
+      return serviceRecord(member, off?.join(" "));
+    })
+    .filter((service) => service !== undefined);
   return {
     name: node.name,
     address: node.address?.text,
@@ -34,10 +38,6 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
   const own = environment.map(
     ({ name, text, content }) => [name, content === undefined ? text : contentValue(content)] as const,
   );
-  // Others depend on the machine.
-  const fixed = Object.fromEntries(
-    Object.entries(layout.service.environment ?? {}).filter(([, value]) => !value.includes("{")),
-  );
   return {
     name: layout.service.name,
     program: role.target.name,
@@ -50,11 +50,16 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
     id,
     limits: limitsIn(member),
     options: Object.fromEntries([...toldOptions(member), ...ensembleServers(member)]),
-    environment: { ...fixed, ...Object.fromEntries(own) },
+    environment: { ...fixedVariables(layout), ...Object.fromEntries(own) },
     jvm: jvmArguments(member),
     switchedOff,
   };
 }
+
+/** Those that every service of the layout has. Others depend on the machine. */
+const fixedVariables = memoize(({ service: { environment = {} } }: LayoutFacts) =>
+  Object.fromEntries(Object.entries(environment).filter(([, value]) => !value.includes("{"))),
+);
 
 /** By their names in the `service` section, in seconds or files. */
 export function limitsIn(member: Member): Readonly<Record<string, string>> {
@@ -67,15 +72,17 @@ export function limitsIn(member: Member): Readonly<Record<string, string>> {
   };
 }
 
-function* toldOptions({ settings, role }: Member): Iterable<readonly [string, RecordValue]> {
-  for (const [name, setting] of settings) {
-    const { managed, systemProperty } = setting.option.facts;
+function toldOptions({ settings, role }: Member): readonly (readonly [string, RecordValue])[] {
+  const told: [string, RecordValue][] = [];
+  for (const setting of settings.values()) {
+    const { name, facts } = setting.option;
     // ZooKeeper takes the role of a server from the list of servers, whatever `peerType` says.
-    if (!isPassed(setting) || managed?.follows !== undefined) continue;
+    if (!isPassed(setting) || facts.managed?.follows !== undefined) continue;
     // mesosc makes the login file of ZooKeeper from `users`.
-    const property = systemProperty !== undefined && role.target.options.has(systemProperty) ? systemProperty : name;
-    yield [property, settingValue(setting)];
+    const { systemProperty = name } = facts;
+    told.push([role.target.options.has(systemProperty) ? systemProperty : name, settingValue(setting)]);
   }
+  return told;
 }
 
 /** What a member has for an option: its own value, or the default. */

@@ -59,8 +59,11 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     if (typeof value === "string" || !("login" in value) || value.login === undefined) return value;
     return { ...value, login: stored(value.login) };
   };
-  const all = (values: Readonly<Record<string, RecordValue>>): object =>
-    Object.fromEntries(Object.entries(values).map(([name, value]) => [name, stored(value)]));
+  const all = (values: Readonly<Record<string, RecordValue>>): object => {
+    const copy: Record<string, unknown> = { ...values };
+    for (const [name, value] of Object.entries(values)) if (typeof value !== "string") copy[name] = stored(value);
+    return copy;
+  };
   // In this order, so that equal records have equal texts.
   return {
     name: service.name,
@@ -134,10 +137,11 @@ function textIn(value: Readonly<Record<string, unknown>>, key: string): string |
 
 /** Leaves out what `read` does not accept. */
 export function readAll<Value>(value: unknown, read: (each: unknown) => Value | undefined): Record<string, Value> {
-  const known: [string, Value][] = [];
-  for (const [key, each] of isObject(value) ? Object.entries(value) : []) {
-    const found = read(each);
-    if (found !== undefined) known.push([key, found]);
+  const known: Record<string, unknown> = isObject(value) ? { ...value } : {};
+  for (const key of Object.keys(known)) {
+    const found = read(known[key]);
+    if (found === undefined) Reflect.deleteProperty(known, key);
+    else known[key] = found;
   }
-  return Object.fromEntries(known);
+  return known as Record<string, Value>;
 }
