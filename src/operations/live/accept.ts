@@ -11,8 +11,8 @@ const codesFrom = {
   files: ["file-overrides", "service-differs", "service-disabled", "service-unknown"],
 } as const;
 
-/** Codes that this status can't have. */
-function othersOf({ from }: ClusterStatus): ReadonlySet<string> {
+/** Codes that this status can't have, so that a comment for one of them isn't unused. */
+function impossibleCodes({ from }: ClusterStatus): ReadonlySet<string> {
   const unseen = codesFrom[from === "files" ? "programs" : "files"];
   const ofCheck = [...codes].filter(([, { layer }]) => layer !== "record").map(([code]) => code);
   return new Set([...ofCheck, ...unseen, "way-unsafe"]);
@@ -26,7 +26,11 @@ export interface AcceptedStatus {
 
 export function acceptProblems(status: ClusterStatus, files: readonly FileSyntax[]): AcceptedStatus {
   const found = status.problems.map(({ diagnostic }) => diagnostic);
-  const { diagnostics, allowed } = applyAllows(files, found, { codes, isWhole: true, skipped: othersOf(status) });
+  const { diagnostics, allowed } = applyAllows(files, found, {
+    codes,
+    isWhole: true,
+    skipped: impossibleCodes(status),
+  });
   const reasons = new Map(allowed.map((each) => [each.data, each.allowed]));
   const nodes = new Set(status.cluster.nodes.map(({ name }) => name));
   const problems = status.problems.map((problem): Problem => {

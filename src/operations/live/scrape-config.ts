@@ -6,25 +6,28 @@ import { applies } from "../../compiler/model/conditions.ts";
 
 /** Part of a prometheus.yml. Programs without metrics for Prometheus are in a comment. */
 export function scrapeConfig(cluster: Cluster): string {
-  const roles = cluster.roles.filter(({ members }) => members.length > 0);
-  const jobs = roles.flatMap((role) => jobOf(cluster, role));
-  const others = roles.filter((role) => role.members.every((member) => targetOf(member) === undefined));
-  const missing = [...new Set(others.map(({ target }) => target.title))].map(
-    (title) => `# ${title}: no metrics for Prometheus with these settings; use an exporter\n`,
-  );
-  return `${jobs.length === 0 ? "" : `scrape_configs:\n${jobs.join("")}`}${missing.join("")}`;
+  const jobs: string[] = [];
+  const withoutMetrics = new Set<string>();
+  for (const role of cluster.roles) {
+    const targets = role.members.flatMap((member) => targetOf(member) ?? []);
+    if (targets.length > 0) jobs.push(...jobLines(cluster, role, targets));
+    else if (role.members.length > 0) withoutMetrics.add(role.target.title);
+  }
+  const lines = jobs.length === 0 ? [] : ["scrape_configs:", ...jobs];
+  for (const title of withoutMetrics) {
+    lines.push(`# ${title}: no metrics for Prometheus with these settings; use an exporter`);
+  }
+  return lines.map((line) => `${line}\n`).join("");
 }
 
-function jobOf({ name }: Cluster, { name: role, target, members }: Role): readonly string[] {
-  const targets = members.flatMap((member) => targetOf(member) ?? []);
-  if (targets.length === 0) return [];
-  // JSON strings are YAML, too.
+/** JSON strings are YAML, too. */
+function jobLines(cluster: Cluster, role: Role, targets: readonly string[]): readonly string[] {
   return [
-    `  - job_name: ${JSON.stringify(`${name}/${role}`)}
-    metrics_path: ${target.status.metrics?.path ?? "/metrics"}
-    static_configs:
-      - targets:
-${targets.map((each) => `          - ${JSON.stringify(each)}\n`).join("")}`,
+    `  - job_name: ${JSON.stringify(`${cluster.name}/${role.name}`)}`,
+    `    metrics_path: ${role.target.status.metrics?.path ?? "/metrics"}`,
+    "    static_configs:",
+    "      - targets:",
+    ...targets.map((target) => `          - ${JSON.stringify(target)}`),
   ];
 }
 

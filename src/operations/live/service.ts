@@ -4,7 +4,7 @@ import { installationOf } from "../../compiler/generate/installation.ts";
 import { membersOn, type Cluster, type Member, type Node, type Setting } from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
-import { questionsFor } from "../plan/questions.ts";
+import { endpointOf } from "../plan/endpoint.ts";
 import type { HostName } from "../../compiler/record/compare.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
@@ -46,15 +46,15 @@ export function hostNameIn({ nodes }: Cluster): HostName {
 const hostTypes: ReadonlySet<string> = new Set(["host", "ip", "ipv4", "ipv6"]);
 
 function doorOf(cluster: Cluster, member: Member, names: ReadonlySet<string>): Door | undefined {
-  const questions = questionsFor(installationOf(cluster, member));
-  if (questions === undefined) {
+  const endpoint = endpointOf(installationOf(cluster, member));
+  if (endpoint === undefined) {
     const [port] = portsOf(member);
     const host = member.node.address?.text ?? member.node.name;
     return port === undefined ? undefined : { host, port: port.port, login: "", tls: undefined };
   }
-  const { address, port, login, tls } = questions;
+  const { address, port, login, tls } = endpoint;
   const client = tls === undefined ? undefined : { names: [...names], certificate: certificateOf(member) };
-  return { host: address, port: Number(port), login, tls: client };
+  return { host: address, port, login, tls: client };
 }
 
 /** If the cluster file has the service's certificate and key itself, not only their paths on the node. */
@@ -68,8 +68,9 @@ function certificateOf(member: Member): Text | undefined {
 }
 
 /** Whether `HOST:PORT`, or a URL with it, is where the service listens. `reached` is its IP address. */
-export function isAt({ names, door, written }: LiveService, place: string, reached?: string): boolean {
+export function isAt({ names, door }: LiveService, place: string, reached?: string): boolean {
   const [, host = "", port] = /^(?:.*\/\/)?(?:[^/]*@)?\[?(.*?)\]?(?::(\d+))?\/?$/.exec(place) ?? [];
   if (port !== undefined && Number(port) !== door?.port) return false;
-  return written.program !== "" && (names.has(host) || host === reached || names.has(host.split(".")[0] ?? ""));
+  const [withoutDomain = ""] = host.split(".");
+  return host === reached || names.has(host) || names.has(withoutDomain);
 }

@@ -7,52 +7,53 @@ import { effectiveText } from "../../compiler/model/effective-text.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { accountOf } from "../../compiler/model/service-settings.ts";
 import { portsOf } from "../../compiler/model/ports.ts";
-import { questionsFor } from "./questions.ts";
+import type { Text } from "../../support/secret.ts";
+import { endpointOf, type Endpoint } from "./endpoint.ts";
 
-/** What the scripts look for in the answers of a service, and where. */
-const patterns = ["works", "leads", "empty", "sole", "sole_page", "identity", "identity_pages"] as const;
+/** Shell variables. Every service has all of them, and those that don't apply are empty. */
+type Facts = Readonly<Record<string, Text>>;
 
-/** Where a leader lists its members, and how. */
-const listed = ["leader", "pages", "list", "fields", "lost", "deactivated"] as const;
+interface ServiceFacts extends Facts {
+  readonly rewritten: string;
+  readonly winning: string;
+}
 
-export function factsOf(own: Running, all: readonly Running[]) {
+/** `all` are the services of its node. */
+export function factsOf(own: Running, all: readonly Running[]): ServiceFacts {
   const { member, service } = own;
-  const health = healthOf(member);
-  const questions = questionsFor(own);
-  const { address = "", port = "", login = "", tls } = questions ?? {};
-  // Those that the leader answers say nothing about this one.
-  const version = member.role.target.status.asks.find(
-    ({ tells, of }) => tells.release !== undefined && of === undefined,
-  );
+  const endpoint = endpointOf(own);
   const names = all.map((each) => each.service.name);
+  const winning = overridesOf(own).map(({ path, line }) => (line === undefined ? path : `${path}\t${line}`));
   return {
     service: service.name,
     program: member.role.target.name,
     services: names.join(" "),
     switched_off: service.switchedOff.filter((name) => !names.includes(name)).join(" "),
     rewritten: rewrittenFiles(own).join(" "),
-    winning: overridesOf(own)
-      .map(({ path, line }) => (line === undefined ? path : `${path}\t${line}`))
-      .join("\n"),
+    winning: winning.join("\n"),
     user: accountOf(member, own.layout),
-    ...dataOf(member),
+    ...dataFacts(member),
     identity_file: identityFile(member),
-    address,
-    port,
-    login,
-    tls: tls === undefined ? "" : "yes",
-    ...(tls ?? { key_store: "", certificate: "", password: "", password_file: "" }),
-    request: questions === undefined ? "" : (health?.request ?? ""),
-    starting: health?.starting.map(({ says }) => says).join("|") ?? "",
-    refusals: health?.refuses?.map(({ says, means }) => `${says}\t${means}`).join("\n") ?? "",
-    release_pages: questions === undefined ? "" : (version?.pages.join(" ") ?? ""),
-    release_field: version?.tells.release ?? "",
-    leads_port: String(portsOf(member).find(({ key }) => key === health?.leads_port)?.port ?? ""),
-    ...Object.fromEntries(patterns.map((name) => [name, health?.[name] ?? ""])),
-    client_sends: health?.client?.sends ?? "",
-    client_gets: health?.client?.gets ?? "",
-    ...Object.fromEntries(listed.map((name) => [`members_${name}`, health?.members?.[name] ?? ""])),
+    ...connectionFacts(endpoint),
+    ...healthFacts(member, endpoint !== undefined),
+    ...membersFacts(member),
   };
+}
+
+/**
+ * Where its data is: a line for each option with a directory, and what is there (targets/ansible/tasks/data.sh). Running tasks use
+ * that of an agent, so it stays there.
+ */
+function dataFacts(member: Member): Facts {
+  const { rollout, stateDirectories } = member.role.target;
+  const paths: string[] = [];
+  const contents: string[] = [];
+  for (const option of rollout.drained === true ? [] : stateDirectories) {
+    const { directory = ".", files = ["*"], unset: fallback = "" } = rollout.data?.[option] ?? {};
+    paths.push(effectiveText(member, option) ?? effectiveText(member, fallback) ?? "");
+    contents.push([directory, ...files].join(" "));
+  }
+  return { directories: paths.join("\n"), data: contents.join("\n") };
 }
 
 /** What a service forgets that is replaced by a new one. */
@@ -63,20 +64,47 @@ function identityFile(member: Member): string {
   return directory === undefined ? "" : `${directory}/${identity.file}`;
 }
 
-/**
- * Where its data is: a line for each option with a directory, and what is there (targets/ansible/tasks/data.sh). Running tasks use
- * that of an agent, so it stays there.
- */
-function dataOf(member: Member): { readonly directories: string; readonly data: string } {
-  const { rollout, stateDirectories } = member.role.target;
-  const options = rollout.drained === true ? [] : stateDirectories;
-  const parts = options.map((name) => {
-    const { directory = ".", files = ["*"], unset = "" } = rollout.data?.[name] ?? {};
-    const path = effectiveText(member, name) ?? effectiveText(member, unset) ?? "";
-    return { path, content: [directory, ...files].join(" ") };
-  });
+function connectionFacts(endpoint: Endpoint | undefined): Facts {
+  const tls = endpoint?.tls;
   return {
-    directories: parts.map(({ path }) => path).join("\n"),
-    data: parts.map(({ content }) => content).join("\n"),
+    address: endpoint?.address ?? "",
+    port: String(endpoint?.port ?? ""),
+    login: endpoint?.login ?? "",
+    tls: tls === undefined ? "" : "yes",
+    key_store: tls?.keyStore ?? "",
+    certificate: tls?.certificate ?? "",
+    password: tls?.password ?? "",
+    password_file: tls?.passwordFile ?? "",
   };
+}
+
+/** What the scripts look for in the answers of a service, and where. They have the same names in `HealthFacts`. */
+const patterns = ["works", "leads", "empty", "sole", "sole_page", "identity", "identity_pages"] as const;
+
+/** What to ask, and what the answers mean. */
+function healthFacts(member: Member, canBeAsked: boolean): Facts {
+  const health = healthOf(member);
+  const { starting = [], refuses = [], client } = health ?? {};
+  // Questions that the leader answers say nothing about this service.
+  const ownQuestions = member.role.target.status.asks.filter(({ of }) => of === undefined);
+  const { pages = [], tells } = ownQuestions.find((each) => each.tells.release !== undefined) ?? {};
+  const leadersPort = portsOf(member).find(({ key }) => key === health?.leads_port);
+  return {
+    request: canBeAsked ? (health?.request ?? "") : "",
+    starting: starting.map(({ says }) => says).join("|"),
+    refusals: refuses.map(({ says, means }) => `${says}\t${means}`).join("\n"),
+    release_pages: canBeAsked ? pages.join(" ") : "",
+    release_field: tells?.release ?? "",
+    leads_port: String(leadersPort?.port ?? ""),
+    ...Object.fromEntries(patterns.map((name) => [name, health?.[name] ?? ""])),
+    client_sends: client?.sends ?? "",
+    client_gets: client?.gets ?? "",
+  };
+}
+
+/** Where a leader lists its members, and how: see `MembersFacts`. */
+function membersFacts(member: Member): Facts {
+  const members = healthOf(member)?.members;
+  const names = ["leader", "pages", "list", "fields", "lost", "deactivated"] as const;
+  return Object.fromEntries(names.map((name) => [`members_${name}`, members?.[name] ?? ""]));
 }

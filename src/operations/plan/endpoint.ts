@@ -1,0 +1,86 @@
+// Where a running service says whether it works, and how a client gets in: the facts of its target, with the values of the cluster file.
+import { inEra } from "../../compiler/catalog/release.ts";
+import { credentialsIn } from "../../compiler/catalog/types/credentials.ts";
+import { portsOf } from "../../compiler/model/ports.ts";
+import { argumentOf } from "../../compiler/generate/arguments.ts";
+import type { Installation } from "../../compiler/generate/installation.ts";
+import { settingOf, type Member } from "../../compiler/model/cluster.ts";
+import { healthOf } from "../../compiler/model/health.ts";
+import { passedText } from "../../compiler/model/secret-settings.ts";
+import { joinTexts, type Text } from "../../support/secret.ts";
+import type { TlsFacts } from "../../compiler/targets/target.ts";
+
+export interface Endpoint {
+  readonly address: string;
+  readonly port: number;
+  /** `user:password` for HTTP; empty without one. */
+  readonly login: Text;
+  /** Undefined without TLS. */
+  readonly tls: TlsFiles | undefined;
+}
+
+/** The service's own certificate, with the paths that it reads. What it doesn't have is empty. */
+export interface TlsFiles {
+  readonly keyStore: string;
+  readonly certificate: string;
+  readonly password: Text;
+  readonly passwordFile: string;
+}
+
+/** Undefined if the program answers no questions. */
+export function endpointOf(installation: Installation): Endpoint | undefined {
+  const { member } = installation;
+  const health = healthOf(member);
+  const ports = portsOf(member);
+  const port = ports.find(({ key }) => key === health?.port) ?? ports[0];
+  if (health === undefined || port === undefined) return undefined;
+  const tls = health.tls?.find((facts) => inEra(facts, member.release) && usesTls(installation, facts, port.key));
+  return {
+    address: addressOf(installation, health.address),
+    port: port.port,
+    login: loginOf(member, health.login),
+    tls: tls === undefined ? undefined : tlsFiles(installation, tls),
+  };
+}
+
+/** That of the node, unless the option names a single one. */
+function addressOf(installation: Installation, option: string | undefined): string {
+  const { node } = installation.member;
+  const own = String(valueOf(installation, option));
+  const listensEverywhere = ["", "0.0.0.0", "::"].includes(own);
+  return listensEverywhere ? (node.address?.text ?? node.name) : own;
+}
+
+/** Some programs have a port for TLS, and others a switch. `portOption` has the port that is asked. */
+function usesTls(installation: Installation, facts: TlsFacts, portOption: string): boolean {
+  if (facts.port !== undefined) return facts.port === portOption;
+  const isOn = (name: string | undefined): boolean => ["true", "1"].includes(String(valueOf(installation, name)));
+  return isOn(facts.if) && !isOn(facts.unless);
+}
+
+function tlsFiles(installation: Installation, facts: TlsFacts): TlsFiles {
+  return {
+    keyStore: String(valueOf(installation, facts.key)),
+    certificate: String(valueOf(installation, facts.certificate)),
+    password: valueOf(installation, facts.password),
+    passwordFile: String(valueOf(installation, facts.passwordFile)),
+  };
+}
+
+/** The value of an option or an environment variable, as the program gets it; empty if it isn't set. */
+function valueOf(installation: Installation, name: string | undefined): Text {
+  if (name === undefined) return "";
+  const { member } = installation;
+  const setting = settingOf(member, name);
+  if (setting !== undefined) return argumentOf(installation, setting)?.text ?? "";
+  return member.environment.find((variable) => variable.name === name)?.text ?? "";
+}
+
+/** The first name and password that the service accepts, if the cluster file has them. */
+function loginOf(member: Member, option: string | undefined): Text {
+  const setting = option === undefined ? undefined : settingOf(member, option);
+  if (setting === undefined) return "";
+  if (setting.value.kind !== "content") return passedText(setting);
+  const [pair] = credentialsIn(setting.value.text);
+  return pair === undefined ? "" : joinTexts([pair.principal, pair.secret], ":");
+}
