@@ -107,6 +107,28 @@ test("SysV: a script with a link in a runlevel", () => {
   expect(services[0]?.commands.flat()).toContain("--port=1");
 });
 
+test.each(["chpst -e ./env", "chpst -u zk -e env", "envdir env", "envdir /etc/sv/m/env"])("runit: %s", (command) => {
+  const [service] = servicesIn({
+    "/etc/service/m": "-> ../sv/m",
+    "/etc/sv/m/run": `#!/bin/sh\necho -e /etc\nexec ${command} /m\n`,
+    "/etc/sv/m/env/HEAP": "512\nignored\n",
+  });
+  expect(service?.environment).toEqual(new Map([["HEAP", "512"]]));
+});
+
+test.each([
+  ["-c /srv/s.conf", "parts/*.conf"],
+  ["-c/srv/s.conf", "/srv/parts/*.conf"],
+  ["--configuration=/srv/s.conf", "%(here)s/parts/*.conf"],
+])("supervisord %s, which includes %s", (option, pattern) => {
+  const services = servicesIn({
+    "/etc/rc.local": `supervisord ${option}\n`,
+    "/srv/s.conf": `[include]\nfiles = ${pattern}\n`,
+    "/srv/parts/m.conf": "[program:m]\ncommand = /m\n",
+  });
+  expect(services.find(({ name }) => name === "m")?.commands).toEqual([["/m"]]);
+});
+
 test("a compose file, with its variables and directories", () => {
   const services = servicesIn({
     "/opt/zookeeper/.env": "RELEASE=3.8.4\n",

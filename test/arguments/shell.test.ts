@@ -17,6 +17,10 @@ test.each([
   ["B=1; A=${B}2", "12"],
   ["A=${B:-3}", "3"],
   ["B=x\nA=${B:+y}", "y"],
+  [': ${A:="1 2"}', "1 2"],
+  ['A=1; : "${A:=2}"', "1"],
+  ["A=${B:?is missing}", unknownText],
+  ['A=1; B="2 3"; A+=" x"; export A+=$B', "1 x2 3"],
   ["A=`cat /etc/mesos/zk`", "zk://z1:2181/mesos"],
   ["A=$(cat /etc/mesos/zk)/x", "zk://z1:2181/mesos/x"],
   ["A=1 # A=2", "1"],
@@ -35,6 +39,14 @@ test("only exported variables reach commands", () => {
     ["B", "2"],
     ["C", "3"],
   ]);
+});
+
+test.each([
+  ["set -a", "set +a"],
+  ["set -eua", "set +ea"],
+  ["set -e -o allexport", "set +o allexport"],
+])("%s exports variables until %s", (on, off) => {
+  expect([...environmentOf(read(`set -o pipefail; A=1; ${on}; B=2; ${off}; C=3`))]).toEqual([["B", "2"]]);
 });
 
 test("commands have their words, without redirections and conditions", () => {

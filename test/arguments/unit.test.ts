@@ -1,6 +1,7 @@
 // Are unit files and environment files read as systemd reads them?
 import { expect, test } from "vitest";
-import { parseEnvironmentFile, parseUnit, splitWords } from "../../src/operations/arguments/unit.ts";
+import { parseEnvironmentFile } from "../../src/operations/arguments/environment-file.ts";
+import { parseUnit, splitWords } from "../../src/operations/arguments/unit.ts";
 
 test("settings have their section, and lines can continue", () => {
   expect(parseUnit("[Unit]\n# no\nAfter = a b\n[Service]\nExecStart=/m \\\n  --port=1\r\nExecStart=\n")).toEqual([
@@ -20,10 +21,21 @@ test.each([
 });
 
 test("an environment file has quotes, comments and no expansions", () => {
-  const text = `# A=0\nA="1 \\"2\\""\nB='$A'\nC = no\nD=x y \n`;
+  const text = `# A=0\nA="1 \\"2\\""\nB='$A'\nC = 3\nD=x y \n`;
   expect([...parseEnvironmentFile(text)]).toEqual([
     ["A", '1 "2"'],
     ["B", "$A"],
+    ["C", "3"],
     ["D", "x y"],
   ]);
+});
+
+test.each([
+  [`--name='a b' -Dx="y"`, `--name='a b' -Dx="y"`],
+  ["it's", "it's"],
+  [`"1 " '2'`, "1 2"],
+  ["1 \\\n2", "1 2"],
+  ['"1\nB=2"', "1\nB=2"],
+])("%j in an environment file is %j", (written, value) => {
+  expect([...parseEnvironmentFile(`A=${written}\n`)]).toEqual([["A", value]]);
 });

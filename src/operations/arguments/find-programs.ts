@@ -2,7 +2,8 @@
 import type { Release } from "../../compiler/catalog/release.ts";
 import type { Platform, ProgramTarget, Targets } from "../../compiler/targets/target.ts";
 import { separatePrograms, type BestLayouts } from "./best-layouts.ts";
-import { containedService, releaseOfImage, type ContainedService } from "./container-images.ts";
+import { containedService, type ContainedService } from "./contained-service.ts";
+import { releaseOfImage } from "./container-images.ts";
 import { containerIn } from "./docker-run.ts";
 import type { ServiceDefinition } from "./init/service-definition.ts";
 import { commandNames, isOwnFile, layoutsOf, ofInstance, programsIn } from "./layouts.ts";

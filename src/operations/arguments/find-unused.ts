@@ -111,6 +111,6 @@ function overlookedIn(path: string, { found, service, own, names, included }: Pr
  * so it also finds what they overlook.
  */
 export function namesSetIn(text: string): readonly string[] {
-  const lines = text.matchAll(/^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=/gm);
+  const lines = text.matchAll(/^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*\+?=/gm);
   return [...new Set([...lines].map(([, name = ""]) => name))];
 }

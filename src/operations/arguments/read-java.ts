@@ -22,23 +22,34 @@ export function readJava(program: ProgramDraft, after: readonly string[]): reado
   return takeOptions(program, withLastSizes([...fromVariables, ...fromCommand]));
 }
 
-/** `-Dzookeeper.root.logger=INFO,ROLLINGFILE`, and the directory for the file, which has a setting or variable beside it. */
+/** `-Dzookeeper.root.logger=INFO,ROLLINGFILE`, and the directory for the file. */
 function readLogging(program: ProgramDraft): void {
-  const { found, file, options, environment, logPlaces } = program;
-  const told = new Map([...program.variables, ...environment]);
+  const given = variablesAndProperties(program);
+  for (const { name, instead } of program.found.layout.reservedVariables ?? []) {
+    // Variables have been added with their files.
+    const value = name.startsWith("-D") ? given.get(name) : undefined;
+    if (value !== undefined) addReserved(program, { name, value, file: program.file }, instead);
+    if (program.logPlaces.size > 0) readLogDirectory(program, name, given);
+  }
+}
+
+/** Properties are called `-Dname`. */
+function variablesAndProperties({ found, variables, environment }: ProgramDraft): ReadonlyMap<string, string> {
+  const given = new Map([...variables, ...environment]);
   for (const word of found.before) {
     const [, name, value = ""] = /^(-D[^=]+)=(.*)$/.exec(word) ?? [];
-    if (name !== undefined) told.set(name, value);
+    if (name !== undefined) given.set(name, value);
   }
-  for (const { name, instead } of found.layout.reservedVariables ?? []) {
-    const value = name.startsWith("-D") ? told.get(name) : undefined;
-    if (value !== undefined) addReserved(program, { name, value, file }, instead);
-    const beside = name.replace("root.logger", "log.dir").replace("LOG4J_PROP", "LOG_DIR");
-    const directory = told.get(beside);
-    if (beside === name || logPlaces.size === 0 || directory?.startsWith("/") !== true) continue;
-    if (!options.has("log_dir")) addOption(program, "log_dir", normalize(directory), file);
-    environment.delete(beside);
-  }
+  return given;
+}
+
+/** Its name goes with that of the `logger`: `-Dzookeeper.log.dir` with `-Dzookeeper.root.logger`, `ZOO_LOG_DIR` with `ZOO_LOG4J_PROP`. */
+function readLogDirectory(program: ProgramDraft, logger: string, given: ReadonlyMap<string, string>): void {
+  const name = logger.replace("root.logger", "log.dir").replace("LOG4J_PROP", "LOG_DIR");
+  const directory = given.get(name);
+  if (name === logger || directory?.startsWith("/") !== true) return;
+  if (!program.options.has("log_dir")) addOption(program, "log_dir", normalize(directory), program.file);
+  program.environment.delete(name);
 }
 
 /** `/opt/jdk-11/bin/java`: start scripts find this Java by `JAVA_HOME`, and those that packages install without it. */

@@ -6,8 +6,9 @@ import { findPrograms, type KnownRelease, type Machine } from "./find-programs.t
 import type { ServiceDefinition } from "./init/service-definition.ts";
 import { fillPath } from "./layouts.ts";
 import type { NodeFiles } from "./node-files.ts";
+import { runningProcesses } from "./processes.ts";
 import type { ProgramArguments } from "./program-arguments.ts";
-import { isSameProgram, runningProcesses, withProcesses } from "./running.ts";
+import { isSameProgram, withProcesses } from "./running.ts";
 import { definedServices, saysWhatStarts, servicesOn } from "./services.ts";
 
 /** The programs that start at boot; if the files don't say what does, those that they configure. */

@@ -11,7 +11,7 @@ import { settingsByTemplate } from "./by-template.ts";
 import { parseProperties } from "./properties.ts";
 import { unknownText } from "./shell-words.ts";
 import { readShell } from "./shell.ts";
-import { parseEnvironmentFile } from "./unit.ts";
+import { parseEnvironmentFile } from "./environment-file.ts";
 
 /** Reads the file or directory at `path`. */
 export function readSettingsFile(facts: FileFacts, path: string, program: ProgramDraft): void {

@@ -4,25 +4,46 @@ import { memoize } from "../../support/memoize.ts";
 /** The kernel's own limit for the files of a process, unless somebody has raised it. As a time, it is longer than anybody waits. */
 const unlimited = "1048576";
 
-const secondsIn: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };
-
 /** `behaviour` has the texts of the init system. What can't be read is left out. */
-export const readLimits = memoize((behaviour: ReadonlyMap<string, string>): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    [...behaviour].flatMap(([name, text]): readonly (readonly [string, string])[] => {
-      const value = /^(?:infinity|unlimited)$/.test(text) ? unlimited : readLimit(name, text);
-      return value === undefined ? [] : [[name, value]];
-    }),
-  ),
-);
+export const readLimits = memoize((behaviour: ReadonlyMap<string, string>): Readonly<Record<string, string>> => {
+  const limits: Record<string, string> = {};
+  for (const [name, text] of behaviour) {
+    const value = readLimit(name, text);
+    if (value !== undefined) limits[name] = value;
+  }
+  return limits;
+});
 
-/** systemd takes `20`, `20s` and `1min 30s`, knows several kinds of failure, and can have a soft limit before the hard one. */
+/** systemd knows several kinds of failure, and can have a soft limit before the hard one. */
 function readLimit(name: string, text: string): string | undefined {
+  if (/(?:^|:)(?:infinity|unlimited)$/.test(text)) return unlimited;
   if (name === "restart") return text === "no" || text === "always" ? text : "on-failure";
   if (name === "open_files") return /(?<!\d)\d+$/.exec(text)?.[0];
-  const parts = [...text.matchAll(/([\d.]+)\s*([a-z]*)/gi)];
-  const seconds = parts.map(([, count, unit = ""]) => {
-    return Number(count) * (/^[mu]s/.test(unit) ? 0.001 : (secondsIn[unit.charAt(0)] ?? 1));
-  });
-  return parts.length === 0 ? undefined : String(Math.ceil(seconds.reduce((sum, each) => sum + each, 0)));
+  return readSeconds(text);
+}
+
+const second = 1_000_000;
+
+/** How the units of systemd.time(7) begin, and their microseconds. The first that fits counts. */
+const units: readonly (readonly [RegExp, number])[] = [
+  [/^[uµμ]s/, 1],
+  [/^ms/, 1000],
+  [/^(?:M$|month)/, 2_629_800 * second],
+  [/^m/, 60 * second],
+  [/^h/, 3600 * second],
+  [/^d/, 86_400 * second],
+  [/^w/, 604_800 * second],
+  [/^y/, 31_557_600 * second],
+];
+
+/** `20`, `20s` or `1min 30s`, rounded up. */
+function readSeconds(text: string): string | undefined {
+  const parts = [...text.matchAll(/([\d.]+)\s*([a-zA-Zµμ]*)/g)];
+  if (parts.length === 0) return undefined;
+  let microseconds = 0;
+  for (const [, count, unit = ""] of parts) {
+    const [, size = second] = units.find(([pattern]) => pattern.test(unit)) ?? [];
+    microseconds += Number(count) * size;
+  }
+  return String(Math.ceil(microseconds / second));
 }

@@ -12,7 +12,7 @@ import { sysv } from "./init/sysv.ts";
 import { jobText, upstart } from "./init/upstart.ts";
 import { memoizeFiles } from "./memoize-files.ts";
 import type { NodeFiles } from "./node-files.ts";
-import { runningServices } from "./running.ts";
+import { runningServices } from "./processes.ts";
 
 const inits: readonly InitReader[] = [systemd, upstart, sysv];
 const starters: readonly StarterReader[] = [{ services: bootCommands }, runit, supervisor, compose];

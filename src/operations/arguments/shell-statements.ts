@@ -88,7 +88,12 @@ function skipDocument(cursor: Cursor, end: string): void {
   }
 }
 
-const noValues: Values = { variable: () => undefined, positional: () => [], outputOf: () => "" };
+const noValues: Values = {
+  variable: () => undefined,
+  positional: () => [],
+  outputOf: () => "",
+  assign: () => undefined,
+};
 
 /** Reads from a `{` to its `}`, and expands nothing. */
 function readBody(cursor: Cursor): string {

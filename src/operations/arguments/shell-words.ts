@@ -10,6 +10,8 @@ export interface Values {
   /** `$1`, `$2` and so on. */
   positional(): readonly string[];
   outputOf(command: string): string;
+  /** For `${NAME:=value}`. */
+  assign(name: string, value: string): void;
 }
 
 /** A place in the text of a script. */
@@ -55,7 +57,7 @@ export function isAtEnd({ text, at }: Cursor): boolean {
 
 /** Reads one word of the text, which its expansions can make several, or none. */
 export function readWord(cursor: Cursor): readonly string[] {
-  const context = peek(cursor, /[A-Za-z_]\w*=/y) === undefined ? "words" : "assignment";
+  const context = peek(cursor, /[A-Za-z_]\w*\+?=/y) === undefined ? "words" : "assignment";
   return readText(cursor, endOfWord, context, 0)
     .split(split)
     .filter((word) => word !== "")
@@ -116,7 +118,11 @@ function readExpansion(cursor: Cursor, context: Context, braces: number): string
   const countsEmpty = operator?.startsWith(":") === false;
   const isSet = value !== "" || (countsEmpty && values.variable(name) !== undefined);
   if (operator?.endsWith("+") === true) return isSet ? alternative : "";
-  return isSet ? value : alternative;
+  if (isSet) return value;
+  // What follows a `?` is the message with which the shell ends, unless something else has set the variable.
+  if (operator?.endsWith("?") === true) return unknownText;
+  if (operator?.endsWith("=") === true) values.assign(name, alternative.replaceAll(split, " ").replaceAll(quotes, ""));
+  return alternative;
 }
 
 function valueOf(name: string, values: Values): string {

@@ -53,7 +53,7 @@ interface ShellFunction {
 
 const keywords = new Set("if then else elif fi while until for do done case in esac ! { } time exec".split(" "));
 const declaring = new Set(["export", "readonly", "local", "declare", "typeset"]);
-const assignment = /^([A-Za-z_]\w*)=([^]*)$/;
+const assignment = /^([A-Za-z_]\w*)(\+?=)([^]*)$/;
 /** How many functions, sourced files and `$(…)` can be inside each other. */
 const maxDepth = 8;
 
@@ -88,6 +88,7 @@ function run(text: string, shell: Shell, depth: number, file?: string): void {
     variable: (name) => (name === "0" ? shell.path : shell.variables.get(name)),
     positional: () => shell.positional,
     outputOf: (command) => outputOf(command, shell, depth + 1),
+    assign: (name, value) => assign(`${name}=${value}`, false, shell),
   };
   for (const statement of statementsAt({ text, values, at: 0 })) {
     if (statement.kind === "function") {
@@ -135,16 +136,17 @@ function runCommand(words: readonly string[], shell: Shell, depth: number): void
   else shell.commands.push(assigned.length === 0 ? [name, ...rest] : ["env", ...assigned, name, ...rest]);
 }
 
-/** `word` is `NAME=value`, or only a name. */
+/** `word` is `NAME=value`, `NAME+=more`, or only a name. */
 function assign(word: string, isExported: boolean, shell: Shell): void {
-  const [, name = word, value] = assignment.exec(word) ?? [];
-  if (value !== undefined && name !== shell.kept) shell.variables.set(name, value);
+  const [, name = word, operator, value] = assignment.exec(word) ?? [];
+  const start = operator === "+=" ? (shell.variables.get(name) ?? "") : "";
+  if (value !== undefined && name !== shell.kept) shell.variables.set(name, start + value);
   if (isExported || shell.exportsAll) shell.exported.add(name);
 }
 
 /** False if the command is none of the shell's own, or sources a file that the node's files lack. */
 function runBuiltin(name: string, words: readonly string[], shell: Shell, depth: number): boolean {
-  const [first = "", ...rest] = words;
+  const [first = ""] = words;
   switch (name) {
     case "[":
     case "test":
@@ -156,8 +158,7 @@ function runBuiltin(name: string, words: readonly string[], shell: Shell, depth:
       shell.positional = shell.positional.slice(Number(first) || 1);
       return true;
     case "set":
-      if (first === "--") shell.positional = rest;
-      else if (first === "-a" || first === "+a") shell.exportsAll = first === "-a";
+      runSet(words, shell);
       return true;
     case ".":
     case "source": {
@@ -167,6 +168,18 @@ function runBuiltin(name: string, words: readonly string[], shell: Shell, depth:
     }
     default:
       return false;
+  }
+}
+
+/** `set -a`, `set +o allexport`, `set -ea`, and `set -- WORDS`. */
+function runSet(words: readonly string[], shell: Shell): void {
+  for (const [index, word] of words.entries()) {
+    if (word === "--") {
+      shell.positional = words.slice(index + 1);
+      return;
+    }
+    const isAboutExport = /^[-+][b-z]*a/.test(word) || (/^[-+]/.test(word) && words[index + 1] === "allexport");
+    if (isAboutExport) shell.exportsAll = word.startsWith("-");
   }
 }
 

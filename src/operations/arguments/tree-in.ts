@@ -16,14 +16,17 @@ export function isTree(store: FileStore): boolean {
 /** The same files with paths as on the node, without folders around them; undefined if there is no tree. */
 export function treeIn(store: FileStore): FileStore | undefined {
   if (isTree(store)) return store;
-  const [only, ...others] = [...(store.entries("/") ?? [])].flatMap(([name, kind]) =>
-    kind === "directory" ? [`/${name}`] : [],
-  );
-  return only === undefined || others.length > 0
-    ? undefined
-    : treeIn({
-        entries: (directory) => store.entries(directory === "/" ? only : only + directory),
-        read: (path) => store.read(only + path),
-        readLink: (path) => store.readLink(only + path),
-      });
+  const directories = [...(store.entries("/") ?? [])].filter(([, kind]) => kind === "directory");
+  const [only, ...others] = directories.map(([name]) => `/${name}`);
+  if (only === undefined || others.length > 0) return undefined;
+  return treeIn(inside(store, only));
+}
+
+/** With `folder` as the root. */
+function inside(store: FileStore, folder: string): FileStore {
+  return {
+    entries: (directory) => store.entries(directory === "/" ? folder : folder + directory),
+    read: (path) => store.read(folder + path),
+    readLink: (path) => store.readLink(folder + path),
+  };
 }

@@ -46,50 +46,34 @@ function unescape(text: string): string {
   });
 }
 
+/** With its quotes and escapes. */
+const rawWord = /\s*((?:[^\s"'\\]|\\[^]|"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*')+)/gy;
+/** What a word has in double quotes, in single ones, or in none. */
+const wordPart = /"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)'|((?:\\[^]|[^"'\\])+)/g;
+
 /**
  * Splits a value into words as systemd does. With variables, `$NAME` and `${NAME}` are replaced, as in commands; without, `$` has
  * no special meaning, as in `Environment=`.
  */
 export function splitWords(value: string, variables?: ReadonlyMap<string, string>): readonly string[] {
   const words: string[] = [];
-  const pattern = /\s*((?:[^\s"'\\]|\\[^]|"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*')+)/gy;
-  for (const [, raw = ""] of value.matchAll(pattern)) {
-    const [, whole] = /^\$(\w+)$/.exec(raw) ?? [];
-    if (variables !== undefined && whole !== undefined) {
-      words.push(...splitWords(variables.get(whole) ?? ""));
-      continue;
-    }
-    const unquoted = raw.replaceAll(
-      /"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)'|((?:\\[^]|[^"'\\])+)/g,
-      (_, double?: string, single?: string, plain?: string) => unescape(double ?? single ?? plain ?? ""),
-    );
-    const text = unquoted.replaceAll("%%", "%");
-    words.push(
-      variables === undefined
-        ? text
-        : text.replaceAll(/\$(?:\$|\{(\w+)\})/g, (_, name?: string) =>
-            name === undefined ? "$" : (variables.get(name) ?? ""),
-          ),
-    );
+  for (const [, raw = ""] of value.matchAll(rawWord)) {
+    if (variables === undefined) words.push(unquote(raw));
+    else if (/^\$\w+$/.test(raw)) words.push(...splitWords(variables.get(raw.slice(1)) ?? ""));
+    else words.push(expand(unquote(raw), variables));
   }
   return words;
 }
 
-/** Reads the `NAME=value` lines of an `EnvironmentFile=`. */
-export function parseEnvironmentFile(text: string): ReadonlyMap<string, string> {
-  const variables = new Map<string, string>();
-  const pattern = /^[ \t]*([A-Za-z_]\w*)=((?:"(?:[^"\\]|\\[^])*"|'[^']*'|\\[^]|[^"'\\\n])*)/gm;
-  for (const [, name = "", raw = ""] of text.matchAll(pattern)) {
-    const value = raw
-      .trim()
-      .replaceAll(
-        /"((?:[^"\\]|\\[^])*)"|'([^']*)'|\\([^])/g,
-        (_, double?: string, single?: string, escaped?: string) =>
-          double === undefined
-            ? (single ?? escaped?.replace("\n", "") ?? "")
-            : double.replaceAll(/\\(["\\$`\n])/g, (_match, character: string) => character.replace("\n", "")),
-      );
-    variables.set(name, value);
-  }
-  return variables;
+function unquote(raw: string): string {
+  let word = "";
+  for (const [, double, single, plain] of raw.matchAll(wordPart)) word += unescape(double ?? single ?? plain ?? "");
+  return word.replaceAll("%%", "%");
+}
+
+/** `${NAME}` stays one word, and `$$` is a dollar sign. */
+function expand(word: string, variables: ReadonlyMap<string, string>): string {
+  return word.replaceAll(/\$\$|\$\{(\w+)\}/g, (_, name?: string) =>
+    name === undefined ? "$" : (variables.get(name) ?? ""),
+  );
 }

@@ -4,7 +4,8 @@ import { inEra, type Release } from "../../compiler/catalog/release.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Platform } from "../../compiler/targets/target.ts";
-import { imageName, placeOnNode, releaseOfImage, type ContainedService } from "./container-images.ts";
+import { placeOnNode, type ContainedService } from "./contained-service.ts";
+import { imageName, releaseOfImage } from "./container-images.ts";
 import type { GivenOption, ProgramArguments, Unused } from "./program-arguments.ts";
 
 interface ContainedProgram extends ContainedService {

@@ -6,7 +6,7 @@ import { memoizeFiles } from "../arguments/memoize-files.ts";
 import type { NodeFiles } from "../arguments/node-files.ts";
 import type { ProgramArguments } from "../arguments/program-arguments.ts";
 import { portOf } from "../arguments/running.ts";
-import { parseEnvironmentFile } from "../arguments/unit.ts";
+import { parseEnvironmentFile } from "../arguments/environment-file.ts";
 
 /** The operating system; undefined if the files don't name it, or mesosc doesn't know it. */
 export function platformIn(files: NodeFiles, { platforms }: Targets): Platform | undefined {

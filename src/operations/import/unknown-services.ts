@@ -8,7 +8,7 @@ import { startedByCompose } from "../arguments/init/compose.ts";
 import type { ServiceDefinition } from "../arguments/init/service-definition.ts";
 import { nameOf, type NodeFiles } from "../arguments/node-files.ts";
 import type { ProgramArguments } from "../arguments/program-arguments.ts";
-import { runningProcesses } from "../arguments/running.ts";
+import { runningProcesses } from "../arguments/processes.ts";
 import { definedServices, saysWhatStarts, servicesOn } from "../arguments/services.ts";
 import { commandsOf } from "../arguments/start-commands.ts";
 import type { Unread } from "./unread-files.ts";

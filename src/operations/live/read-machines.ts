@@ -1,6 +1,6 @@
 // The machines of a cluster as their own files describe them: archives of the collector, or a backup.
 import { createNodeFiles, type FileStore, type NodeFiles } from "../arguments/node-files.ts";
-import { runningProcesses } from "../arguments/running.ts";
+import { runningProcesses } from "../arguments/processes.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { runningOn } from "../../compiler/generate/node-drafts.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";

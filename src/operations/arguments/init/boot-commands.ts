@@ -18,27 +18,33 @@ function cronCommands(files: NodeFiles): readonly ServiceDefinition[] {
   );
   // As cron does, this leaves out files such as `zookeeper.bak`.
   const names = files.list("/etc/cron.d").filter((name) => /^[\w-]+$/.test(name));
-  return [
-    ...own,
-    ...["/etc/crontab", ...names.map((name) => `/etc/cron.d/${name}`)].flatMap((file) => rebootLines(files, file)),
-  ];
+  const ofSystem = ["/etc/crontab", ...names.map((name) => `/etc/cron.d/${name}`)];
+  return [...own, ...ofSystem.flatMap((file) => rebootLines(files, file))];
 }
-
-const ofCron = /^(?:MAILTO|MAILFROM|SHELL|HOME|LOGNAME|CRON_TZ|CONTENT_\w+)$/;
 
 /** The lines that start with `@reboot`. Without `user`, an account follows. */
 function rebootLines(files: NodeFiles, file: string, user?: string): readonly ServiceDefinition[] {
   const text = files.read(file) ?? "";
   if (!text.includes("@reboot")) return [];
-  const variables = [...text.matchAll(/^[ \t]*(\w+)[ \t]*=[ \t]*(["']?)(.*?)\2[ \t]*$/gm)].map(
-    ([, name = "", , value = ""]) => [name, value] as const,
-  );
-  const environment = new Map(variables.filter(([name]) => !ofCron.test(name)));
-  return [...text.matchAll(/^[ \t]*@reboot[ \t]+(.*)/gm)].map(([, line = ""]): ServiceDefinition => {
-    const [, account, rest = ""] = /^(\S+)[ \t]+(.*)$/.exec(line) ?? [];
-    const { commands } = readShell(user === undefined ? rest : line, files, { given: environment });
-    return serviceWith({ name: "", init: "other", file, commands, user: user ?? account, environment });
-  });
+  const environment = cronVariables(text);
+  const services: ServiceDefinition[] = [];
+  for (const [, line = ""] of text.matchAll(/^[ \t]*@reboot[ \t]+(.*)/gm)) {
+    const [, account, afterAccount = ""] = /^(\S+)[ \t]+(.*)$/.exec(line) ?? [];
+    const { commands } = readShell(user === undefined ? afterAccount : line, files, { given: environment });
+    services.push(serviceWith({ name: "", init: "other", file, commands, user: user ?? account, environment }));
+  }
+  return services;
+}
+
+const ofCron = /^(?:MAILTO|MAILFROM|SHELL|HOME|LOGNAME|CRON_TZ|CONTENT_\w+)$/;
+
+/** `NAME = value`, without those for cron itself. */
+function cronVariables(text: string): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const [, name = "", , value = ""] of text.matchAll(/^[ \t]*(\w+)[ \t]*=[ \t]*(["']?)(.*?)\2[ \t]*$/gm)) {
+    if (!ofCron.test(name)) variables.set(name, value);
+  }
+  return variables;
 }
 
 const startingService =

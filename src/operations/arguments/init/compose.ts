@@ -9,24 +9,30 @@ import { serviceWith, type ServiceDefinition, type StarterReader } from "./servi
 
 export const compose: StarterReader = { services: composeServices, startedBy: startedByCompose };
 
-/** Below these, compose files are in directories of their own, or of a user's. */
-const parents = ["/opt", "/srv", "/etc", "/var/lib", "/root", "/home"];
-
 /** The services of compose files in the usual places, as if somebody had typed `docker compose up` there. */
 function composeServices(files: NodeFiles): readonly ServiceDefinition[] {
-  const within = (folder: string): readonly string[] => files.list(folder).map((name) => `${folder}/${name}`);
-  const folders = parents.flatMap((parent) => [parent, ...within(parent)]);
-  const ofUsers = folders.filter((folder) => /^\/(?:home|root|opt|srv)\/./.test(folder)).flatMap(within);
-  const projects = ["/", ...folders, ...ofUsers]
-    .filter((folder) => composeFiles.some((name) => files.list(folder).includes(name)))
-    .map((folder) => ({ folder, environment: new Map(), options: new Map(), services: [], others: [] }))
-    .flatMap((command) => readProject(command, files) ?? []);
+  const projects: Project[] = [];
+  for (const folder of usualFolders(files)) {
+    if (!composeFiles.some((name) => files.list(folder).includes(name))) continue;
+    const up: ComposeCommand = { folder, environment: new Map(), options: new Map(), services: [], others: [] };
+    const project = readProject(up, files);
+    if (project !== undefined) projects.push(project);
+  }
   // A file that a larger project includes is no project of its own.
   const isIncluded = ({ files: own }: Project): boolean =>
     projects.some((other) => other.files.length > own.length && other.files.includes(own[0] ?? ""));
   return projects
     .filter((project) => !isIncluded(project))
     .flatMap((project) => servicesOf(project, project.services, files));
+}
+
+/** Compose files are in these or in directories of their own below them, and one level deeper where people keep their work. */
+function usualFolders(files: NodeFiles): readonly string[] {
+  const within = (folder: string): readonly string[] => files.list(folder).map((name) => `${folder}/${name}`);
+  const parents = ["/opt", "/srv", "/etc", "/var/lib", "/root", "/home"];
+  const folders = parents.flatMap((parent) => [parent, ...within(parent)]);
+  const deeper = folders.filter((folder) => /^\/(?:home|root|opt|srv)\/./.test(folder)).flatMap(within);
+  return ["/", ...folders, ...deeper];
 }
 
 /** What the `docker compose up` of a service starts, also in a script. */

@@ -1,5 +1,5 @@
 // Reads the services of runit and daemontools: directories with a `run` script.
-import type { NodeFiles } from "../node-files.ts";
+import { normalize, type NodeFiles } from "../node-files.ts";
 import { serviceWith, type ServiceDefinition, type StarterReader } from "./service-definition.ts";
 import { readStartScript } from "./start-script.ts";
 
@@ -9,21 +9,49 @@ export const runit: StarterReader = { services: runitServices };
 const started = ["/etc/service", "/var/service", "/service"];
 
 function runitServices(files: NodeFiles): readonly ServiceDefinition[] {
-  const folders = started.filter((folder) => files.resolve(folder) !== undefined);
-  const paths = (folders.length === 0 ? ["/etc/sv"] : folders).flatMap((folder) =>
-    files.list(folder).map((name) => ({ name, path: files.resolve(`${folder}/${name}`) ?? "" })),
-  );
-  return [...new Map(paths.map((service) => [service.path, service])).values()].flatMap(({ name, path }) => {
-    if (files.resolve(`${path}/run`) === undefined || files.resolve(`${path}/down`) !== undefined) return [];
-    const script = readStartScript(files, `${path}/run`, path);
-    // `chpst -e ./env` and `envdir ./env`: each file is a variable.
-    const directory = script.commands
-      .flatMap((words) => words.filter((_, index) => /^(?:-e|(?:.*\/)?envdir)$/.test(words[index - 1] ?? "")))
-      .find((word) => word.startsWith("/"));
-    const variables = (directory === undefined ? [] : files.list(directory)).map(
-      (variable) => [variable, files.read(`${directory ?? ""}/${variable}`)?.split("\n")[0] ?? ""] as const,
-    );
-    const environment = new Map([...script.environment, ...variables]);
-    return serviceWith({ name, init: "other", ...script, environment });
-  });
+  const services: ServiceDefinition[] = [];
+  for (const [folder, name] of serviceFolders(files)) {
+    const isEnabled = files.resolve(`${folder}/run`) !== undefined && files.resolve(`${folder}/down`) === undefined;
+    if (!isEnabled) continue;
+    const script = readStartScript(files, `${folder}/run`, folder);
+    const environment = new Map([...script.environment, ...variablesFromFiles(script.commands, folder, files)]);
+    services.push(serviceWith({ name, init: "other", ...script, environment }));
+  }
+  return services;
+}
+
+/** The names of the services by their directories: several links can lead to the same one. */
+function serviceFolders(files: NodeFiles): ReadonlyMap<string, string> {
+  const present = started.filter((parent) => files.resolve(parent) !== undefined);
+  const names = new Map<string, string>();
+  for (const parent of present.length > 0 ? present : ["/etc/sv"]) {
+    for (const name of files.list(parent)) {
+      const folder = files.resolve(`${parent}/${name}`);
+      if (folder !== undefined) names.set(folder, name);
+    }
+  }
+  return names;
+}
+
+/** `chpst -e env` and `envdir env`: each file in that directory is a variable. The script runs in `folder`. */
+function variablesFromFiles(
+  commands: ServiceDefinition["commands"],
+  folder: string,
+  files: NodeFiles,
+): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const word of commands.flatMap(variableFolders)) {
+    const directory = word.startsWith("/") ? word : normalize(`${folder}/${word}`);
+    for (const name of files.list(directory)) {
+      const [firstLine = ""] = (files.read(`${directory}/${name}`) ?? "").split("\n");
+      variables.set(name, firstLine);
+    }
+  }
+  return variables;
+}
+
+function variableFolders(words: readonly string[]): readonly string[] {
+  const hasChpst = words.some((word) => /(?:^|\/)chpst$/.test(word));
+  const namesFolder = (word = ""): boolean => /(?:^|\/)envdir$/.test(word) || (hasChpst && word === "-e");
+  return words.filter((_, index) => namesFolder(words[index - 1]));
 }

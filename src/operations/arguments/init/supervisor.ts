@@ -1,5 +1,4 @@
 // Reads the programs of supervisor, which has them in INI files.
-import { groupBy } from "../../../support/group-by.ts";
 import { filesLike, type NodeFiles } from "../node-files.ts";
 import { parseUnit, splitWords } from "../unit.ts";
 import { withFolder } from "../working-directory.ts";
@@ -22,15 +21,29 @@ function supervisorPrograms(files: NodeFiles): readonly ServiceDefinition[] {
 
 /** What `supervisord -c FILE` starts. */
 function startedBySupervisor(words: readonly string[], files: NodeFiles): readonly ServiceDefinition[] {
+  const file = configurationIn(words);
+  return file === undefined ? [] : programsOf([file, ...includedBy(file, files)], files);
+}
+
+/** Undefined if the command doesn't start supervisor, or names no file. */
+function configurationIn(words: readonly string[]): string | undefined {
   const at = words.findIndex((word) => /(?:^|\/)supervisord$/.test(word));
-  const file = words.slice(at + 1).find((_, index, rest) => /^(?:-c|--configuration)$/.test(rest[index - 1] ?? ""));
-  if (at < 0 || file === undefined) return [];
-  const text = files.read(file) ?? "";
-  const included = parseUnit(text).flatMap(({ key, value }) => (key === "include.files" ? value.split(/\s+/) : []));
-  const paths = included.flatMap((glob) =>
-    filesLike(glob.startsWith("/") ? glob : `${file.replace(/[^/]*$/, "")}${glob}`, files),
-  );
-  return programsOf([file, ...paths], files);
+  if (at < 0) return undefined;
+  for (let index = at + 1; index < words.length; index++) {
+    const word = words[index] ?? "";
+    if (word === "-c" || word === "--configuration") return words[index + 1];
+    const attached = /^(?:-c|--configuration=)(.+)/.exec(word)?.[1];
+    if (attached !== undefined) return attached;
+  }
+  return undefined;
+}
+
+/** Patterns begin in the directory of the file, which is also called `%(here)s`. */
+function includedBy(file: string, files: NodeFiles): readonly string[] {
+  const here = file.replace(/\/[^/]*$/, "");
+  const lists = parseUnit(files.read(file) ?? "").filter(({ key }) => key === "include.files");
+  const patterns = lists.flatMap(({ value }) => value.replaceAll("%(here)s", here).split(/\s+/));
+  return patterns.flatMap((pattern) => filesLike(pattern.startsWith("/") ? pattern : `${here}/${pattern}`, files));
 }
 
 /** One of the files is supervisor's own. Its programs inherit the limit of open files. */
@@ -55,32 +68,53 @@ function programsIn(
   openFiles: string | undefined,
   files: NodeFiles,
 ): readonly ServiceDefinition[] {
-  // An indented line continues the one before.
-  const settings = parseUnit(text.replaceAll(/\r?\n[ \t]+(?=\S)/g, " ")).flatMap(({ key, value }) => {
-    const [, name, setting = ""] = /^program:(.+)\.(\w+)$/.exec(key) ?? [];
-    return name === undefined ? [] : [{ name, setting, value: value.replace(/(?:^|(?<!\s)\s+);.*/, "") }];
-  });
-  return [...groupBy(settings, ({ name }) => name)].flatMap(([name, own]) => {
-    const values = new Map(own.map(({ setting, value }) => [setting, value.replaceAll("%(program_name)s", name)]));
-    if (/^(?:false|no|off|0)$/i.test(values.get("autostart") ?? "")) return [];
-    const variables = (values.get("environment") ?? "").matchAll(/\b(\w+)\s*=\s*("[^"]*"|'[^']*'|[^,]*)/g);
-    return serviceWith({
-      name,
-      init: "other",
-      file,
-      commands: [withFolder(splitWords(values.get("command") ?? ""), values.get("directory"), files)],
-      environment: new Map(
-        [...variables].map(([, variable = "", value = ""]) => [variable, value.trim().replaceAll(/^["']|["']$/g, "")]),
-      ),
-      user: values.get("user"),
-      behaviour: behaviourOf({
-        stop_timeout: values.get("stopwaitsecs"),
-        open_files: openFiles,
-        restart: restarts[values.get("autorestart")?.toLowerCase() ?? ""],
-      }),
-      leftOver: [...values]
-        .filter(([setting, value]) => !understood.test(setting) && !usual.test(`${setting}=${value}`))
-        .map(([setting]) => setting),
+  const services: ServiceDefinition[] = [];
+  for (const [name, settings] of programSections(text)) {
+    if (/^(?:false|no|off|0)$/i.test(settings.get("autostart") ?? "")) continue;
+    const command = withFolder(splitWords(settings.get("command") ?? ""), settings.get("directory"), files);
+    const behaviour = behaviourOf({
+      stop_timeout: settings.get("stopwaitsecs"),
+      open_files: openFiles,
+      restart: restarts[settings.get("autorestart")?.toLowerCase() ?? ""],
     });
-  });
+    const lacking = [...settings].filter(([key, value]) => !understood.test(key) && !usual.test(`${key}=${value}`));
+    services.push(
+      serviceWith({
+        name,
+        init: "other",
+        file,
+        commands: [command],
+        environment: variablesIn(settings.get("environment") ?? ""),
+        user: settings.get("user"),
+        behaviour,
+        leftOver: lacking.map(([key]) => key),
+      }),
+    );
+  }
+  return services;
+}
+
+/** The settings in each `[program:NAME]`, by that name. */
+function programSections(text: string): ReadonlyMap<string, ReadonlyMap<string, string>> {
+  // An indented line continues the one before.
+  const joined = text.replaceAll(/\r?\n[ \t]+(?=\S)/g, " ");
+  const sections = new Map<string, Map<string, string>>();
+  for (const { key, value } of parseUnit(joined)) {
+    const [, name, setting = ""] = /^program:(.+)\.(\w+)$/.exec(key) ?? [];
+    if (name === undefined) continue;
+    const withoutComment = value.replace(/(?:^|(?<!\s)\s+);.*/, "");
+    const settings = sections.get(name) ?? new Map<string, string>();
+    settings.set(setting, withoutComment.replaceAll("%(program_name)s", name));
+    sections.set(name, settings);
+  }
+  return sections;
+}
+
+/** `A=1,B="two words"` */
+function variablesIn(list: string): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const [, name = "", value = ""] of list.matchAll(/\b(\w+)\s*=\s*("[^"]*"|'[^']*'|[^,]*)/g)) {
+    variables.set(name, value.trim().replaceAll(/^["']|["']$/g, ""));
+  }
+  return variables;
 }

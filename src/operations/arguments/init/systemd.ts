@@ -1,8 +1,9 @@
 // Reads the services of systemd: units, and their drop-ins.
 import { groupBy } from "../../../support/group-by.ts";
+import { parseEnvironmentFile } from "../environment-file.ts";
 import { filesLike, type NodeFiles } from "../node-files.ts";
 import { unknownText } from "../shell-words.ts";
-import { parseEnvironmentFile, parseUnit, splitWords } from "../unit.ts";
+import { parseUnit, splitWords } from "../unit.ts";
 import { withFolder } from "../working-directory.ts";
 import { behaviourOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
 import { leftOverIn } from "./unit-leftovers.ts";
@@ -33,16 +34,20 @@ function fillSpecifiers(text: string, name: string, files: NodeFiles): string {
  * those of the same name elsewhere.
  */
 function dropInsOf(files: NodeFiles, name: string): readonly string[] {
-  const [template, parts] = [name.replace(/@.+/, "@"), name.split("-")];
-  // `a-b.service` has those in `a-.service.d`, too, and all services have those in `service.d`.
-  const shared = parts.slice(1).map((_, index) => `${parts.slice(0, index + 1).join("-")}-.service.d`);
-  const folders = [`${name}.service.d`, `${template}.service.d`, ...shared.reverse(), "service.d"];
   const found = new Map<string, string>();
-  for (const folder of new Set(folders))
+  for (const folder of dropInFolders(name))
     for (const parent of unitFolders)
       for (const file of files.list(`${parent}/${folder}`))
         if (file.endsWith(".conf") && !found.has(file)) found.set(file, `${parent}/${folder}/${file}`);
   return [...found].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, path]) => path);
+}
+
+/** The most specific one first: `a-b@c.service.d`, `a-b@.service.d`, `a-.service.d`, and `service.d` for all services. */
+function dropInFolders(name: string): readonly string[] {
+  const names = new Set([name, name.replace(/@.+/, "@")]);
+  const parts = name.split("-");
+  for (let count = parts.length - 1; count > 0; count--) names.add(`${parts.slice(0, count).join("-")}-`);
+  return [...[...names].map((each) => `${each}.service.d`), "service.d"];
 }
 
 export const systemd: InitReader = {

@@ -1,0 +1,136 @@
+// Reads a program in a container: what its image does before it starts, and which files of the node it sees.
+import type { ImageFacts, ImageList, Targets } from "../../compiler/targets/target.ts";
+import { findImage } from "./container-images.ts";
+import type { Container } from "./docker-run.ts";
+import type { ServiceDefinition } from "./init/service-definition.ts";
+import { createNodeFiles, storeOf, type NodeFiles } from "./node-files.ts";
+import { expandText } from "./shell.ts";
+
+/** A service in a container, with the files that it finds there. */
+export interface ContainedService {
+  readonly container: Container;
+  /** Undefined for an image that mesosc doesn't know. */
+  readonly facts: ImageFacts | undefined;
+  readonly service: ServiceDefinition;
+  readonly files: NodeFiles;
+}
+
+type Variables = ReadonlyMap<string, string>;
+
+/** Puts the values of the container's variables into a text of the image. */
+type Expand = (text: string) => string;
+
+/** `service` starts the container, on a node with these `files`. */
+export function containedService(
+  container: Container,
+  service: ServiceDefinition,
+  files: NodeFiles,
+  targets: Targets,
+): ContainedService {
+  const { facts, release = "" } = findImage(container.image, targets) ?? {};
+  const environment = new Map([...Object.entries(facts?.environment ?? {}), ...container.environment]);
+  const variables = new Map([...forScripts(environment, facts), ["release", release]]);
+  const expand: Expand = (text) => expandText(text, files, variables);
+  return {
+    container,
+    facts,
+    service: {
+      ...service,
+      commands: [commandOf(container, facts, expand)],
+      environment,
+      environmentFiles: container.environmentFiles,
+      commandVariables: variablesOfImage(facts),
+      behaviour: behaviourOf(container, service),
+    },
+    files: filesInside(container, files, writtenFiles(facts, expand)),
+  };
+}
+
+/** The container can replace the image's command, its arguments, or both. */
+function commandOf({ entryPoint, words }: Container, facts: ImageFacts | undefined, expand: Expand): readonly string[] {
+  const start = entryPoint === undefined ? (facts?.command ?? []).map(expand) : [entryPoint];
+  const rest = words.length === 0 ? (facts?.arguments ?? []) : words;
+  return [...start, ...rest];
+}
+
+/** What the image's scripts write before they start the program. */
+function writtenFiles(facts: ImageFacts | undefined, expand: Expand): NodeFiles {
+  const written = Object.entries(facts?.writes ?? {}).map(([path, lines]) => ({
+    kind: "file" as const,
+    path: expand(path),
+    // `clientPort=` comes from a variable that isn't set.
+    content: expand(lines.join("\n")).replace(/^[^=\n]+=$/gm, ""),
+  }));
+  return createNodeFiles(storeOf(written));
+}
+
+/** Those that the image sets, and those that its command and its files use. */
+function variablesOfImage(facts: ImageFacts | undefined): ReadonlySet<string> {
+  const { environment = {}, command = [], writes = {} } = facts ?? {};
+  const texts = [...command, ...Object.values(writes).flat()];
+  const used = texts.flatMap((text) => text.match(/(?<=\$\{?)\w+/g) ?? []);
+  return new Set([...Object.keys(environment), ...used]);
+}
+
+/** What the container says counts. But if the engine doesn't restart it, the service that starts it still can. */
+function behaviourOf(container: Container, service: ServiceDefinition): ReadonlyMap<string, string> {
+  const behaviour = new Map([...service.behaviour, ...container.behaviour]);
+  const restart = service.behaviour.get("restart");
+  if (restart !== undefined && behaviour.get("restart") === "no") behaviour.set("restart", restart);
+  return behaviour;
+}
+
+/** The variables as the image's scripts use them: a list has a line for each of its values, and a switch is `true` or empty. */
+function forScripts(given: Variables, facts: ImageFacts | undefined): Variables {
+  const { lists = {}, switches = [] } = facts ?? {};
+  const variables = new Map(given);
+  for (const [name, text] of given) {
+    const list = lists[name];
+    if (list !== undefined) variables.set(name, linesOf(text, list));
+    else if (switches.includes(name)) variables.set(name, /^(?:yes|true|1)$/i.test(text) ? "true" : "");
+  }
+  return variables;
+}
+
+/** `server.1=zk1:2888:3888` and `server.2=zk2:2888:3888` for `zk1:2888:3888;zk2:2888:3888`. */
+function linesOf(text: string, { separators, line = "{value}", numberAfter }: ImageList): string {
+  const items = text.split(new RegExp(`[${separators}]+`)).filter((item) => item !== "");
+  const lines = items.map((item, index) => {
+    const [value = "", number = String(index + 1)] = numberAfter === undefined ? [item] : item.split(numberAfter);
+    return line.replace("{number}", number).replace("{value}", value);
+  });
+  return lines.join("\n");
+}
+
+/** Where a path of the container is on the node; undefined if it is only in the container. */
+export function placeOnNode(path: string, { mounts }: Container): string | undefined {
+  const innermostFirst = [...mounts].sort(([left], [right]) => right.length - left.length);
+  for (const [inside, outside] of innermostFirst) {
+    if (path === inside || path.startsWith(`${inside}/`)) return outside + path.slice(inside.length);
+  }
+  return undefined;
+}
+
+/** What is mounted from the `node`, and otherwise what the `image` writes. */
+function filesInside(container: Container, node: NodeFiles, image: NodeFiles): NodeFiles {
+  const locate = (path: string): { readonly files: NodeFiles; readonly path: string } => {
+    if (container.environmentFiles.includes(path)) return { files: node, path };
+    const place = placeOnNode(path, container);
+    const isMounted = place !== undefined && node.resolve(place) !== undefined;
+    return isMounted ? { files: node, path: place } : { files: image, path };
+  };
+  function ask<Answer>(inside: string, question: (files: NodeFiles, path: string) => Answer): Answer {
+    const { files, path } = locate(inside);
+    return question(files, path);
+  }
+  return {
+    read: (inside) => ask(inside, (files, path) => files.read(path)),
+    list: (inside) => ask(inside, (files, path) => files.list(path)),
+    isDirectory: (inside) => ask(inside, (files, path) => files.isDirectory(path)),
+    resolve: (inside) => ask(inside, (files, path) => files.resolve(path)),
+    isPrivate: (inside) => ask(inside, (files, path) => files.isPrivate(path)),
+    aside: () => filesInside(container, node.aside(), image.aside()),
+    seen: node.seen,
+    untyped: node.untyped,
+  };
+}

@@ -1,0 +1,120 @@
+// The settings of a running program: which of its variables count, and where its start files say something else by now.
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { groupBy } from "../../support/group-by.ts";
+import type { NodeFiles } from "./node-files.ts";
+import { noteOn, wordsIn } from "./processes.ts";
+import type { GivenOption, ProgramArguments, Unused } from "./program-arguments.ts";
+
+/** What runs is the record. The start files say which service it is, and where its settings come from. */
+export function asItRuns(service: ProgramArguments, process: ProgramArguments, files: NodeFiles): ProgramArguments {
+  const running = withOwnVariables(process, files, service.environment);
+  const listed = new Set(service.unused.flatMap(({ names }) => names));
+  return {
+    ...running,
+    service: service.service,
+    init: service.init,
+    definedIn: service.definedIn,
+    behaviour: service.behaviour,
+    isPackagingKnown: service.isPackagingKnown,
+    options: withTheirFiles(running.options, service.options),
+    secrets: new Set([...service.secrets, ...running.secrets]),
+    id: running.id ?? service.id,
+    unused: [
+      ...service.unused.filter(({ because }) => because !== "unknown"),
+      ...running.unused.filter(({ names }) => names.some((name) => !listed.has(name))),
+      ...changedSinceStart(service, running, files),
+    ],
+  };
+}
+
+type Options = ProgramArguments["options"];
+
+/** An option comes from the start file that has the same value. */
+function withTheirFiles(running: Options, written: Options): Options {
+  const options = new Map(running);
+  for (const [name, { text, file }] of written) {
+    const given = running.get(name);
+    if (given !== undefined && given.text === text) options.set(name, { ...given, file });
+  }
+  return options;
+}
+
+/** What every program gets from the session, shell or init system that starts it. */
+const ofSession =
+  /^(?:PATH|(?:OLD)?PWD|HOME|USER|LOGNAME|MAIL|SHELL|SHLVL|_|LANG(?:UAGE)?|TERM|TZ|EDITOR|PAGER|HOSTNAME|NOTIFY_SOCKET|INVOCATION_ID|JOURNAL_STREAM|RUNLEVEL|PREVLEVEL|\w+_DIRECTORY|(?:LC|LS|LESS|HIST|SYSTEMD|MEMORY_PRESSURE|UPSTART|SSH|SUDO|XDG|DBUS)_?\w*)$/;
+
+/** Variables that matter to many programs: of Java, the linker and Google's log library. */
+const ofRuntime = /^(?:JAVA|JDK|MALLOC|LD|GLOG)_/;
+
+/** Keeps the variables that somebody has set for the program. `written` has those of its start files. */
+export function withOwnVariables(
+  running: ProgramArguments,
+  files: NodeFiles,
+  written: ReadonlyMap<string, string> = new Map(),
+): ProgramArguments {
+  const { target, process } = running;
+  if (process === undefined) return running;
+  // Services and cron start with an empty environment, but a shell has many variables that mean nothing to the program.
+  const isFromShell = noteOn(process, "services", files) === undefined;
+  const environment = new Map<string, string>();
+  const ofShell: string[] = [];
+  for (const [name, value] of running.environment) {
+    const isMeant = written.has(name) || isReadBy(running, name);
+    if (!isMeant && ofSession.test(name)) continue;
+    if (!isMeant && isFromShell) ofShell.push(name);
+    else environment.set(name, value);
+  }
+  const reason = `${target.title} also got ${formatList(ofShell)} from the shell that started it`;
+  const unused = [...running.unused, { names: ofShell, file: process, reason }];
+  const changed = noteOn(process, "changed", files);
+  if (changed !== undefined) unused.push(outdatedFile(changed, running));
+  return { ...running, environment, unused };
+}
+
+function isReadBy({ target, layout }: ProgramArguments, variable: string): boolean {
+  if (ofRuntime.test(variable) || Object.hasOwn(layout.service.environment ?? {}, variable)) return true;
+  const prefixes = [target.environmentPrefix, ...target.variables.map(({ prefix }) => prefix)];
+  return prefixes.some((prefix) => prefix !== undefined && variable.startsWith(prefix));
+}
+
+function outdatedFile(file: string, { target }: ProgramArguments): Unused {
+  const reason = `${target.title} started before this file was changed, and can have other settings until it restarts`;
+  return { names: [file], file, reason, because: "outdated" };
+}
+
+/** What start files say, and the running program didn't get: somebody has changed them since. */
+function changedSinceStart(service: ProgramArguments, running: ProgramArguments, files: NodeFiles): readonly Unused[] {
+  const report = (file: string, names: readonly string[]): Unused => {
+    const reason = `${service.target.title} runs without this ${formatList(names)}, which counts from its next start`;
+    return { file, names, reason };
+  };
+  const changed = [...service.options].filter(([name, written]) => runsWithout(name, written, service, running));
+  const unused: Unused[] = [];
+  for (const [file, options] of groupBy(changed, ([, written]) => written.file)) {
+    const names = options.map(([name]) => name);
+    unused.push(report(file, names));
+  }
+  if (running.process !== undefined) {
+    const command = wordsIn(running.process, files);
+    const missing = service.jvm.filter((word) => !command.includes(word));
+    const withoutValues = missing.map((word) => word.replace(/=.*/s, ""));
+    unused.push(report(service.definedIn ?? service.service, withoutValues));
+  }
+  return unused;
+}
+
+function runsWithout(
+  name: string,
+  written: GivenOption,
+  service: ProgramArguments,
+  running: ProgramArguments,
+): boolean {
+  const given = running.options.get(name);
+  if (given !== undefined) return given.text !== written.text || given.content !== written.content;
+  // Not every start script passes on what its variables say, such as ZOO_LOG4J_PROP.
+  const reserved = service.layout.reservedVariables ?? [];
+  if (reserved.some(({ instead = "" }) => /^\w+/.exec(instead)?.[0] === name)) return false;
+  const defaults = service.target.options.get(name)?.default ?? [];
+  const isAlwaysDefault = defaults.length > 0 && defaults.every(({ value }) => String(value) === written.text);
+  return !isAlwaysDefault;
+}

@@ -1,0 +1,18 @@
+// Which program and which release does the name of an image stand for?
+import { expect, test } from "vitest";
+import { imageName, releaseOfImage } from "../../src/operations/arguments/container-images.ts";
+import { targets } from "../kit/init.ts";
+
+test.each([
+  ["mesosphere/marathon:v1.4.2", "mesosphere/marathon", "1.4.2"],
+  ["mesosphere/marathon:v1.4", "mesosphere/marathon", "1.4.13"],
+  ["mesoscloud/marathon:1.1.1-centos-7", "mesoscloud/marathon", "1.1.1"],
+  ["docker.io/library/marathon:1.4.2@sha256:1a", "marathon", "1.4.2"],
+  ["registry.example.com:5000/mesosphere/marathon:v1.4.2", "mesosphere/marathon", "1.4.2"],
+  ["localhost:5000/marathon", "marathon", undefined],
+  ["localhost/marathon@sha256:1a", "marathon", undefined],
+])("%s is %s %s", (image, name, release) => {
+  const marathon = targets.programs.get("marathon");
+  if (marathon === undefined) throw new Error("no Marathon");
+  expect([imageName(image), releaseOfImage(image, marathon)]).toEqual([name, release]);
+});
