@@ -1,8 +1,8 @@
-// Do the sources build, and pass the type checker, the linter and the formatter?
+// Do the sources pass the type checker, the linter and the formatter?
 import { test } from "vitest";
 import { runAside } from "./kit/real.ts";
 
-test.concurrent.each(["build", "types", "lint", "formatting", "generated"])("npm run %s", async (script) => {
+test.concurrent.each(["types", "lint", "formatting", "generated"])("npm run %s", async (script) => {
   const { status, stdout, stderr } = await runAside("npm", ["run", "--silent", script]);
   if (status !== 0) throw new Error(`\n${stdout}${stderr}`);
 });

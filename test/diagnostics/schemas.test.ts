@@ -5,7 +5,8 @@ import { describe, expect, test } from "vitest";
 import schema from "../../src/compiler/diagnostics/diagnostics.schema.generated.json" with { type: "json" };
 import { printJson } from "../../src/compiler/diagnostics/formats/json.ts";
 import { printSarif } from "../../src/compiler/diagnostics/formats/sarif.ts";
-import { badFindings } from "../kit/examples.ts";
+import { analyse } from "../kit/analyse.ts";
+import { badExamples } from "../kit/examples.ts";
 import { sample, source, spanOf } from "./sample.ts";
 
 const sarifSchema = JSON.parse(
@@ -23,6 +24,8 @@ function expectValid(validate: ValidateFunction, text: string): void {
   validate(JSON.parse(text));
   expect(validate.errors ?? []).toEqual([]);
 }
+
+const badFindings = badExamples.map(({ code, texts, given }) => [code.code, analyse(texts, given)] as const);
 
 describe.each(badFindings)("%s", (_, found) => {
   test("json", () => {

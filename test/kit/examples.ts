@@ -1,8 +1,8 @@
 // The examples of every code, as programs.
 import { codes } from "../../src/compiler/codes.generated.ts";
-import type { Code, Diagnostic } from "../../src/compiler/diagnostics/code.ts";
+import type { Code } from "../../src/compiler/diagnostics/code.ts";
 import { examplesOf, withoutCarets } from "../../src/compiler/diagnostics/examples.ts";
-import { analyse, type Given } from "./analyse.ts";
+import type { Given } from "./analyse.ts";
 
 /** Layers whose codes do not come from the text of a program. */
 const elsewhere = ["emit", "record", "settings", "targets"];
@@ -35,8 +35,3 @@ export const examples: readonly ExampleProgram[] = (
 ).flat();
 
 export const badExamples = examples.filter(({ kind, checked }) => kind === "bad" && checked);
-
-/** By code. */
-export const badFindings: readonly (readonly [code: string, found: readonly Diagnostic[]])[] = badExamples.map(
-  ({ code, texts, given }) => [code.code, analyse(texts, given)],
-);

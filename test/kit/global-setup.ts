@@ -8,6 +8,9 @@ import { beginRun, endRun } from "./test-run.ts";
 export default function setup({ vitest: { config } }: TestProject): void {
   // Otherwise Vitest 3 ends an idle worker twice, and the run with "Terminating worker thread". This follows `--maxWorkers`.
   config.minWorkers = config.maxWorkers;
+  // Node parses all root certificates as it starts if this is set, which triples that time. Only the test that runs `npm install` needs it.
+  process.env["REGISTRY_CA_CERTS"] = process.env["NODE_EXTRA_CA_CERTS"] ?? "";
+  delete process.env["NODE_EXTRA_CA_CERTS"];
   sweep();
   const run = beginRun();
   // This also runs when the test runner crashes or is interrupted. Its own listener would let none after it run.

@@ -5,7 +5,8 @@ import { temporaryFolder } from "../kit/folder.ts";
 import { needs, run, runAside } from "../kit/real.ts";
 
 const root = join(import.meta.dirname, "../..");
-const hasRegistry = needs("the npm registry", run("npm", ["ping", "--fetch-retries=0"]).status === 0);
+const npm = [`NODE_EXTRA_CA_CERTS=${process.env["REGISTRY_CA_CERTS"] ?? ""}`, "npm"];
+const hasRegistry = needs("the npm registry", run("env", [...npm, "ping", "--fetch-retries=0"]).status === 0);
 
 // Into a project, it is the same without what .config/prepare.mjs does for `--global`. `npm ci` in a new clone goes that way.
 test.skipIf(!hasRegistry)("the command works from the global directory", async () => {
@@ -13,7 +14,8 @@ test.skipIf(!hasRegistry)("the command works from the global directory", async (
   // A clone has what is committed, and no dist/.
   const clone = join(folder, "clone");
   expect(run("git", ["clone", "--quiet", root, clone]).status).toBe(0);
-  const installed = await runAside("npm", [
+  const installed = await runAside("env", [
+    ...npm,
     "install",
     "--global",
     "--prefer-offline",

@@ -8,6 +8,7 @@ import { maxDiagnostics, parse, parseValue, type ParsedFile } from "../../src/co
 import { syntaxAt, visit } from "../../src/compiler/syntax/walk.ts";
 import type { Span } from "../../src/compiler/text/source.ts";
 import { runs, someOf } from "../kit/fuzz.ts";
+import { anyCharacter } from "../kit/hostile-text.ts";
 
 const walkthrough = readFileSync(new URL("../../fixtures/walkthrough/cluster.mesos", import.meta.url), "utf8");
 
@@ -76,7 +77,7 @@ const scraps = fc.array(scrap, { maxLength: 60 }).map((pieces) => pieces.join(""
 
 test.each([
   ["of scraps of the language", scraps],
-  ["of any characters", fc.string({ unit: "binary", maxLength: 80 })],
+  ["of any characters", fc.string({ unit: anyCharacter, maxLength: 80 })],
 ])("any text %s", (_, texts) => {
   fc.assert(
     fc.property(texts, fc.nat(500), (text, offset) => {

@@ -1,29 +1,22 @@
 // Is ajv loaded only for folders with targets? It takes longer than a small compile.
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { memoryDisk } from "../../src/compiler/workspace/memory-disk.ts";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { run } from "../kit/real.ts";
 
-// Other test files may have loaded it already, and later ones need it.
-beforeAll(() => {
-  vi.resetModules();
-  vi.doMock("ajv", () => {
-    throw new Error("ajv was loaded");
-  });
-});
-afterAll(() => {
-  vi.doUnmock("ajv");
-  vi.resetModules();
-});
+const root = join(import.meta.dirname, "../..");
 
-async function load(folders: readonly string[]) {
-  const { loadTargets } = await import("../../src/compiler/targets/load.ts");
-  const none = { targets: [], platforms: [], shapes: [], variables: [], clients: [] };
-  return loadTargets(memoryDisk(new Map()), folders, none);
-}
+const script = `import { createRequire } from "node:module";
+import { loadTargets } from "${root}/src/compiler/targets/load.ts";
+import { memoryDisk } from "${root}/src/compiler/workspace/memory-disk.ts";
+const none = { targets: [], platforms: [], shapes: [], variables: [], clients: [] };
+for (const folders of [[], ["own"]]) {
+  const { diagnostics } = await loadTargets(memoryDisk(new Map()), folders, none);
+  const isLoaded = Object.keys(createRequire("${root}/").cache).some((path) => path.includes("/ajv/"));
+  console.log(folders.length === 0 ? diagnostics : folders, isLoaded);
+}`;
 
-test("without folders it is not loaded", async () => {
-  expect((await load([])).diagnostics).toEqual([]);
-});
-
-test("with folders it is", async () => {
-  await expect(load(["fixtures/targets/singularity"])).rejects.toThrow();
+// In a process of its own, because other test files may have loaded it into this one.
+test("without folders it is not loaded, with folders it is", () => {
+  const words = ["--import", join(root, "test/kit/load-typescript.mjs"), "--input-type=module"];
+  expect(run(process.execPath, words, script)).toMatchObject({ status: 0, stdout: "[] false\n[ 'own' ] true\n" });
 });

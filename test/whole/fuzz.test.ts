@@ -9,7 +9,7 @@ import { reveal } from "../../src/support/secret.ts";
 import { analysisOf, type Given } from "../kit/analyse.ts";
 import { corpus, type CorpusProgram } from "../kit/corpus.ts";
 import { runs } from "../kit/fuzz.ts";
-import { hostileText } from "../kit/hostile-text.ts";
+import { anyCharacter, hostileText } from "../kit/hostile-text.ts";
 import { literal, validCluster } from "../kit/valid-cluster.ts";
 
 const programs = corpus();
@@ -111,7 +111,7 @@ test("any text", () => {
   const text = fc.oneof(
     scraps,
     hostileText(() => true),
-    fc.string({ unit: "binary", maxLength: 200 }),
+    fc.string({ unit: anyCharacter, maxLength: 200 }),
   );
   fc.assert(
     fc.property(text, (each) => {
