@@ -279,3 +279,13 @@ test("a URL with a password has the servers of the ensemble", async () => {
   expect(told).toMatch(/zk += secret\(/);
   expect(told).not.toMatch(/zk-mismatch|a secret →/);
 });
+
+test("a variable that only helps to make another one stays out of the cluster file", async () => {
+  const told = await importOf({
+    ...unit("", "/opt/zookeeper-3.8.4/bin/zkServer.sh start-foreground"),
+    "/opt/zookeeper-3.8.4/conf/zoo.cfg": "tickTime=2000\ndataDir=/srv/zookeeper\nclientPort=2181\n",
+    "/opt/zookeeper-3.8.4/conf/zookeeper-env.sh": 'HEAP=700m\nSERVER_JVMFLAGS="-Xmx$HEAP"\n',
+  });
+  expect(told).toContain("heap = 700MB");
+  expect(told).not.toContain("HEAP");
+});

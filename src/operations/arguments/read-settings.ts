@@ -75,13 +75,8 @@ function readVariables(text: string, facts: FileFacts, path: string, program: Pr
   for (const [name, value] of script.variables) variables.set(name, value);
   const isOwn = own.resolve(path) !== undefined;
   const reserved = found.layout.reservedVariables?.map(({ name }) => name) ?? [];
-  // `GC=…` and `JVMFLAGS="$GC"`: the value of the first one is in the second.
-  const isHelper = (name: string): boolean =>
-    new RegExp(`\\$\\{?${name}\\b`).test(text) &&
-    !new RegExp(`\\bexport\\b.*\\b${name}\\b`).test(text) &&
-    found.layout.startWords?.some((word) => word.includes(name)) !== true;
   for (const name of new Set([...script.exported, ...reserved])) {
-    if (exportsAll && !reserved.includes(name) && isHelper(name)) continue;
+    if (exportsAll && !reserved.includes(name) && isHelper(name, text, found.layout)) continue;
     const value = script.variables.get(name);
     if (value === undefined) continue;
     // What the package itself works out, mesosc's service works out, too.
@@ -89,6 +84,13 @@ function readVariables(text: string, facts: FileFacts, path: string, program: Pr
   }
   for (const { name, value } of script.commands.flatMap((words) => readWords(words).options))
     addOption(program, name, value, path);
+}
+
+/** `GC=…` and `JVMFLAGS="$GC"`: the value of the first one is in the second, and nothing but this script reads it. */
+function isHelper(name: string, script: string, { startWords = [] }: LayoutFacts): boolean {
+  const use = new RegExp(`\\$\\{?${name}\\b`);
+  const isExported = new RegExp(`\\bexport\\b.*\\b${name}\\b`).test(script);
+  return use.test(script) && !isExported && !startWords.some((word) => use.test(word));
 }
 
 /** The wrapper of Mesos reads `/etc/mesos/zk` only because a variable file tells it to. */
