@@ -1,7 +1,8 @@
 // Takes a variable of a program's environment or start script: an option, arguments of the JVM, a limit, or just a variable.
 import { variableFile } from "../../compiler/model/layout-of.ts";
 import type { ProgramTarget, ReservedVariable } from "../../compiler/targets/target.ts";
-import { memoizeByText } from "../../support/memoize.ts";
+import type { Candidate } from "./match-layout.ts";
+import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { addOption } from "./add-option.ts";
 import { fillNames } from "./layouts.ts";
 import { addUnknown, noteSecret, placeOfOwn, type ProgramDraft, type Variable } from "./program-draft.ts";
@@ -116,14 +117,19 @@ function reportNoSetting({ found, unused }: ProgramDraft, { name, file }: Variab
 
 /** Whether a value is what mesosc writes, or only says where the package has installed the program and its configuration. */
 function isUsual({ found, files }: ProgramDraft, { name, value }: Variable): boolean {
-  const isWritten = found.layout.files.some(({ template = "" }) => {
-    const text = found.target.templates.get(template)?.text.replaceAll(/\{(\{\w+\})\}/g, "$1") ?? "";
-    return fillNames(text, found).includes(`${name}=${value}\n`);
-  });
+  const isWritten = templatesOf(found).some((text) => text.includes(`${name}=${value}\n`));
   const isOfPackage = (path: string): boolean =>
     path.startsWith("/usr/") || (files.resolve(path) !== undefined && !path.endsWith(".jar"));
   return isWritten || value.split(":").every(isOfPackage);
 }
+
+/** The texts of a layout's templates, with the names of its service. */
+const templatesOf = memoize((found: Candidate): readonly string[] =>
+  found.layout.files.map(({ template = "" }) => {
+    const text = found.target.templates.get(template)?.text ?? "";
+    return fillNames(text.replaceAll(/\{(\{\w+\})\}/g, "$1"), found);
+  }),
+);
 
 function wordsIn(text: string): readonly string[] {
   return text.split(/\s+/).filter((word) => word !== "");

@@ -15,6 +15,8 @@ import { readProgram } from "./read-program.ts";
 import type { FoundProgram } from "./running.ts";
 import { commandsOf, type StartCommand } from "./start-commands.ts";
 import { withoutContainer } from "./without-container.ts";
+import { memoize } from "../../support/memoize.ts";
+import { memoizeFiles } from "./memoize-files.ts";
 
 /** The release of a target's program in a service, if it is known. */
 export type KnownRelease = (target: ProgramTarget, service: string) => Release | undefined;
@@ -56,7 +58,8 @@ export function findPrograms(services: readonly ServiceDefinition[], machine: Ma
 function hostsOf(service: ServiceDefinition, { files, targets }: Machine): readonly Host[] {
   const onNode: StartCommand[] = [];
   const containers: Host[] = [];
-  for (const command of commandsOf(service, files, targets)) {
+  const all = commandsWith(targets)(service)(files);
+  for (const command of all) {
     const container = containerIn(command.words, service.environment, files);
     if (container === undefined) {
       onNode.push(command);
@@ -66,9 +69,15 @@ function hostsOf(service: ServiceDefinition, { files, targets }: Machine): reado
     const commands = commandsOf(contained.service, contained.files, targets);
     containers.push({ service: contained.service, files: contained.files, commands, contained });
   }
-  if (onNode.length === 0 && containers.length > 0) return containers;
+  if (containers.length === 0) return [{ service, files, commands: all, contained: undefined }];
+  if (onNode.length === 0) return containers;
   return [{ service, files, commands: onNode, contained: undefined }, ...containers];
 }
+
+/** Nodes that have the same service get the same commands, and with them the same candidates. */
+const commandsWith = memoize((targets: Targets) =>
+  memoize((service: ServiceDefinition) => memoizeFiles((files) => commandsOf(service, files, targets))),
+);
 
 function startedOn(host: Host, machine: Machine): readonly Started[] {
   const programs = separatePrograms(candidatesOn(host, machine), host.files);

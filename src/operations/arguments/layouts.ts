@@ -66,6 +66,7 @@ export function isOwnFile(path: string, layout: ProgramLayout): boolean {
 
 /** `{service}` and `{instance}` in the paths of a layout. */
 export function fillNames(path: string, { layout, instance }: ProgramLayout): string {
+  if (!path.includes("{")) return path;
   return path.replaceAll("{service}", layout.service.name).replaceAll("{instance}", instanceSuffix(instance));
 }
 

@@ -7,6 +7,7 @@ import type { NodeFiles } from "./node-files.ts";
 import type { InstalledProgram } from "./program-arguments.ts";
 import { unknownText } from "./shell-words.ts";
 import type { StartCommand } from "./start-commands.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** A layout that could be the one of a service, with the words around its command. */
 export interface Candidate extends InstalledProgram, Omit<CommandMatch, "isBuild"> {
@@ -20,6 +21,19 @@ export interface Candidate extends InstalledProgram, Omit<CommandMatch, "isBuild
 
 /** `commands` are those of the service, see `commandsOf`. */
 export function candidateFor(
+  layout: ProgramLayout,
+  service: ServiceDefinition,
+  commands: readonly StartCommand[],
+): Candidate | undefined {
+  const known = candidatesOf(commands);
+  if (!known.has(layout)) known.set(layout, findCandidate(layout, service, commands));
+  return known.get(layout);
+}
+
+/** Many nodes have the same commands. */
+const candidatesOf = memoize((_: readonly StartCommand[]) => new WeakMap<ProgramLayout, Candidate | undefined>());
+
+function findCandidate(
   layout: ProgramLayout,
   service: ServiceDefinition,
   commands: readonly StartCommand[],
@@ -114,9 +128,17 @@ function prefixOfMovedFile({ moved }: CommandMatch, layout: ProgramLayout): stri
 }
 
 /** Where a file of the layout is on this node. */
-export function placeOf({ path, elsewhere = [] }: FileFacts, found: Candidate, files: NodeFiles): string {
+export function placeOf(facts: FileFacts, found: Candidate, files: NodeFiles): string {
+  const { usual, possible } = placesFor(found)(facts);
+  return possible.find((path) => files.resolve(path) !== undefined) ?? usual;
+}
+
+const placesFor = memoize((found: Candidate) => memoize((facts: FileFacts) => placesOf(facts, found)));
+
+/** Where the program looks for a file, in this order, and where it is missing if it is in none of these places. */
+function placesOf({ path, elsewhere = [] }: FileFacts, found: Candidate) {
   const named = found.moved.get(fillNames(path, found));
-  if (named?.startsWith("/") === true) return named;
+  if (named?.startsWith("/") === true) return { possible: [], usual: named };
   const fill = (each: string): string =>
     fillNames(each, found)
       .replaceAll("{prefix}", found.prefix ?? "{prefix}")
@@ -124,6 +146,5 @@ export function placeOf({ path, elsewhere = [] }: FileFacts, found: Candidate, f
       // `zkServer.sh start other.cfg` looks for the file in the same folder.
       .replace(/[^/]*$/, (name) => named ?? name);
   const isInVariable = (each: string): boolean => found.environment.has(variableIn(each) ?? "");
-  const places = [...elsewhere.filter(isInVariable), path, ...elsewhere].map(fill);
-  return places.find((each) => files.resolve(each) !== undefined) ?? fill(path);
+  return { possible: [...elsewhere.filter(isInVariable), path, ...elsewhere].map(fill), usual: fill(path) };
 }

@@ -3,6 +3,7 @@ import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { memoize } from "../../support/memoize.ts";
 import { mapText, reveal, Secret, type Text } from "../../support/secret.ts";
 import { asTyped, findUntyped, type Untyped } from "../../compiler/text/decode.ts";
+import { groupBy } from "../../support/group-by.ts";
 
 export type FileKind = "file" | "directory" | "link";
 
@@ -132,15 +133,15 @@ export interface Inside {
 
 /** The same files, with these texts where the node has no such file. */
 export function withDefaults(files: NodeFiles, defaults: Readonly<Record<string, string>>): NodeFiles {
-  const paths = Object.keys(defaults);
-  const namesIn = (folder: string): readonly string[] =>
-    paths.flatMap((path) => (parentOf(path) === folder ? path.slice(folder.length + 1) : []));
+  const added = pathsByFolder(defaults);
   return {
     ...files,
     read: (path) => files.read(path) ?? (files.resolve(path) === undefined ? defaults[path] : undefined),
-    list: (path) => [...new Set([...files.list(path), ...namesIn(path)])].sort(),
+    list: (path) => [...new Set([...files.list(path), ...(added.get(path) ?? []).map(nameOf)])].sort(),
   };
 }
+
+const pathsByFolder = memoize((texts: Readonly<Record<string, string>>) => groupBy(Object.keys(texts), parentOf));
 
 /** The files that a pattern such as `/etc/default/zookeeper*` stands for; the path itself if it has no wildcards. */
 export function filesLike(glob: string, files: NodeFiles): readonly string[] {

@@ -52,7 +52,7 @@ export function createDraft(found: Candidate, service: ServiceDefinition, own: N
     service,
     file: service.file ?? service.name,
     own,
-    files: withDefaults(own, found.layout.packaged ?? {}),
+    files: found.layout.packaged === undefined ? own : withDefaults(own, found.layout.packaged),
     options: new Map(),
     environment: new Map(),
     behaviour,

@@ -89,7 +89,7 @@ function placesToRead({ found, service, files }: ProgramDraft): readonly Place[]
     const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
     if (isOfService && !files.seen.has(files.resolve(path) ?? "")) continue;
     places.push({ facts, path });
-    const next = path.replace(/[^/]*$/, (name) => facts.thenReads ?? name);
+    const next = facts.thenReads === undefined ? path : path.replace(/[^/]*$/, facts.thenReads);
     if (next !== path) places.push({ facts, path: next });
   }
   return places;

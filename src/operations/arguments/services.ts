@@ -28,7 +28,7 @@ export function servicesOn(
 /** Where the platform isn't known, every init system counts. */
 const anyPlatform = { inits: { systemd: "", upstart: "" } };
 
-const servicesWith = memoize((known: Platform["inits"]) => memoize((files: NodeFiles) => findServices(files, known)));
+const servicesWith = memoize((known: Platform["inits"]) => memoizeFiles((files) => findServices(files, known)));
 
 function findServices(files: NodeFiles, known: Platform["inits"]): readonly ServiceDefinition[] {
   const own = [...enabledServices(files), ...startedByHand(files)].filter((service) => runsOn(service, known));
@@ -59,8 +59,10 @@ const otherServices = memoizeFiles((files) => starters.flatMap((reader) => reade
 
 /** Whether the files say what the init system starts at boot. */
 export function saysWhatStarts(files: NodeFiles): boolean {
-  return inits.some((reader) => reader.enabled(files).length > 0);
+  return enabledNames(files).length > 0;
 }
+
+const enabledNames = memoizeFiles((files) => inits.flatMap((reader) => reader.enabled(files)));
 
 /** For files that don't say what starts at boot, such as those of a configuration management: what they define. */
 export const definedServices = memoizeFiles((files: NodeFiles): readonly ServiceDefinition[] =>

@@ -8,6 +8,8 @@ import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import type { InitFlavour, Platform, Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "./settings-in.ts";
 import type { Unread } from "./unread-files.ts";
+import { memoizeText } from "../../support/memoize.ts";
+import { memoizeFiles } from "../arguments/memoize-files.ts";
 
 /** The cluster file can have the same settings now, but a change of them would have no effect. */
 export function overridingFiles(
@@ -46,7 +48,7 @@ export interface WinningFile {
 export function winningFiles(overrides: readonly Override[], files: NodeFiles): readonly WinningFile[] {
   const winning: WinningFile[] = [];
   for (const { path: glob, line = "" } of overrides) {
-    for (const path of matchingFiles(glob, files)) {
+    for (const path of matchingFiles(glob)(files)) {
       if (new RegExp(line, "m").test(files.read(path) ?? "")) winning.push({ path, names: settingsIn(path, files) });
     }
   }
@@ -64,9 +66,12 @@ function flavourOf(
   return inits.get(name)?.flavours[platform.inits[name] ?? ""];
 }
 
-function matchingFiles(glob: string, files: NodeFiles): readonly string[] {
-  return pathsFor(glob, files).filter((path) => files.resolve(path) !== undefined && !files.isDirectory(path));
-}
+/** Nodes have the same directories, and most have no such file. */
+const matchingFiles = memoizeText((glob) =>
+  memoizeFiles((files) =>
+    pathsFor(glob, files).filter((path) => files.resolve(path) !== undefined && !files.isDirectory(path)),
+  ),
+);
 
 /** They needn't exist. */
 function pathsFor(glob: string, files: NodeFiles): readonly string[] {

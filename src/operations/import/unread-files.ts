@@ -6,6 +6,7 @@ import { memoize } from "../../support/memoize.ts";
 import { nameOf, type NodeFiles } from "../arguments/node-files.ts";
 import type { ProgramArguments } from "../arguments/program-arguments.ts";
 import { settingsIn } from "./settings-in.ts";
+import { memoizeFiles } from "../arguments/memoize-files.ts";
 
 /** Something of a node that is not in the cluster file. */
 export interface Unread {
@@ -32,8 +33,7 @@ export function unreadFiles(
       else unread.push({ path, reason: "no program reads it" });
     }
   }
-  for (const directory of directoriesOf(targets)) {
-    const all = filesIn(directory, files);
+  for (const [directory, all] of filesOfPrograms(targets)(files)) {
     const unused = all.filter((path) => !files.seen.has(path) && !isNamed(path, programs));
     if (all.length > 0 && unused.length === all.length) {
       unread.push({ path: directory, reason: "no service that starts at boot reads it" });
@@ -59,7 +59,7 @@ function filesOfScripts(program: ProgramArguments, written: ReadonlySet<string>,
 
 /** Where else a program has its configuration, or its tarball would have it. Each ends with a slash. */
 function foldersOutsideEtc({ options, layout, prefix }: ProgramArguments): readonly string[] {
-  const paths = [...options.values()].map(({ file }) => file);
+  const paths = [...options.values()].map(({ file }) => file).filter((file) => !file.startsWith("/etc/"));
   if (prefix !== undefined) {
     for (const path of layout.files.flatMap(({ elsewhere = [] }) => elsewhere)) {
       if (path.startsWith("{prefix}")) paths.push(path.replace("{prefix}", prefix));
@@ -113,6 +113,11 @@ const directoriesOf = memoize(({ programs }: Targets): readonly string[] => {
   const paths = layouts.flatMap(({ files }) => files.map(({ path }) => path));
   return [...new Set(paths.flatMap((path) => ofProgram.exec(path)?.[0] ?? []))].sort();
 });
+
+/** The files in each of them. */
+const filesOfPrograms = memoize((targets: Targets) =>
+  memoizeFiles((files) => new Map(directoriesOf(targets).map((directory) => [directory, filesIn(directory, files)]))),
+);
 
 function filesIn(path: string, files: NodeFiles): readonly string[] {
   const real = files.resolve(path);
