@@ -1,5 +1,6 @@
 // Renders templates, which only have values, `each`, `if` and `unless`. The values are already quoted.
-import Handlebars from "handlebars";
+// Only its parser: to load the rest takes a thirtieth of a short command's time.
+import { parse as parseHandlebars } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { memoize } from "../../support/memoize.ts";
 import type { Template } from "./target.ts";
 
@@ -149,7 +150,7 @@ const rendererOf = memoize(({ name: file, text }: Template): Renderer => {
 
 function parse(text: string): Body {
   try {
-    return Handlebars.parse(text) as unknown as Body;
+    return parseHandlebars(text) as Body;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     // Syntax errors start with `Parse error on line 3`, other errors end with ` - 3:4`.
