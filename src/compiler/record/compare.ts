@@ -5,7 +5,7 @@ import type { ProgramTarget, Targets } from "../targets/target.ts";
 import type { ClusterRecord, NodeRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
 import { findOption } from "../link/roles/option-lookup.ts";
 import { printSettingName, singleSetting, type SettingName } from "./setting-name.ts";
-import { defaultOf, isList, isRecordText, isUnknownText } from "./value.ts";
+import { defaultOf, isList, isRecordText, isUnknownText, isServerList } from "./value.ts";
 
 /** A setting before and after. Undefined if the program has no default for it, either. */
 export interface Change extends SettingName {
@@ -151,14 +151,24 @@ export function compareServices(
   const changes: Change[] = [];
   const unknown: UnknownSetting[] = [];
   visitSettings(before, after, target, (setting, left, right) => {
-    if (left === right) return;
+    if (left === right || isWrittenAlike(left, right)) return;
     const old = left === undefined ? undefined : withHosts(left, hostName);
     const now = right === undefined ? undefined : withHosts(right, hostName);
     const isSame = old === undefined || now === undefined ? false : isSameValue(old, now);
     if (isSame === undefined) unknown.push({ ...setting, missing: [old, now].flatMap(missingSecretsOf) });
-    else if (!isSame) changes.push({ ...setting, before: old, after: now });
+    else if (!isSame) changes.push({ kind: setting.kind, name: setting.name, before: old, after: now });
   });
   return { changes, unknown };
+}
+
+/** Most values stay as they are, in the same order and without a secret. That is quicker to see than whether two mean the same. */
+function isWrittenAlike(left: RecordValue | undefined, right: RecordValue | undefined): boolean {
+  if (isServerList(left) && isServerList(right)) {
+    const hasLogin = left.login !== undefined || right.login !== undefined;
+    return !hasLogin && left.path === right.path && left.servers.join() === right.servers.join();
+  }
+  const haveParts = typeof left === "object" && typeof right === "object" && "parts" in left && "parts" in right;
+  return haveParts && JSON.stringify(left.parts) === JSON.stringify(right.parts);
 }
 
 /** In the order in which changes are printed. */

@@ -3,11 +3,11 @@ import { refusesRestart } from "../../compiler/checks/identity-changed.ts";
 import { losesRegistration } from "../../compiler/checks/principal-changed.ts";
 import { losesState } from "../../compiler/checks/state-moved.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import type { Cluster, Member } from "../../compiler/model/cluster.ts";
+import { membersOf, type Cluster, type Member } from "../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../compiler/record/compare.ts";
 import { detoursFor } from "./detours.ts";
 import { byStartOrder, serviceName } from "./groups.ts";
-import { memberFinder, type PlannedChange } from "./planned-change.ts";
+import { memberOf, type PlannedChange } from "./planned-change.ts";
 
 /** In start order. `cluster` is the one after the change. */
 export function classifyChanges(
@@ -16,18 +16,16 @@ export function classifyChanges(
   diagnostics: readonly Diagnostic[],
 ): readonly PlannedChange[] {
   const roles = rolesByService(cluster);
-  const memberOf = memberFinder(changes, cluster);
   return changes.toSorted(byStartOrder).map((change) => {
     const { kind, node, service } = change;
     // A service that leaves may come from a record without roles.
     const role = service.role ?? roles.get(service.name);
-    const planned = { ...change, service: { ...service, role } };
-    if (kind !== "changed") return planned;
+    if (kind !== "changed") return { ...change, service: { ...service, role } };
     return {
-      ...planned,
-      kind: kindOf(change, changes, diagnostics),
       losesRegistration: losesRegistration(diagnostics, node, role),
-      madeFrom: sourceSettings(memberOf(change)),
+      madeFrom: sourceSettings(memberOf(change, cluster)),
+      ...change,
+      kind: kindOf(change, changes, diagnostics),
     };
   });
 }
@@ -47,8 +45,7 @@ function kindOf(
 }
 
 function rolesByService({ roles }: Cluster): ReadonlyMap<string, string> {
-  const members = roles.flatMap((role) => role.members);
-  return new Map(members.map((member) => [serviceName(member), member.role.name]));
+  return new Map(membersOf(roles).map((member) => [serviceName(member), member.role.name]));
 }
 
 /** By option: the setting of another name from which mesosc makes it. */

@@ -13,23 +13,21 @@ import { releaseOf, type PlannedChange } from "./planned-change.ts";
 export function detoursFor(change: PlannedChange, all: readonly PlannedChange[]): readonly Detour[] {
   if (change.kind !== "changed" && change.kind !== "refused") return [];
   const releases = releasesOf(change);
+  const changed = new Set(change.changes.flatMap((each) => namesOf(each, change.target)));
   const needed: Detour[] = [];
-  for (const option of optionsWithDetours(change.target)) {
-    for (const detour of option.detours ?? []) {
-      // A service that is replaced needs no others.
-      if (change.kind === "refused" && detour.drains !== true) continue;
-      if (!coversReleases(detour, releases)) continue;
-      if (!isTriggered(detour, option, change) || !meetsConditions(detour, change, all)) continue;
-      needed.push(withReleases(detour, `${releases.before} ${releases.after}`));
-    }
+  for (const { detour, option, watched } of detoursOf(change.target)) {
+    // A service that is replaced needs no others.
+    if (!changed.has(watched) || (change.kind === "refused" && detour.drains !== true)) continue;
+    if (!coversReleases(detour, releases)) continue;
+    if (!isTriggered(detour, option, changesOf(change, watched)) || !meetsConditions(detour, change, all)) continue;
+    needed.push(withReleases(detour, `${releases.before} ${releases.after}`));
   }
   return needed;
 }
 
 /** Whether the option, the release or the packaging changes as the detour describes it. */
-function isTriggered(detour: Detour, option: OptionFacts, change: PlannedChange): boolean {
-  const changes = changesOf(change, detour.changes ?? option.name);
-  if (detour.changes === "release") return changes.length > 0;
+function isTriggered(detour: Detour, option: OptionFacts, changes: readonly Change[]): boolean {
+  if (detour.changes === "release") return true;
   if (detour.changes === "packaging") return changes.some(({ before }) => before === detour.from);
   const own = changes.filter(({ kind }) => kind === "option" || kind === "variable");
   return own.some((each) => (detour.login === true ? losesLogin(each) : hasValues(detour, each, option)));
@@ -40,7 +38,7 @@ function meetsConditions(detour: Detour, change: PlannedChange, all: readonly Pl
   const changesHere = (name: string): boolean => changesOf(change, name).length > 0;
   if (detour.if !== undefined && !wasTrue(change, detour.if)) return false;
   if (detour.unless !== undefined && changesHere(detour.unless)) return false;
-  if (detour.with !== undefined && !changesHere(detour.with) && !changesElsewhere(detour.with, all)) return false;
+  if (detour.with !== undefined && !changesHere(detour.with) && !changedAnywhere(all).has(detour.with)) return false;
   if (!waitsForOthers(detour)) return true;
   return all.some(({ service }) => service.name !== change.service.name);
 }
@@ -70,9 +68,11 @@ function coversReleases(detour: Detour, { before, after }: Releases): boolean {
 
 /** The changes of an option, of all options of a family such as `server.N`, or of a variable. */
 function changesOf({ changes, target }: PlannedChange, name: string): readonly Change[] {
-  return changes.filter(
-    (each) => each.name === name || familyOf(each.name) === name || printSettingName(each, target) === name,
-  );
+  return changes.filter((each) => namesOf(each, target).includes(name));
+}
+
+function namesOf(change: Change, target: ProgramTarget): readonly string[] {
+  return [change.name, familyOf(change.name), printSettingName(change, target)];
 }
 
 function hasValues({ from, to, replaces, part }: Detour, change: Change, option: OptionFacts): boolean {
@@ -102,9 +102,10 @@ function wasTrue({ former, target }: PlannedChange, name: string): boolean {
 }
 
 /** `mesos-master.credentials` */
-function changesElsewhere(name: string, all: readonly PlannedChange[]): boolean {
-  return all.some((each) => each.changes.some((change) => name === `${each.target.name}.${change.name}`));
-}
+const changedAnywhere = memoize(
+  (all: readonly PlannedChange[]): ReadonlySet<string> =>
+    new Set(all.flatMap(({ target, changes }) => changes.map(({ name }) => `${target.name}.${name}`))),
+);
 
 /** An option or variable that is set to its default is the same as one that isn't set. */
 function effectiveText(value: RecordValue | undefined, { type, default: defaults = [] }: OptionFacts): string {
@@ -126,14 +127,20 @@ const withReleases = memoizeByText((detour: Detour, releases): Detour => {
 
 /** Settings that tell whether a change needs a detour. */
 export function watchedSettings(target: ProgramTarget): readonly string[] {
-  const names = optionsWithDetours(target).flatMap(({ name, detours = [] }) =>
-    detours.map(({ changes = name }) => changes),
-  );
+  const names = detoursOf(target).map(({ watched }) => watched);
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
 }
 
-const optionsWithDetours = memoize(({ options, variables }: ProgramTarget): readonly OptionFacts[] =>
-  [options, ...variables.map(({ known }) => known)].flatMap((all) =>
-    [...all.values()].filter(({ detours }) => detours !== undefined),
-  ),
-);
+/** A detour, the option or variable that has it, and the setting whose change it is about. */
+interface KnownDetour {
+  readonly detour: Detour;
+  readonly option: OptionFacts;
+  readonly watched: string;
+}
+
+const detoursOf = memoize(({ options, variables }: ProgramTarget): readonly KnownDetour[] => {
+  const all = [options, ...variables.map(({ known }) => known)].flatMap((list) => [...list.values()]);
+  return all.flatMap((option) =>
+    (option.detours ?? []).map((detour) => ({ detour, option, watched: detour.changes ?? option.name })),
+  );
+});

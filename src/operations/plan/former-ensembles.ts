@@ -26,9 +26,10 @@ export function formerEnsembles(changes: readonly PlannedChange[]): readonly (re
 
 /** A single server is its own ensemble. Empty if nobody knows its list. */
 function listedServers({ node, former, target }: PlannedChange): readonly string[] {
+  if (target.role !== "ensemble") return [];
   const options = Object.entries(former?.options ?? {});
   const isUnknown = options.length === 0 || options.some(([name]) => name === "dynamicConfigFile");
-  if (target.role !== "ensemble" || isUnknown) return [];
+  if (isUnknown) return [];
   const hosts: string[] = [];
   for (const [name, value] of options) if (name.startsWith("server.") && isAddress(value)) hosts.push(value.host);
   return hosts.length === 0 ? [node] : hosts;

@@ -7,6 +7,7 @@ import { firstOfEach } from "../../support/group-by.ts";
 import { withSettings } from "./interim.ts";
 import { changeFinder, type PlannedChange } from "./planned-change.ts";
 import { formerSetting } from "./round-settings.ts";
+import { membersOf } from "../../compiler/model/cluster.ts";
 
 /** A service that stands for all of its group with the same change. */
 export interface Sample {
@@ -21,7 +22,7 @@ export type State = (sample: Sample) => Member;
 export function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
   const changeOf = changeFinder(changes);
   const all: Sample[] = [];
-  for (const member of cluster.roles.flatMap(({ members }) => members)) {
+  for (const member of membersOf(cluster.roles)) {
     const change = changeOf(member);
     if (change?.kind === "changed") all.push({ member, change });
   }

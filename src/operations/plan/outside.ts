@@ -2,7 +2,7 @@
 import { familyOf, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { eraAt, inEra, type Release } from "../../compiler/catalog/release.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";
+import { membersOf, settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
 import { defaultOf, isAddress, printRecordValue } from "../../compiler/record/value.ts";
@@ -11,18 +11,17 @@ import type { ProgramTarget } from "../../compiler/targets/target.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
 import { neededPrograms } from "./needs.ts";
-import { changesRelease, memberFinder, needsInstallation, releaseOf, type PlannedChange } from "./planned-change.ts";
+import { changesRelease, memberOf, needsInstallation, releaseOf, type PlannedChange } from "./planned-change.ts";
 import { productOf } from "./product.ts";
 import type { Outside } from "./outside-item.ts";
 
 /** `cluster` is the one after the change. */
 export function changesOutside(changes: readonly PlannedChange[], cluster: CheckedCluster): readonly Outside[] {
-  const members = cluster.roles.flatMap((role) => role.members);
+  const members = membersOf(cluster.roles);
   const groups = new Set(members.map(groupOfMember));
-  const memberOf = memberFinder(changes, cluster);
-  const found = [...neededPrograms(changes, memberOf, members)];
+  const found = [...neededPrograms(changes, (change) => memberOf(change, cluster), members)];
   for (const change of changes) {
-    const member = memberOf(change);
+    const member = memberOf(change, cluster);
     const texts = [
       ...ofProgram(change, member, eventsOf(change, groups)),
       ...change.changes.flatMap((each) => ofOption(each, change.target, member)),
@@ -100,7 +99,8 @@ function reaches(since: Release, { former, service }: PlannedChange): boolean {
 }
 
 /** Clients use the host of a server, and not the ports in `server.1=m1:2888:3888`. */
-function namesOf({ before, after, ...setting }: Change, target: ProgramTarget): readonly string[] {
-  if (!isAddress(before ?? after)) return [setting.name, printSettingName(setting, target)];
+function namesOf(change: Change, target: ProgramTarget): readonly string[] {
+  const { name, before, after } = change;
+  if (!isAddress(before ?? after)) return [name, printSettingName(change, target)];
   return isAddress(before) && isAddress(after) && before.host === after.host ? [] : ["server.*"];
 }

@@ -1,8 +1,9 @@
 // What changes for one service on one node, and how the running service takes it.
 import type { Release } from "../../compiler/catalog/release.ts";
-import type { Cluster, Member } from "../../compiler/model/cluster.ts";
+import { membersOn, type Cluster, type Member } from "../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../compiler/record/compare.ts";
 import { serviceName } from "./groups.ts";
+import { memoize } from "../../support/memoize.ts";
 
 export interface PlannedChange extends Omit<ServiceChange, "kind"> {
   /**
@@ -48,12 +49,10 @@ export function changeFinder(changes: readonly PlannedChange[]): (member: Member
   return (member) => found.get(`${member.node.name} ${serviceName(member)}`);
 }
 
-/** Finds the member that a change is about. A service that is removed has none. */
-export function memberFinder(
-  changes: readonly PlannedChange[],
-  { roles }: Cluster,
-): (change: PlannedChange) => Member | undefined {
-  const changeOf = changeFinder(changes);
-  const found = new Map(roles.flatMap(({ members }) => members).map((member) => [changeOf(member), member]));
-  return (change) => found.get(change);
+/** The member that a change is about. A service that is removed has none. */
+export function memberOf({ kind, node, service }: PlannedChange, cluster: Cluster): Member | undefined {
+  const machine = kind === "removed" ? undefined : nodesByName(cluster).get(node);
+  return machine && membersOn(cluster, machine).find((member) => serviceName(member) === service.name);
 }
+
+const nodesByName = memoize(({ nodes }: Cluster) => new Map(nodes.map((node) => [node.name, node])));

@@ -15,6 +15,7 @@ export function affectedWeights(changes: readonly PlannedChange[]): readonly str
 
 /** Whether clients have to wait while one of the servers restarts. */
 export function needsAllServers({ options }: ServiceRecord): boolean {
+  if (!Object.keys(options).some((name) => name.startsWith("group."))) return false;
   const texts = Object.entries(options).map(([name, value]) => [name, printRecordValue(value)] as const);
   return groupVotes(texts).needed.length > 0;
 }
