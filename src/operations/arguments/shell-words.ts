@@ -1,7 +1,9 @@
 // Reads the words of a shell script: quotes, escapes and expansions.
 
+// Three marks are noncharacters, which Unicode keeps for such use. Those for private use can be in people's texts.
+
 /** Stands in values and commands for what only the node can find out, such as `$(hostname -i)`. */
-export const unknownText = "\uE000";
+export const unknownText = "\uFDD0";
 
 /** What expansions stand for at this place of a script. */
 export interface Values {
@@ -31,9 +33,9 @@ const endOfWord = /[ \t\r\n;&|()<>]/;
 const ordinary = /[\w/.:,=+@%-]+/y;
 
 /** In the text of a word: where a value without quotes makes it several. */
-const split = "\uE001";
+const split = "\uFDD1";
 /** In the text of a word: where quotes were, which make a word of nothing. */
-const quotes = "\uE002";
+const quotes = "\uFDD2";
 
 /** How many `${…}` can be inside each other. */
 const maxBraces = 8;
