@@ -25,6 +25,8 @@ export function literal(text: string): string {
 const text = hostileText((candidate) => candidate !== "" && isPrintable(candidate) && !/\s$/.test(candidate)).map(
   literal,
 );
+/** Marathon and Chronos would read a value that starts with `-` as the next option. */
+const frameworkName = text.filter((written) => !written.startsWith('"-'));
 const count = (least: number, most: number) => fc.integer({ min: least, max: most }).map(String);
 const seconds = count(1, 90).map((number) => `${number}s`);
 const minutes = count(10, 90).map((number) => `${number}min`);
@@ -75,7 +77,7 @@ const own: Readonly<Record<"ensemble" | "masters" | "agents" | "marathon" | "old
     service,
     environment,
   },
-  marathon: { failover_timeout: count(60, 604_800), framework_name: text, service, environment, jvm },
+  marathon: { failover_timeout: count(60, 604_800), framework_name: frameworkName, service, environment, jvm },
   // The start script of its tarballs splits values into words.
   "old marathon": {
     failover_timeout: count(60, 604_800),
@@ -84,7 +86,7 @@ const own: Readonly<Record<"ensemble" | "masters" | "agents" | "marathon" | "old
     environment,
     jvm,
   },
-  chronos: { failover_timeout: count(60, 604_800), mesos_framework_name: text, service, environment, jvm },
+  chronos: { failover_timeout: count(60, 604_800), mesos_framework_name: frameworkName, service, environment, jvm },
 };
 
 /** `{ key = value … }` with some of the settings, and all of `required`. */
