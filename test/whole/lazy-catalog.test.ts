@@ -1,4 +1,4 @@
-// Does a check read only the options of programs that the cluster runs?
+// Does a check read only the options of programs that the cluster runs, and the facts of those that it sets?
 import { expect, test } from "vitest";
 import { linkTargets } from "../../src/compiler/targets/link.ts";
 import { builtinTargets } from "../../src/compiler/workspace/builtin-targets.ts";
@@ -39,4 +39,21 @@ test.each([
   const { targets, read } = watchedTargets();
   expect(analyse(program(more), { targets }).filter(({ code }) => code.severity === "error")).toEqual([]);
   expect([...read].sort()).toEqual(expected);
+});
+
+test("facts about options that no role sets cost the same for one role and for fifty", () => {
+  const looksWith = (roles: number): number => {
+    const targets = linkTargets(builtinTargets());
+    const facts = targets.programs.get("mesos-agent")?.options.get("gc_delay") ?? {};
+    let looks = 0;
+    for (const fact of ["risky", "insecure", "ineffective", "requires", "conflicts", "managed"])
+      Object.defineProperty(facts, fact, { get: () => (looks++, []) });
+    const agents = Array.from(
+      { length: roles },
+      (_, at) => `node a${at} at 10.0.1.${at + 1}\nagents a${at} on a${at}\n`,
+    );
+    expect(analyse(program("") + agents.join(""), { targets })).toEqual([]);
+    return looks;
+  };
+  expect(looksWith(50)).toBe(looksWith(1));
 });

@@ -17,6 +17,7 @@ import { type Finding, declareChangeCheck } from "./check.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formerService, formerValue, movedState } from "./previous.ts";
 import { isWritten, settingSpan, spanKey } from "../model/spans.ts";
+import { findingsOn } from "./findings-on.ts";
 
 type Change = ReturnType<typeof changesOf>[number];
 
@@ -84,8 +85,8 @@ function adviceFor({ member, option, before, acceptedWith }: Change, isSameBefor
 
 /** Whether the service on the node refuses to restart, according to the diagnostics. */
 export function refusesRestart(diagnostics: readonly Diagnostic[], node: string, service: string): boolean {
-  const refusals = diagnostics.filter(({ code }) => code.code === check.code).map(({ data }) => data as Refusal);
-  return refusals.some((refusal) => refusal.service === service && refusal.nodes?.includes(node));
+  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
+  return refusals.some((refusal) => refusal.service === service);
 }
 
 /** The changes that the service refuses. */

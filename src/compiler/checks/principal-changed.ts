@@ -10,6 +10,7 @@ import { printRecordValue } from "../record/value.ts";
 import { isEquivalent } from "./additions.ts";
 import { declareChangeCheck, type Finding } from "./check.ts";
 import { formerService, formerValue, movedState } from "./previous.ts";
+import { findingsOn } from "./findings-on.ts";
 
 interface Refusal extends Finding {
   /** The name of the framework. */
@@ -91,6 +92,6 @@ function keepAdvice(option: string, before: string | undefined): string {
 
 /** Whether the masters refuse this framework on the node, according to the diagnostics. */
 export function losesRegistration(diagnostics: readonly Diagnostic[], node: string, role: string | undefined): boolean {
-  const refusals = diagnostics.filter(({ code }) => code.code === check.code).map(({ data }) => data as Refusal);
-  return refusals.some((refusal) => refusal.role === role && refusal.nodes?.includes(node) === true);
+  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
+  return refusals.some((refusal) => refusal.role === role);
 }

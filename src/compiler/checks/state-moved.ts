@@ -7,6 +7,7 @@ import { type Finding, declareChangeCheck } from "./check.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formerService, movedState } from "./previous.ts";
 import { settingSpan, spanKey } from "../model/spans.ts";
+import { findingsOn } from "./findings-on.ts";
 
 interface Loss extends Finding {
   /** The option that names the new place. */
@@ -82,6 +83,6 @@ function lostWords(role: Role, nodes: string, option: string, from: string): Wor
 
 /** Whether a service for which these options changed starts without its state, according to the diagnostics. */
 export function losesState(diagnostics: readonly Diagnostic[], node: string, options: readonly string[]): boolean {
-  const losses = diagnostics.filter(({ code }) => code.code === check.code).map(({ data }) => data as Loss);
-  return losses.some((loss) => loss.nodes?.includes(node) === true && options.includes(loss.option));
+  const losses = findingsOn(node, check, diagnostics) as readonly Loss[];
+  return losses.some((loss) => options.includes(loss.option));
 }

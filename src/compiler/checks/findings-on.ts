@@ -1,0 +1,19 @@
+// Looks up what a check has found for one node. A plan asks that for each of thousands.
+import { memoizeByText } from "../../support/memoize.ts";
+import type { Diagnostic } from "../diagnostics/code.ts";
+import type { Check, Finding } from "./check.ts";
+
+/** The findings of the check, among these diagnostics, that name the node. */
+export function findingsOn(node: string, { code }: Check, diagnostics: readonly Diagnostic[]): readonly Finding[] {
+  return findingsByNode(diagnostics, code).get(node) ?? [];
+}
+
+const findingsByNode = memoizeByText((diagnostics: readonly Diagnostic[], code) => {
+  const byNode = new Map<string, Finding[]>();
+  for (const diagnostic of diagnostics) {
+    if (diagnostic.code.code !== code) continue;
+    const finding = diagnostic.data as Finding;
+    for (const node of finding.nodes ?? []) byNode.set(node, [...(byNode.get(node) ?? []), finding]);
+  }
+  return byNode;
+});
