@@ -18,32 +18,35 @@ const quotes: Readonly<Record<QuoteStyle, (text: string) => string>> = {
   xml: quoteXml,
 };
 
-// No format can express NUL, and half a surrogate pair is not a character in UTF-8.
-const alwaysInvalid = /\0|\p{Cs}/u;
-// systemd ignores the whole line if it contains one (unichar_is_valid in basic/utf8.c).
-const noncharacter = /\p{Noncharacter_Code_Point}/u;
-// systemd drops environment variables with control characters other than tab and newline (basic/env-util.c).
-const invalidInEnvironment = /[\x01-\x08\x0b-\x1f\x7f]/;
-const invalidInXml = /[\x01-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/;
-// systemd trims the line, and a backslash at the end would continue it.
-const invalidInLine = /\p{Cc}|^\s|[\s\\]$/u;
-
-const invalid: Readonly<Partial<Record<QuoteStyle, readonly RegExp[]>>> = {
-  systemd: [noncharacter],
-  "systemd-program": [noncharacter],
-  "systemd-assignment": [noncharacter, invalidInEnvironment],
-  "systemd-line": [noncharacter, invalidInLine],
-  envfile: [noncharacter, invalidInEnvironment],
-  xml: [invalidInXml],
-};
-
-// Matches nearly every value, ten times as fast as the expressions above.
+// Matches nearly every value, and needs no tables of Unicode, which take a moment to load.
 const alwaysValid = /^[!-[\]-~](?:[ -~]*[!-[\]-~])?$/;
 
 /** Whether `text` can be written in this style at all. */
 export function canQuote(style: QuoteStyle, text: string): boolean {
   if (alwaysValid.test(text)) return true;
-  return !alwaysInvalid.test(text) && !(invalid[style]?.some((pattern) => pattern.test(text)) ?? false);
+  // No format can express NUL, and half a surrogate pair is not a character in UTF-8.
+  return !/\0|\p{Cs}/u.test(text) && !invalidIn(style).some((pattern) => pattern.test(text));
+}
+
+function invalidIn(style: QuoteStyle): readonly RegExp[] {
+  // systemd ignores the whole line if it contains one (unichar_is_valid in basic/utf8.c).
+  const noncharacter = /\p{Noncharacter_Code_Point}/u;
+  switch (style) {
+    case "systemd":
+    case "systemd-program":
+      return [noncharacter];
+    case "systemd-assignment":
+    case "envfile":
+      // systemd drops environment variables with control characters other than tab and newline (basic/env-util.c).
+      return [noncharacter, /[\x01-\x08\x0b-\x1f\x7f]/];
+    case "systemd-line":
+      // systemd trims the line, and a backslash at the end would continue it.
+      return [noncharacter, /\p{Cc}|^\s|[\s\\]$/u];
+    case "xml":
+      return [/[\x01-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/];
+    default:
+      return [];
+  }
 }
 
 /**
