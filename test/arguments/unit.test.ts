@@ -39,3 +39,9 @@ test.each([
 ])("%j in an environment file is %j", (written, value) => {
   expect([...parseEnvironmentFile(`A=${written}\n`)]).toEqual([["A", value]]);
 });
+
+test("a value in an environment file can have megabytes", () => {
+  const long = "x".repeat(20_000_000);
+  const variables = parseEnvironmentFile(`A=${long}\nB="${long}"\n`);
+  expect([...variables.values()].map(({ length }) => length)).toEqual([long.length, long.length]);
+});

@@ -1,10 +1,11 @@
 // Reads the `NAME=value` lines of an `EnvironmentFile=` as systemd does (src/basic/env-file.c), which isn't how a shell does it.
 
-const inQuotes = /"(?:[^"\\]|\\[^])*"|'[^']*'/g;
+// Only escapes repeat a group: V8 runs out of stack if each character of a long value does.
+const inQuotes = /"[^"\\]*(?:\\[^][^"\\]*)*"|'[^']*'/g;
 
 /** Quotes only count at the start of a value, and after other quotes. Then the rest of the line follows as it is. */
 const assignment = new RegExp(
-  String.raw`^[ \t]*([A-Za-z_]\w*)[ \t]*=((?:[ \t]*(?:${inQuotes.source}))*)[ \t]*((?:\\[^]|[^\\\n])*)`,
+  String.raw`^[ \t]*([A-Za-z_]\w*)[ \t]*=((?:[ \t]*(?:${inQuotes.source}))*)[ \t]*([^\\\n]*(?:\\[^][^\\\n]*)*)`,
   "gm",
 );
 
