@@ -32,12 +32,3 @@ export function run(command, { measurePeak = false, accepted = [0] } = {}) {
     });
   });
 }
-
-/** The median wall time of each command in milliseconds; they take turns, so that a busy moment hits all of them. */
-export async function medians(commands, rounds) {
-  const times = commands.map(() => []);
-  for (let round = 0; round < rounds; round++) {
-    for (const [index, command] of commands.entries()) times[index].push((await run(command)).milliseconds);
-  }
-  return times.map((each) => each.sort((left, right) => left - right)[rounds >> 1]);
-}

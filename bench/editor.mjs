@@ -69,9 +69,5 @@ export async function measureKeystrokes(mesosc, folder, racks) {
   await connection.sendRequest("shutdown");
   await connection.sendNotification("exit");
   connection.dispose();
-  return {
-    lines: Object.values(texts).reduce((sum, text) => sum + text.split("\n").length - 1, 0),
-    files: Object.keys(texts).length,
-    milliseconds: times.slice(warmUp).sort((left, right) => left - right)[Math.floor(measured * 0.95)],
-  };
+  return { milliseconds: times.slice(warmUp).sort((left, right) => left - right)[Math.floor(measured * 0.95)] };
 }

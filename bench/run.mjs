@@ -2,95 +2,168 @@
 import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { medians, run } from "./child.mjs";
+import { run } from "./child.mjs";
 import { clusterOf, rolesOf } from "./cluster.mjs";
 import { measureKeystrokes } from "./editor.mjs";
-
-// It makes every start of Node slower, and so flatters what is compared with one.
-delete process.env.NODE_EXTRA_CA_CERTS;
+import { buildRelease, release } from "./release.mjs";
 
 const project = join(import.meta.dirname, "..");
-const mesosc = join(project, "dist/mesosc.js");
+const releasedProgram = buildRelease(project);
+
+// It makes every start of Node slower.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 // In memory, where there is such a folder: a disk would be measured more than the program.
 const memory = statSync("/dev/shm", { throwIfNoEntry: false })?.isDirectory() ? "/dev/shm" : tmpdir();
 const folder = mkdtempSync(join(memory, "mesosc-bench-"));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 process.on("SIGINT", () => process.exit(130));
+// The release keeps a cache of its own.
+process.env.XDG_CACHE_HOME = join(folder, "cache");
 
-function print(what, figure, limit, unit) {
-  const [shown, most] = [figure, limit].map((number) => `${number.toFixed(unit === "×" ? 2 : 0)} ${unit}`);
-  console.log(`${what.padEnd(62)}${shown.padStart(8)}   limit ${most.padStart(7)}${figure > limit ? "   OVER" : ""}`);
+/**
+ * A build of mesosc, and where it writes.
+ * @typedef {{ program: string, folder: string, out: string }} Build
+ * @returns {Build}
+ */
+function buildAt(program, name) {
+  mkdirSync(join(folder, name));
+  return { program, folder: join(folder, name), out: join(folder, name, "out") };
 }
 
-async function measureStart() {
-  const check = [process.execPath, mesosc, "check", join(project, "fixtures/walkthrough/cluster.mesos")];
-  const [empty, cold] = await medians([[process.execPath, "-e", "0"], check], 21);
-  print("cold check of the walkthrough, to `node -e 0`", cold / empty, 3.5, "×");
+const current = buildAt(join(project, "dist/mesosc.js"), "current");
+const released = buildAt(releasedProgram, "released");
+
+/** @param {Build} build */
+function mesosc({ program }, ...words) {
+  return run([process.execPath, program, ...words]);
 }
 
-/** Ten thousand lines in which each agent has its own role, as people write them one by one. */
-async function measureRoles() {
-  const roles = join(folder, "roles.mesos");
-  writeFileSync(roles, rolesOf(2_000));
-  const check = [process.execPath, mesosc, "check", roles];
-  const [empty, cold] = await medians([[process.execPath, "-e", "0"], check], 7);
-  print("cold check of 10,000 lines with 2,000 roles, to `node -e 0`", cold / empty, 25, "×");
+function fileWith(name, text) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
 }
 
-const [input, out, copy] = ["cluster.mesos", "out", "copy"].map((name) => join(folder, name));
+function median(numbers) {
+  return numbers.toSorted((left, right) => left - right)[numbers.length >> 1];
+}
 
-/** Compiles a cluster of this size into an empty directory. */
-async function compile(nodes, options) {
-  rmSync(out, { recursive: true, force: true });
-  writeFileSync(input, clusterOf(nodes));
-  mkdirSync(out);
-  return run([process.execPath, mesosc, "compile", input, "-o", out], options);
+function printRow(what, time, figure = "", limit = "", verdict = "") {
+  console.log(`${what.padEnd(58)}${time.padStart(9)}${figure.padStart(10)}${limit.padStart(9)}   ${verdict}`.trimEnd());
+}
+
+function inMilliseconds(times) {
+  return `${Math.round(median(times)).toLocaleString("en")} ms`;
+}
+
+/**
+ * Measures both builds in turns, so that a busy moment hits both.
+ * @param {{ rounds: number, limit: number }} options `limit` is for the time in proportion to that of the release.
+ * @param {(build: Build) => Promise<{ milliseconds: number }>} measure
+ */
+async function compare(what, { rounds, limit }, measure) {
+  const times = [];
+  const ratios = [];
+  for (let round = 0; round < rounds; round++) {
+    const before = await measure(released);
+    const now = await measure(current);
+    times.push(now.milliseconds);
+    ratios.push(now.milliseconds / before.milliseconds);
+  }
+  const ratio = median(ratios);
+  printRow(what, inMilliseconds(times), `${ratio.toFixed(2)} ×`, `${limit.toFixed(2)} ×`, ratio > limit ? "OVER" : "");
+}
+
+/** The memory that the current build needs for a command. */
+async function printMemory(what, limit, ...words) {
+  const { peakMegabytes } = await run([process.execPath, current.program, ...words], { measurePeak: true });
+  printRow(what, `${peakMegabytes.toFixed(0)} MB`, "", `${limit} MB`, peakMegabytes > limit ? "OVER" : "");
+}
+
+/** How long this machine takes for something that isn't mesosc. */
+async function printOther(what, rounds, measure) {
+  const times = [];
+  for (let round = 0; round < rounds; round++) times.push((await measure()).milliseconds);
+  printRow(`  (${what})`, inMilliseconds(times));
+}
+
+async function measureChecks() {
+  const walkthrough = join(project, "fixtures/walkthrough/cluster.mesos");
+  await compare("check of the walkthrough", { rounds: 41, limit: 0.98 }, (build) =>
+    mesosc(build, "check", walkthrough),
+  );
+  await printOther("`node -e 0`", 21, () => run([process.execPath, "-e", "0"]));
+  // Each agent has its own role, as people write them one by one.
+  const roles = fileWith("roles.mesos", rolesOf(2_000));
+  await compare("check of 10,000 lines with 2,000 roles", { rounds: 7, limit: 1 }, (build) =>
+    mesosc(build, "check", roles),
+  );
+}
+
+async function measureEditor() {
+  for (const [racks, size] of [
+    [4, "1,000 lines in 5 files"],
+    [40, "10,000 lines in 41 files"],
+  ]) {
+    await compare(`diagnostics after a keystroke, ${size}`, { rounds: 1, limit: 1 }, (build) =>
+      measureKeystrokes(build.program, join(build.folder, `racks${racks}`), racks),
+    );
+  }
+}
+
+/** @param {Build} build */
+function compileAnew(build, input) {
+  rmSync(build.out, { recursive: true, force: true });
+  return mesosc(build, "compile", input, "-o", build.out);
 }
 
 async function measureCompile() {
-  const [toCopy, toFirst] = [[], []];
-  for (let round = 0; round < 5; round++) {
-    const first = await compile(1_000);
-    const again = await run([process.execPath, mesosc, "compile", input, "-o", out]);
-    const copied = await run(["cp", "-r", out, copy]);
-    rmSync(copy, { recursive: true });
-    toCopy.push(first.milliseconds / copied.milliseconds);
-    toFirst.push(again.milliseconds / first.milliseconds);
-  }
-  const [copying, repeating] = [toCopy, toFirst].map((ratios) => ratios.sort((left, right) => left - right)[2]);
-  print("first compile of 1,000 nodes, to `cp -r`", copying, 1.5, "×");
-  print("the same again, to the first time", repeating, 1, "×");
-  await measurePlan(1_000, 1);
+  const input = fileWith("cluster.mesos", clusterOf(1_000));
+  await compare("first compile of 1,000 nodes", { rounds: 7, limit: 0.95 }, (build) => compileAnew(build, input));
+  const copy = join(folder, "copy");
+  await printOther("`cp -r` of its output", 5, () => {
+    rmSync(copy, { recursive: true, force: true });
+    return run(["cp", "-r", current.out, copy]);
+  });
+  // The release reads no file that its cache knows. Without a cache, reading a file costs as much as writing it.
+  await compare("the same again", { rounds: 7, limit: 1.2 }, (build) =>
+    mesosc(build, "compile", input, "-o", build.out),
+  );
 }
 
 /** Plans another setting for every agent of the cluster that was compiled last. */
-async function measurePlan(nodes, limit) {
-  const changed = join(folder, "changed.mesos");
-  writeFileSync(changed, clusterOf(nodes).replace("agents on r* {", "$&\n  gc_delay = 2d"));
-  const command = [process.execPath, mesosc, "plan", changed, "--from", out];
-  const { milliseconds, peakMegabytes } = await run(command, { measurePeak: true });
-  print(`plan of ${nodes.toLocaleString("en")} changed agents`, milliseconds / 1000, limit, "s");
-  print("its memory", peakMegabytes, 200, "MB");
+async function measurePlan(nodes, rounds) {
+  const changed = fileWith("changed.mesos", clusterOf(nodes).replace("agents on r* {", "$&\n  gc_delay = 2d"));
+  await compare(`plan of ${nodes.toLocaleString("en")} changed agents`, { rounds, limit: 1 }, (build) =>
+    mesosc(build, "plan", changed, "--from", build.out),
+  );
+  await printMemory("  its memory", 200, "plan", changed, "--from", current.out);
 }
 
-async function measureLargeCluster() {
-  print("memory of a compile of 10,000 nodes", (await compile(10_000, { measurePeak: true })).peakMegabytes, 150, "MB");
-  await measurePlan(10_000, 5);
-  const command = [process.execPath, mesosc, "import", out, "-o", join(folder, "imported.mesos")];
-  const { milliseconds, peakMegabytes } = await run(command, { measurePeak: true });
-  print("import of 10,000 nodes", milliseconds / 1000, 10, "s");
-  print("its memory", peakMegabytes, 500, "MB");
+async function measureLargeCompile() {
+  const input = fileWith("cluster.mesos", clusterOf(10_000));
+  await compileAnew(released, input);
+  rmSync(current.out, { recursive: true });
+  await printMemory("memory of a compile of 10,000 nodes", 150, "compile", input, "-o", current.out);
 }
 
-await measureStart();
-await measureRoles();
-for (const [racks, limit] of [
-  [4, 50],
-  [40, 250],
-]) {
-  const { lines, files, milliseconds } = await measureKeystrokes(mesosc, join(folder, `racks${racks}`), racks);
-  const what = `diagnostics after a keystroke, ${lines.toLocaleString("en")} lines in ${files} files`;
-  print(what, milliseconds, limit, "ms");
+async function measureImport() {
+  /** @param {Build} build */
+  const words = (build) => [
+    "import",
+    build.out,
+    "-o",
+    join(mkdtempSync(join(build.folder, "import-")), "cluster.mesos"),
+  ];
+  await compare("import of 10,000 nodes", { rounds: 1, limit: 1 }, (build) => mesosc(build, ...words(build)));
+  await printMemory("  its memory", 500, ...words(current));
 }
+
+printRow("", "", `to ${release}`, "limit");
+await measureChecks();
+await measureEditor();
 await measureCompile();
-await measureLargeCluster();
+await measurePlan(1_000, 11);
+await measureLargeCompile();
+await measurePlan(10_000, 3);
+await measureImport();
