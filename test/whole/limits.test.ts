@@ -80,13 +80,24 @@ test("thousands of errors and of ranges take no time", () => {
   expect(diagnostics.map(({ code }) => code.code)).toContain("value-too-long");
 });
 
-test("the archive of a whole machine takes no more memory than its texts", async () => {
+/** A file as a part of a compressed archive. Such parts can follow one another. */
+async function packed(name: string, content: string | Buffer): Promise<Buffer> {
   const archive = pack();
-  const unit = "[Service]\nExecStart=/usr/sbin/mesos-master --quorum=1 --ip=10.0.0.1 --zk=zk://10.0.0.9:2181/mesos\n";
-  archive.entry({ name: "etc/systemd/system/mesos-master.service" }, unit);
-  archive.entry({ name: "etc/systemd/system/multi-user.target.wants/mesos-master.service" }, unit);
-  for (let index = 0; index < 20; index++) archive.entry({ name: `usr/bin/${index}` }, Buffer.alloc(40e6));
+  archive.entry({ name }, content);
   archive.finalize();
-  const folder = temporaryFolder({ "m1.tgz": gzipSync(await buffer(archive), { level: 1 }) });
+  // Without the two empty blocks at the end.
+  return gzipSync((await buffer(archive)).subarray(0, -1024), { level: 1 });
+}
+
+test("the programs in the archive of a whole machine don't count as its texts", async () => {
+  const unit = "[Service]\nExecStart=/usr/sbin/mesos-master --quorum=1 --ip=10.0.0.1 --zk=zk://10.0.0.9:2181/mesos\n";
+  const program = await packed("usr/bin/program", Buffer.alloc(4e6));
+  const parts = [
+    ...Array.from({ length: Math.ceil(limits.maxArchiveSize / 4e6) + 1 }, () => program),
+    await packed("etc/systemd/system/mesos-master.service", unit),
+    await packed("etc/systemd/system/multi-user.target.wants/mesos-master.service", unit),
+    gzipSync(Buffer.alloc(1024)),
+  ];
+  const folder = temporaryFolder({ "m1.tgz": Buffer.concat(parts) });
   expect((await mesosc(["import", "m1.tgz"], { folder })).results).toContain("masters on m1");
 });
