@@ -101,6 +101,7 @@ function linkProgram(
     return new Map(rows.map((row) => [row.name, linkOption(row, manifest, shapes)]));
   });
   const optionNames = lazy(() => namesOf(options()));
+  const messages = lazy(() => raw.messages.flatMap(({ text }) => JSON.parse(text) as MessageFacts[]));
   return {
     ...usual,
     ...manifest,
@@ -121,7 +122,7 @@ function linkProgram(
     },
     templates: templatesOf(raw),
     get messages() {
-      return raw.messages.flatMap(({ text }) => JSON.parse(text) as MessageFacts[]);
+      return messages();
     },
     source: raw.manifest,
   };

@@ -1,6 +1,7 @@
 // Finds error messages of the programs by a line from a log or by the code that mesosc reports for them.
 import { getSystemErrorMap } from "node:util";
 import { groupBy } from "../../support/group-by.ts";
+import { memoizeText } from "../../support/memoize.ts";
 import type { MessageFacts } from "../../compiler/catalog/message.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
 
@@ -25,14 +26,14 @@ export function messagesLike(text: string, programs: Iterable<ProgramTarget>): r
   const ofClients = messages.filter(({ facts }) => isClientException(facts, text, targets));
   if (ofClients.length > 0 || isForeign(text, targets)) return ofClients;
   const marks = [...new Set(targets.flatMap(({ inLogs }) => inLogs))];
-  const withoutMarks = (of: string): readonly string[] =>
-    wordsOf(marks.reduce((rest, mark) => rest.replaceAll(mark, " "), of));
-  const line = withoutMarks(text);
+  const withoutMarks = (of: string): string =>
+    marks.reduce((rest, mark) => (rest.includes(mark) ? rest.replaceAll(mark, " ") : rest), of);
+  const line = wordsOf(withoutMarks(text));
   const inLine = new Set(line);
   const weight = weigher(messages);
   const matches = messages
     .map((message) => {
-      const words = withoutMarks(message.facts.text);
+      const words = wordsOfMessage(withoutMarks(message.facts.text));
       const isExact = contains(text, message.facts.text);
       // Most messages have other words, and comparing their order takes long.
       const isPossible =
@@ -94,7 +95,7 @@ function contains(line: string, message: string): boolean {
 /** Whether the words, at least so many, are a part of the message without gaps. */
 function quotes(words: readonly string[], { text }: MessageFacts, least: number): boolean {
   if (words.length < least) return false;
-  return text.split("…").some((part) => ` ${wordsOf(part).join(" ")} `.includes(` ${words.join(" ")} `));
+  return text.split("…").some((part) => ` ${wordsOfMessage(part).join(" ")} `.includes(` ${words.join(" ")} `));
 }
 
 /** Whether the log line has marks of the program. */
@@ -127,6 +128,9 @@ function wordsOf(text: string): readonly string[] {
   return (words ?? []).filter((word) => !/\p{N}/u.test(word));
 }
 
+/** The same for the texts of the programs, which each search needs several times. */
+const wordsOfMessage = memoizeText(wordsOf);
+
 /** "permission denied", "address already in use" and the like, which any program may print. */
 const systemErrors = new RegExp([...getSystemErrorMap().values()].map(([, text]) => text.toLowerCase()).join("|"), "g");
 
@@ -135,7 +139,7 @@ function weigher(messages: readonly ProgramMessage[]): (words: readonly string[]
   const texts = new Set(messages.map(({ facts }) => facts.text));
   const counts = new Map<string, number>();
   for (const text of texts) {
-    for (const word of new Set(wordsOf(text))) counts.set(word, (counts.get(word) ?? 0) + 1);
+    for (const word of new Set(wordsOfMessage(text))) counts.set(word, (counts.get(word) ?? 0) + 1);
   }
   const weightOf = (word: string): number => 1 - Math.log(counts.get(word) ?? 1) / Math.log(texts.size);
   return (words) => words.reduce((sum, word) => sum + weightOf(word), 0);
