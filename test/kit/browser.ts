@@ -1,12 +1,13 @@
 // Opens the pages of a server in a browser.
 import type { ChildProcess } from "node:child_process";
-import { chromium, type Browser } from "playwright-core";
+import { chromium, type BrowserContext } from "playwright-core";
 import { patience } from "./patience.ts";
 import { findProgram } from "./real.ts";
 
 export interface Visit {
   readonly address: string;
-  readonly browser: Browser;
+  /** Its pages share a window and a cache. */
+  readonly browser: BrowserContext;
   close(): Promise<void>;
 }
 
@@ -19,15 +20,15 @@ export async function visit(server: ChildProcess): Promise<Visit> {
     });
     server.once("exit", () => failed(new Error(`${server.spawnargs.join(" ")} ended without an address`)));
   });
-  // As root, Chromium starts only without its sandbox.
+  // As root, Chromium starts only without its sandbox. Without a graphics card, it would simulate one.
   const browser = await chromium.launch({
     executablePath: findProgram("chromium") ?? "",
-    args: ["--no-sandbox"],
+    args: ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"],
     timeout: patience,
   });
   return {
     address,
-    browser,
+    browser: await browser.newContext(),
     async close() {
       await browser.close();
       server.kill();

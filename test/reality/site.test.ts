@@ -23,7 +23,8 @@ describe.skipIf(!needsProgram("chromium"))("the website", () => {
     server = await visit(spawn(process.execPath, start, { cwd: root, env, stdio: ["ignore", "pipe", "inherit"] }));
   });
   afterAll(() => server.close());
-  afterEach(() => {
+  afterEach(async () => {
+    for (const page of server.browser.pages()) await page.close();
     expect(complaints.splice(0)).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Locator, Page } from "playwright-core";
+import { errors, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { packageExtension } from "../../editors/vscode/package.mjs";
 import { visit, type Visit } from "../kit/browser.ts";
@@ -15,8 +15,24 @@ const program = join(root, "node_modules/.cache/vscode/node_modules/code-server/
 const walkthrough = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
 const isThere = needsProgram("chromium") && needs("VS Code (npm run vscode)", existsSync(program));
 
-/** Nothing that distracts from the extension, or asks servers on the internet. */
+/** Each test has a file of its own. They share a window, because VS Code takes longer to open one than they take. */
+const clusters = {
+  "error.mesos": walkthrough.replace("  work_dir", "  quorum = 1\n  work_dir"),
+  "options.mesos": walkthrough,
+  "files.mesos": walkthrough,
+  "picture.mesos": walkthrough,
+  // Nobody listens there.
+  "down.mesos": "cluster c { os = debian12 }\nnode m1 at 127.9.9.1\nensemble main on m1\n",
+};
+
+/** Nothing that distracts from the extension, moves, or asks servers on the internet. */
 const settings = {
+  "editor.cursorBlinking": "solid",
+  "editor.minimap.enabled": false,
+  // Editors close without a question.
+  "files.autoSave": "onFocusChange",
+  "git.enabled": false,
+  "workbench.reduceMotion": "on",
   "extensions.autoCheckUpdates": false,
   "extensions.ignoreRecommendations": true,
   "telemetry.telemetryLevel": "off",
@@ -41,6 +57,8 @@ describe.skipIf(!isThere)("VS Code", () => {
       visit(spawn(process.execPath, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
     // It ends if its own child process takes more than ten seconds to start.
     server = await vi.waitFor(serve, { timeout: patience, interval: 1000 });
+    await openFolder(temporaryFolder(clusters, (remove) => removals.push(remove)));
+    await item("error.mesos").waitFor();
   });
   afterAll(async () => {
     await server.close();
@@ -49,19 +67,22 @@ describe.skipIf(!isThere)("VS Code", () => {
   afterEach(async ({ task }) => {
     const folder = process.env["SCREENSHOTS"];
     if (folder !== undefined) await page.screenshot({ path: join(folder, `${task.name}.png`) });
-    await page.close();
   });
 
   /** Opens a folder in a new window. */
   async function openFolder(folder: string): Promise<void> {
-    page = await server.browser.newPage({ viewport: { width: 1400, height: 900 } });
+    page = await server.browser.newPage();
+    await page.setViewportSize({ width: 1400, height: 900 });
     page.setDefaultTimeout(patience);
     await page.goto(`${server.address}?folder=${folder}`);
   }
 
-  async function openCluster(text: string): Promise<void> {
-    await openFolder(temporaryFolder({ "cluster.mesos": text }));
-    await item("cluster.mesos").dblclick();
+  /** Opens a file as the only one. */
+  async function openCluster(name: keyof typeof clusters): Promise<void> {
+    await until(item(name), () => runCommand("View: Show Explorer"));
+    const isEmpty = page.locator(".part.editor > .content.empty");
+    await until(isEmpty, () => runCommand("View: Close All Editors"));
+    await until(page.getByRole("tab", { name }), () => item(name).dblclick());
     // The language server answers.
     await page.locator(".squiggly-info, .squiggly-warning, .squiggly-error").first().waitFor();
   }
@@ -73,20 +94,34 @@ describe.skipIf(!isThere)("VS Code", () => {
 
   /** Repeats an action until it has a result. VS Code drops some while it loads or redraws. */
   async function until(result: Locator, act: () => Promise<unknown>): Promise<void> {
-    for (let attempt = 0; attempt < 30 && !(await result.isVisible()); attempt++) {
-      await act();
-      await result.waitFor({ timeout: 10_000 }).catch(() => undefined);
+    const end = Date.now() + patience;
+    // Each attempt gets more time: on a busy machine, the next one would undo what was about to work.
+    for (let timeout = 4_000; !(await result.isVisible()); timeout *= 1.5) {
+      page.setDefaultTimeout(timeout);
+      try {
+        await act();
+        await result.waitFor();
+      } catch (error) {
+        if (!(error instanceof errors.TimeoutError) || Date.now() > end) throw error;
+      } finally {
+        page.setDefaultTimeout(patience);
+      }
     }
-    await result.waitFor();
   }
 
-  /** Clicks on an entry of a menu if it's there. VS Code ignores a click that ends while the menu still appears. */
-  async function choose(entry: Locator): Promise<void> {
-    await entry.click({ delay: 500, timeout: 5_000 }).catch(() => undefined);
+  /** Clicks on an entry of a menu. VS Code ignores a click that ends while the menu still appears. */
+  const choose = (entry: Locator) => entry.click({ delay: 500 });
+
+  async function runCommand(title: string): Promise<void> {
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("F1");
+    // Keys that come before the palette would go into the cluster file, and no later attempt could work.
+    await page.locator(".quick-input-box input").fill(`>${title}`);
+    await choose(page.getByRole("option", { name: title }).first());
   }
 
   it("marks an error, explains it and fixes it", async () => {
-    await openCluster(walkthrough.replace("  work_dir", "  quorum = 1\n  work_dir"));
+    await openCluster("error.mesos");
     await until(page.locator(".monaco-hover", { hasText: "Mesos master 0.23.0" }), async () => {
       await line("cluster walkthrough").hover();
       await line("quorum").hover();
@@ -104,7 +139,7 @@ describe.skipIf(!isThere)("VS Code", () => {
   });
 
   it("suggests common options first", async () => {
-    await openCluster(walkthrough);
+    await openCluster("options.mesos");
     await line("/var/lib/mesos").click();
     await page.keyboard.press("End");
     await page.keyboard.press("Enter");
@@ -114,16 +149,16 @@ describe.skipIf(!isThere)("VS Code", () => {
   });
 
   it("shows the files of a role, and where each line came from", async () => {
-    await openCluster(walkthrough);
+    await openCluster("files.mesos");
     await until(item("quorum"), () => page.getByText("3 nodes, 11 files each").click());
     await until(page.getByText("a majority of 3 masters"), () => item("quorum").click());
     // The cursor is in the file.
-    await until(page.getByRole("tab", { name: "cluster.mesos" }).nth(1), () => page.keyboard.press("F12"));
+    await until(page.getByRole("tab", { name: "files.mesos" }).nth(1), () => page.keyboard.press("F12"));
     await page.getByText("Ln 12, Col 12").waitFor();
   });
 
   it("draws the cluster beside the text", async () => {
-    await openCluster(walkthrough);
+    await openCluster("picture.mesos");
     const picture = page.frameLocator("iframe.webview").frameLocator("iframe");
     await until(page.locator("iframe.webview").first(), () =>
       page.getByRole("button", { name: "Show the Cluster" }).click(),
@@ -136,24 +171,16 @@ describe.skipIf(!isThere)("VS Code", () => {
   });
 
   it("marks the services that are down, on request", async () => {
-    // Nobody listens there.
-    await openCluster("cluster c { os = debian12 }\nnode m1 at 127.9.9.1\nensemble main on m1\n");
+    await openCluster("down.mesos");
     const answer = page.getByText("zookeeper on m1 doesn't work at 127.9.9.1:2181: connection refused");
-    await until(answer, async () => {
-      await page.keyboard.press("Escape");
-      await page.keyboard.press("F1");
-      // Keys that come before the palette would go into the cluster file, and no later attempt could work.
-      await page
-        .locator(".quick-input-box input")
-        .fill(">Ask the Running", { timeout: 5_000 })
-        .catch(() => undefined);
-      await choose(page.getByRole("option", { name: "Ask the Running Services" }));
-    });
+    await until(answer, () => runCommand("Ask the Running Services"));
   });
 
+  // In a folder without a cluster file, the extension has not started yet.
   it("imports the files of a running cluster", async () => {
     const folder = temporaryFolder();
     cpSync(join(root, "docs/examples/nodes"), join(folder, "nodes"), { recursive: true });
+    await page.close();
     await openFolder(folder);
     // The dialog suggests to save `cluster.mesos` in this folder.
     await until(page.locator(".quick-input-list").getByText("nodes"), async () => {
