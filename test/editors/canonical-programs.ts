@@ -1,4 +1,5 @@
 // Programs formatted by `mesosc fmt`, to compare with the indentation of editors.
+import { withNewLines } from "../kit/new-lines.ts";
 import { clusterFiles, goodExamples, languagePrograms, starterFiles, type Programs } from "../kit/programs.ts";
 
 /** Declarations over several lines, which the project's own programs do not have. */
@@ -29,12 +30,26 @@ masters on
 `;
 
 /** Without strings and comments of several lines, because those keep their columns. */
-export const canonicalPrograms: Programs = [
+const programs: Programs = [
   ...[...clusterFiles, ...languagePrograms, ...goodExamples, ...starterFiles].filter(
     ([, text]) => !text.includes('"""') && !/\/\*[^*]*\n/.test(text),
   ),
   ["long heads", longHeads],
 ];
+
+/** What can decide about the indentation of each line: it and the line before it, without names, values and alignment. */
+function shapesOf(text: string): readonly string[] {
+  const keywords = /^(?:include|let|cluster|group|node|ensemble|masters|agents|framework|on|at|as|except)$/;
+  const lines = text.split("\n").map((line) =>
+    line
+      .replaceAll(/[\w.-]+/g, (word) => (keywords.test(word) ? word : "x"))
+      .replaceAll(/(?<=\S) +/g, " ")
+      .replaceAll(/x(?: x)+/g, "x"),
+  );
+  return lines.map((line, index) => `${lines[index - 1] ?? ""}\n${line}`);
+}
+
+export const canonicalPrograms: Programs = withNewLines(programs, ([, text]) => shapesOf(text));
 
 /** Removes all indentation. */
 export function flush(text: string): string {

@@ -9,6 +9,7 @@ import { analysisOf, type Given } from "./analyse.ts";
 import { languagePrograms, storyPrograms } from "./corpus.ts";
 import { isFull, runs } from "./fuzz.ts";
 import { platformNamed, platformsWith, targets } from "./init.ts";
+import { withNewLines } from "./new-lines.ts";
 import { validCluster } from "./valid-cluster.ts";
 
 export interface Definition {
@@ -73,17 +74,9 @@ export function definitionsUnder(init: string, generated: number, reader = init)
   return [...found.values()];
 }
 
-/**
- * For shellcheck, which takes a third of a second for a script: those with a line that is new apart from its names, numbers and
- * paths. With FUZZ, all of them.
- */
-export function withNewLines(scripts: readonly string[]): readonly string[] {
-  const seen = new Set<string>();
-  return scripts.filter((script) => {
-    const before = seen.size;
-    for (const line of script.split("\n")) seen.add(line.replaceAll(/(?<=\w[ =])[\w./:,-]+/g, "word"));
-    return isFull || seen.size > before;
-  });
+/** For shellcheck, which takes a third of a second for a script: those with a line that is new apart from its names, numbers and paths. */
+export function differentScripts(scripts: readonly string[]): readonly string[] {
+  return withNewLines(scripts, (script) => script.replaceAll(/(?<=\w[ =])[\w./:,-]+/g, "word").split("\n"));
 }
 
 /** A cluster for each program in each of its packagings on one operating system of each kind, by what it is about. */

@@ -10,6 +10,7 @@ import { temporaryFolder } from "../kit/folder.ts";
 import { runs } from "../kit/fuzz.ts";
 import { hostileTexts } from "../kit/hostile-text.ts";
 import { runOverRoot } from "../kit/overlay.ts";
+import { patience } from "../kit/patience.ts";
 import { needsProgram, needsRoot } from "../kit/real.ts";
 import { literal } from "../kit/valid-cluster.ts";
 import { environmentArgs } from "./doubles/frameworks/environment.ts";
@@ -224,7 +225,7 @@ for name; do
 done
 wait
 # A wrapper takes its time before it becomes the program.
-for tenth in $(seq 600); do
+for tenth in $(seq ${String(patience / 100)}); do
   [ "$(ls "$root/told" | grep -c 'args$')" -lt $# ] || break
   sleep 0.1
 done

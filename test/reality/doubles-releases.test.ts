@@ -1,14 +1,15 @@
 // Does every release accept the command line that the compiled files and the wrappers of the packages result in?
-import { writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
-import { compile } from "../../src/surfaces/library/api.ts";
-import { temporaryFolder } from "../kit/folder.ts";
+import { afterAll, describe, expect, test } from "vitest";
+import { compile, type CompileResult } from "../../src/surfaces/library/api.ts";
+import { reveal } from "../../src/support/secret.ts";
+import { contentsOf, temporaryFolder } from "../kit/folder.ts";
 import { targets } from "../kit/init.ts";
 import { environmentArgs } from "./doubles/frameworks/environment.ts";
 import { checkFiles, readJavaCommand } from "./doubles/frameworks/jvm.ts";
 import { readOptions } from "./doubles/frameworks/options.ts";
-import type { Laying } from "./doubles/lay.ts";
+import { layDoubles, type Laying } from "./doubles/lay.ts";
 import { loadFlags } from "./doubles/mesos/flags.ts";
 import { layNode } from "./doubles/rig/node.ts";
 import { makeProcesses } from "./doubles/rig/processes.ts";
@@ -27,8 +28,15 @@ interface Shown {
 
 type MesosPackaging = Laying["packaging"]["mesos"];
 
+type Installed = Pick<Laying, "releases" | "packaging">;
+
+const folder = temporaryFolder({}, afterAll);
+
+/** Most releases get the same files and the same scripts as another one, apart from its number. These start once. */
+const started = new Map<string, Promise<Shown>>();
+
 /** Compiles a cluster, installs the scripts and starts services whose programs only print how they were started. */
-async function compiled(folder: string, others: Partial<Releases>, mesos: MesosPackaging, roles: string) {
+async function compiled(others: Partial<Releases>, mesos: MesosPackaging, roles: string) {
   const releases = { mesos: "0.23.0", marathon: "0.10.0", chronos: "2.4.0", ...others };
   const versions = Object.entries(releases).map(([program, release]) => `${program} = ${release}`);
   const text = `cluster c { os = debian12  cgroups = ${mesos === "aventer" ? "v2" : "v1"}  packaging = ${mesos}
@@ -39,23 +47,53 @@ async function compiled(folder: string, others: Partial<Releases>, mesos: MesosP
     ${roles}`;
   const result = await compile({ source: { text }, folder, environment: { LOGIN: "a:b" } });
   expect(result.diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
-  await result.write("out");
   const frameworks = mesos === "tarball" ? "tarball" : "mesosphere";
-  return async (name: string, service: string): Promise<Shown> => {
-    const packaging = { mesos, marathon: frameworks, chronos: frameworks } as const;
-    const node = layNode(makeProcesses(), new Map(), join(folder, "out", name), { releases, packaging });
-    const prefix =
-      mesos === "tarball" ? `opt/mesos-${releases.mesos}/sbin` : mesos === "aventer" ? "usr/bin" : "usr/sbin";
-    const agent = isFrom(releases.mesos, "1.0.0") ? [`${prefix}/mesos-agent`] : [];
-    for (const path of [`${prefix}/mesos-master`, `${prefix}/mesos-slave`, ...agent, "usr/local/bin/java"])
-      writeFileSync(join(node.root, path), shows);
-    const running = node.startService(service);
-    expect([await running.end, running.output()]).toEqual([0, expect.stringContaining("\0\0")]);
-    const [words = "", variables = ""] = running.output().split(/\0\0(.*)/s);
-    const environment = variables.split("\0").map((entry) => entry.split(/=(.*)/s, 2));
-    const place = placeUnder(node.root);
-    return { args: words.split("\0"), environment: Object.fromEntries(environment) as Record<string, string>, place };
+  const installed: Installed = { releases, packaging: { mesos, marathon: frameworks, chronos: frameworks } };
+  const scripts = scriptsOf(installed);
+  const nodes = [...result.nodes()];
+  return (name: string, service: string): Promise<Shown> => {
+    const files = nodes.find(({ node }) => node === name)?.files.map(({ path, content }) => [path, reveal(content)]);
+    const all = JSON.stringify([service, files, scripts]);
+    const key = Object.entries(releases).reduce((rest, [program, release]) => rest.replaceAll(release, program), all);
+    const shown = started.get(key) ?? startService(result, installed, name, service);
+    started.set(key, shown);
+    return shown;
   };
+}
+
+/** What the packages or archives bring, without the options of the simulated programs. */
+function scriptsOf(installed: Installed): readonly (readonly string[])[] {
+  const tree = mkdtempSync(join(folder, "scripts-"));
+  layDoubles(new Map(), { ...installed, tree, root: "" });
+  const scripts = Object.entries(contentsOf(tree)).filter(([path]) => !path.endsWith("settings.json"));
+  rmSync(tree, { recursive: true });
+  return scripts;
+}
+
+async function startService(
+  result: CompileResult,
+  installed: Installed,
+  name: string,
+  service: string,
+): Promise<Shown> {
+  const {
+    releases,
+    packaging: { mesos },
+  } = installed;
+  const out = join(mkdtempSync(join(folder, "started-")), "out");
+  await result.write(out);
+  const node = layNode(makeProcesses(), new Map(), join(out, name), installed);
+  const prefix =
+    mesos === "tarball" ? `opt/mesos-${releases.mesos}/sbin` : mesos === "aventer" ? "usr/bin" : "usr/sbin";
+  const agent = isFrom(releases.mesos, "1.0.0") ? [`${prefix}/mesos-agent`] : [];
+  for (const path of [`${prefix}/mesos-master`, `${prefix}/mesos-slave`, ...agent, "usr/local/bin/java"])
+    writeFileSync(join(node.root, path), shows);
+  const running = node.startService(service);
+  expect([await running.end, running.output()]).toEqual([0, expect.stringContaining("\0\0")]);
+  const [words = "", variables = ""] = running.output().split(/\0\0(.*)/s);
+  const environment = variables.split("\0").map((entry) => entry.split(/=(.*)/s, 2));
+  const place = placeUnder(node.root);
+  return { args: words.split("\0"), environment: Object.fromEntries(environment) as Record<string, string>, place };
 }
 
 const releasesOf = (program: string): readonly string[] => targets.programs.get(program)?.releases ?? [];
@@ -66,9 +104,8 @@ const mesosCases = releasesOf("mesos-master").flatMap((mesos): [string, MesosPac
   return [[mesos, "mesosphere"], [mesos, "tarball"], ...apache];
 });
 
-test.concurrent.for(mesosCases)("Mesos %s from %s", async ([release, packaging], { onTestFinished }) => {
+test.for(mesosCases)("Mesos %s from %s", async ([release, packaging]) => {
   const start = await compiled(
-    temporaryFolder({}, onTestFinished),
     { mesos: release },
     packaging,
     `masters on m1 {
@@ -96,10 +133,9 @@ test.concurrent.for(mesosCases)("Mesos %s from %s", async ([release, packaging],
 });
 
 describe.each(["mesosphere", "tarball"] as const)("from %s", (packaging) => {
-  test.concurrent.for(releasesOf("marathon"))("Marathon %s", async (marathon, { onTestFinished }) => {
+  test.for(releasesOf("marathon"))("Marathon %s", async (marathon) => {
     const hasToggles = isFrom(marathon, "0.13.0");
     const start = await compiled(
-      temporaryFolder({}, onTestFinished),
       { marathon, mesos: isFrom(marathon, "1.3.0") ? "1.11.0" : "0.23.0" },
       packaging,
       `masters on m1
@@ -118,9 +154,8 @@ describe.each(["mesosphere", "tarball"] as const)("from %s", (packaging) => {
     ]);
   });
 
-  test.concurrent.for(releasesOf("chronos"))("Chronos %s", async (chronos, { onTestFinished }) => {
+  test.for(releasesOf("chronos"))("Chronos %s", async (chronos) => {
     const start = await compiled(
-      temporaryFolder({}, onTestFinished),
       { chronos, mesos: "1.11.0" },
       packaging,
       "masters on m1\nframework chronos on m1 { failover_timeout = 7d  mesos_task_mem = 256  mail_ssl = true }",

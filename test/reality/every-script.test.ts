@@ -52,10 +52,10 @@ for name; do (
   call 0 "$name" stop
   call 0 "$name" restart
   call 3 "$name" reload
-  kill -9 "$(cat "$root/run/$name.pid")"
-  kill -9 "$(cut -d ' ' -f 1 "$root/run/$name.program")"
-  # What was killed may still wait for its parent.
-  sleep 0.2
+  for pid in "$(cat "$root/run/$name.pid")" "$(cut -d ' ' -f 1 "$root/run/$name.program")"; do
+    kill -9 "$pid"
+    while grep -qs '^State:.[^ZX]' "$root/proc/$pid/status"; do sleep 0.1; done
+  done
   call 1 "$name" status
   call 0 "$name" start
   call 0 "$name" force-reload

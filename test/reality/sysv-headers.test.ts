@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { compile } from "../../src/surfaces/library/api.ts";
-import { definitionsUnder, withNewLines } from "../kit/every-service.ts";
+import { definitionsUnder, differentScripts } from "../kit/every-service.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { runOverRoot } from "../kit/overlay.ts";
 import { needsProgram, needsRoot, runAside } from "../kit/real.ts";
@@ -13,7 +13,7 @@ const scripts = definitionsUnder("sysv", 4);
 test.skipIf(!needsProgram("shellcheck"))("shellcheck accepts every kind of line", async () => {
   expect(new Set(scripts.map(({ flavour }) => flavour))).toEqual(new Set(["debian", "redhat"]));
   const folder = temporaryFolder();
-  const names = withNewLines(scripts.map(({ text }) => text)).map((text, index) => {
+  const names = differentScripts(scripts.map(({ text }) => text)).map((text, index) => {
     writeFileSync(join(folder, `${String(index)}.sh`), text);
     return join(folder, `${String(index)}.sh`);
   });

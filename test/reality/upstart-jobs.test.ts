@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { definitionsUnder, withNewLines, type Definition } from "../kit/every-service.ts";
+import { definitionsUnder, differentScripts, type Definition } from "../kit/every-service.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { runOverRoot } from "../kit/overlay.ts";
 import { needsProgram, needsRoot, runAside } from "../kit/real.ts";
@@ -56,7 +56,7 @@ function scripts(process?: string): ReadonlyMap<string, Definition> {
 
 test.skipIf(!needsProgram("shellcheck"))("shellcheck accepts every kind of line", async () => {
   const folder = temporaryFolder();
-  const names = withNewLines([...scripts().keys(), ...scripts("post-stop").keys()]).map((script, index) => {
+  const names = differentScripts([...scripts().keys(), ...scripts("post-stop").keys()]).map((script, index) => {
     // Upstart runs the shell with -e.
     writeFileSync(join(folder, `${String(index)}.sh`), `#!/bin/sh -e\n${script}`);
     return join(folder, `${String(index)}.sh`);

@@ -8,11 +8,13 @@ import { generate } from "../../src/compiler/generate/generate.ts";
 import { reveal } from "../../src/support/secret.ts";
 import { analysisOf } from "../kit/analyse.ts";
 import { temporaryFolder } from "../kit/folder.ts";
-import { patience } from "../kit/patience.ts";
+import { quickJava } from "../kit/java.ts";
+import { patience, secondsHere } from "../kit/patience.ts";
 import { needs, needsProgram, run } from "../kit/real.ts";
 
 const jar = "/usr/share/java/zookeeper.jar";
 const classPath = `${jar}:/usr/share/java/slf4j-nop.jar`;
+const java = quickJava.split(" ");
 const reader = fileURLToPath(new URL("zookeeper/ReadConfig.java", import.meta.url));
 
 function canReadConfig(): boolean {
@@ -39,7 +41,7 @@ function layOut(folder: string, text: string): Map<string, string> {
 const dataDir = (folder: string): string => `dataDir = "${folder}/\${node.name}"`;
 
 describe.skipIf(!canReadConfig())("ZooKeeper's own parser", () => {
-  test.each([
+  const cases: readonly (readonly [title: string, text: string, expected: readonly string[]])[] = [
     [
       "three members with custom timing",
       "node z[1..3] at 10.0.0.[1..3]\nensemble main on z* { tickTime = 3000  initLimit = 7  syncLimit = 4  DATA }",
@@ -81,11 +83,18 @@ describe.skipIf(!canReadConfig())("ZooKeeper's own parser", () => {
           `id ${id} PARTICIPANT client 2181 timing 2000 10 5 voters 3 | 3 PARTICIPANT 10.0.0.3 2888 3888 | 20 PARTICIPANT 10.0.0.1 2888 3888 | 255 PARTICIPANT 10.0.0.2 2888 3888`,
       ),
     ],
-  ])("reads %s", (_, text, expected) => {
-    const folder = temporaryFolder();
-    const paths = layOut(folder, `cluster c { os = debian12 }\n${text.replace("DATA", dataDir(folder))}`);
-    const { stdout, stderr } = run("java", ["-XX:TieredStopAtLevel=1", "-cp", classPath, reader, ...paths.values()]);
-    expect(stdout.trimEnd().split("\n"), stderr).toEqual(expected);
+  ];
+
+  // In one JVM, which compiles the reader first.
+  test("reads each ensemble as intended", () => {
+    const paths = cases.map(([, text]) => {
+      const folder = temporaryFolder();
+      return [...layOut(folder, `cluster c { os = debian12 }\n${text.replace("DATA", dataDir(folder))}`).values()];
+    });
+    const { stdout, stderr } = run("java", [...java, "-cp", classPath, reader, ...paths.flat()]);
+    const lines = stdout.trimEnd().split("\n");
+    const found = cases.map(([title], index) => [title, lines.splice(0, paths[index]?.length)]);
+    expect(found, stderr).toEqual(cases.map(([title, , expected]) => [title, expected]));
   });
 });
 
@@ -110,7 +119,7 @@ ensemble main on z[1..3] { observers = z4  clientPortAddress = "\${node.address}
         const logs = [...paths.keys()].map((node) => readFileSync(`${folder}/${node}/log`, "utf8").slice(-2000));
         throw new Error(`the modes are ${modes.join()}:\n${logs.join("\n")}`);
       }
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      await new Promise((resolve) => setTimeout(resolve, 500));
       modes = (await Promise.all([1, 2, 3, 4].map((id) => modeOf(`127.0.0.${id}`, client)))).sort();
     }
   });
@@ -118,7 +127,7 @@ ensemble main on z[1..3] { observers = z4  clientPortAddress = "\${node.address}
 
 function start(config: string, log: string): ChildProcess {
   const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-  const words = ["-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", `${jar}:/usr/share/java/slf4j-simple.jar`, main, config];
+  const words = ["-Xmx128m", ...java, "-cp", `${jar}:/usr/share/java/slf4j-simple.jar`, main, config];
   const output = openSync(log, "w");
   const server = spawn("java", words, { stdio: ["ignore", output, output] });
   closeSync(output);
@@ -137,7 +146,7 @@ function end(server: ChildProcess): Promise<void> {
 function modeOf(host: string, port: number): Promise<string> {
   return new Promise((resolve) => {
     let text = "";
-    const socket = connect({ host, port, timeout: 2000 }, () => socket.write("srvr"));
+    const socket = connect({ host, port, timeout: secondsHere(2) * 1000 }, () => socket.write("srvr"));
     socket.on("data", (bytes) => (text += String(bytes)));
     socket.on("timeout", () => socket.destroy());
     socket.on("error", () => socket.destroy());
