@@ -49,10 +49,10 @@ test("its types do not need other packages", () => {
   const folder = project({
     "use.ts": `${use}declare const console: { log(...values: unknown[]): void };\nconst wrong: string = ok;\n`,
   });
-  const switches = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--skipLibCheck", "false"];
+  const switches = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--skipDefaultLibCheck"];
   const { stdout } = spawnSync(
     process.execPath,
-    [join(root, "node_modules/typescript/lib/tsc.js"), ...switches, "use.ts"],
+    [join(root, "node_modules/native-typescript/bin/tsc"), ...switches, "use.ts"],
     { cwd: folder, encoding: "utf8" },
   );
   // The expected error shows that the types were checked.

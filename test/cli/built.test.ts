@@ -32,7 +32,7 @@ test("every example of every code gives the same diagnostics", async () => {
 
 // The launcher reads it as Latin-1, which is faster. esbuild escapes other characters, except in regular expressions.
 test("the program is plain ASCII", () => {
-  expect(readFileSync(join(root, "dist/program.cjs"), "utf8").match(/.{0,40}[^\0-\x7F]/)).toBeNull();
+  expect(readFileSync(join(root, "dist/program.cjs"), "utf8").match(/[^\0-\x7F].{0,40}/g)).toBeNull();
 });
 
 test("a cluster with every kind of service gives the same bytes", async () => {

@@ -2,17 +2,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../kit/analyse.ts";
-import { corpus } from "../kit/corpus.ts";
+import { corpusClusters } from "../kit/corpus.ts";
 import { runs } from "../kit/fuzz.ts";
 import { importAgain } from "../kit/import-again.ts";
 import { validCluster } from "../kit/valid-cluster.ts";
 
-const programs = corpus().flatMap(({ name, files, given }) => {
-  const { checked } = analysisOf(files, given);
-  return checked === undefined || checked.roles.every(({ members }) => members.length === 0)
-    ? []
-    : [{ name, files, checked }];
-});
+const programs = corpusClusters().filter(({ checked }) => checked.roles.some(({ members }) => members.length > 0));
 
 test.each(programs)("$name", async ({ checked }) => {
   const { comparison, questions, diagnostics, text, leftOut } = await importAgain(checked);

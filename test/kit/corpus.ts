@@ -2,7 +2,9 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";
-import type { Given } from "./analyse.ts";
+import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
+import { firstOfEach } from "../../src/support/group-by.ts";
+import { analysisOf, type Given } from "./analyse.ts";
 import { examples } from "./examples.ts";
 import { storyProgram } from "./story.ts";
 
@@ -40,12 +42,29 @@ export function storyPrograms(): readonly CorpusProgram[] {
   return stories.map((name) => ({ name, ...storyProgram(`${root}/${name}`) }));
 }
 
+/** Each program once: the examples of several codes are corrected to the same one. */
 export function corpus(): readonly CorpusProgram[] {
   const walkthrough = readFileSync(`${root}/fixtures/walkthrough/cluster.mesos`, "utf8");
-  return [
+  const all: readonly CorpusProgram[] = [
     { name: "walkthrough", files: { "cluster.mesos": walkthrough }, given: {} },
     ...storyPrograms(),
     ...languagePrograms(),
     ...examples.map(({ code, kind, texts, given }) => ({ name: `${code.code} ${kind}`, files: texts, given })),
   ];
+  return firstOfEach(all, ({ files, given }) => JSON.stringify([files, given]));
+}
+
+export interface CorpusCluster {
+  readonly name: string;
+  readonly checked: CheckedCluster;
+}
+
+let clusters: readonly CorpusCluster[] | undefined;
+
+/** The clusters of the programs without errors. The test files of a worker share them. */
+export function corpusClusters(): readonly CorpusCluster[] {
+  return (clusters ??= corpus().flatMap(({ name, files, given }) => {
+    const { checked } = analysisOf(files, given);
+    return checked === undefined ? [] : [{ name, checked }];
+  }));
 }

@@ -29,7 +29,6 @@ const { check } = await import("../../dist/api.mjs");
 
 const counts = [];
 for (const program of JSON.parse(await text(process.stdin))) {
-  blocksRun();
   await check({ source: { text: program } });
   counts.push(blocksRun());
 }

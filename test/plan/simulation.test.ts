@@ -6,7 +6,7 @@ import { changeOf, changesOf, kinds, type Kind } from "./simulation/inputs.ts";
 /** `SIMULATE=all` tries everything, which takes some minutes. Otherwise, that is all with up to 3 voters, and some of the others. */
 const isFull = process.env["SIMULATE"] === "all";
 
-test.each(kinds)("$title", { timeout: 600_000 }, (kind) => {
+test.each(kinds)("$title", (kind) => {
   const small = changesOf(kind, 3);
   const names = new Set(small.map(({ name }) => name));
   const large = changesOf(kind, isFull ? 7 : 5).filter(({ name }) => !names.has(name));
@@ -17,7 +17,7 @@ test.each(kinds)("$title", { timeout: 600_000 }, (kind) => {
     counts.changes++;
     if (planned.plan.unsafe.length > 0) {
       counts.decisions++;
-      if (!leadsToTheEnd(kind, change)) problems.push(`${change.name}: its advice doesn't lead there`);
+      if (!leadsToTheEnd(kind, change, planned)) problems.push(`${change.name}: its advice doesn't lead there`);
       continue;
     }
     // The playbook has no files for those that leave, so it can't ask them.
@@ -32,14 +32,16 @@ test.each(kinds)("$title", { timeout: 600_000 }, (kind) => {
 });
 
 /** The advice is to keep some for one more rollout. With them, nothing has to be decided, and so on. */
-function leadsToTheEnd(kind: Kind, { name, old, now }: ClusterChange): boolean {
+function leadsToTheEnd(kind: Kind, { name, old, now }: ClusterChange, first: Planned): boolean {
   let from = old;
+  let planned = first;
   for (let rollouts = 0; rollouts < 4; rollouts++) {
-    const kept = keptIn(planOf(changeOf(kind, name, from, now)));
+    const kept = keptIn(planned);
     const next = [...now, ...kept];
+    if (kept.length === 0) return planned.plan.unsafe.length === 0;
     if (planOf(changeOf(kind, name, from, next)).plan.unsafe.length > 0) return false;
-    if (kept.length === 0) return true;
     from = next;
+    planned = planOf(changeOf(kind, name, from, now));
   }
   return false;
 }

@@ -10,7 +10,7 @@ import { compare } from "../../src/compiler/record/compare.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { analysisOf } from "../kit/analyse.ts";
-import { corpus } from "../kit/corpus.ts";
+import { corpusClusters } from "../kit/corpus.ts";
 import { runs } from "../kit/fuzz.ts";
 import { targets } from "../kit/init.ts";
 import { validCluster } from "../kit/valid-cluster.ts";
@@ -40,11 +40,8 @@ function differences(cluster: CheckedCluster, others: Files = []): readonly unkn
   ];
 }
 
-const programs = corpus().flatMap(({ name, files, given }) => {
-  const { checked } = analysisOf(files, given);
-  // A file that ends in an invisible character: the readers remove white space there.
-  return checked === undefined || name === "invisible-character bad" ? [] : [{ name, checked }];
-});
+// A file that ends in an invisible character: the readers remove white space there.
+const programs = corpusClusters().filter(({ name }) => name !== "invisible-character bad");
 
 test.each(programs)("$name", ({ checked }) => {
   expect(differences(checked)).toEqual([]);

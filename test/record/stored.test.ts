@@ -7,7 +7,7 @@ import { printSettingName } from "../../src/compiler/record/setting-name.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { readServiceLines, serviceLine, type DigestOf } from "../../src/compiler/record/stored.ts";
 import { analysisOf } from "../kit/analyse.ts";
-import { corpus } from "../kit/corpus.ts";
+import { corpusClusters } from "../kit/corpus.ts";
 import { targets } from "../kit/init.ts";
 
 const digestOf = secretDigests(digestWith("a key"));
@@ -18,10 +18,7 @@ function stored({ cluster = "", nodes }: ClusterRecord): string {
     .join("");
 }
 
-const programs = corpus().flatMap(({ name, files, given }) => {
-  const { checked } = analysisOf(files, given);
-  return checked === undefined ? [] : [{ name, record: recordOf(checked) }];
-});
+const programs = corpusClusters().map(({ name, checked }) => ({ name, record: recordOf(checked) }));
 
 test("every program of the project", () => {
   for (const { name, record } of programs) {

@@ -15,15 +15,16 @@ const root = join(import.meta.dirname, "../..");
 const read = (page: string): string => readFileSync(join(root, page), "utf8");
 const pages = readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : []));
 
+const programs = [...ownTargets().programs.values()];
+const tables = {
+  contracts: contractsTable(programs),
+  uniform: uniformOptions(programs),
+  detours: detoursTable(programs),
+  upgrades: upgradesTable(programs),
+};
+
 /** Replaces the tables that are made from the checks and the data of the programs. */
 async function withTables(text: string, page: string): Promise<string> {
-  const programs = [...ownTargets().programs.values()];
-  const tables = {
-    contracts: contractsTable(programs),
-    uniform: uniformOptions(programs),
-    detours: detoursTable(programs),
-    upgrades: upgradesTable(programs),
-  };
   let updated = text;
   for (const [name, table] of Object.entries(tables)) {
     const place = new RegExp(`(?<=<!-- ${name} -->\\n)[^]*(?=<!-- /${name} -->)`);

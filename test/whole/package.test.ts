@@ -28,7 +28,9 @@ test("the package installs and runs offline, with its licenses, and for programs
   const sources = ["fdad47d", "dbf0407"].map((release) => join(folder, `${release}.ts`));
   for (const source of sources)
     copyFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), source);
-  const switches = ["--strict", "--module", "nodenext", "--target", "es2022", "--skipLibCheck", "false"];
+  const switches = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
+  // TypeScript 5, which these programs were written for. It checks mesosc's declarations, but not its own.
+  switches.push("--skipDefaultLibCheck");
   await ran("node", join(root, "node_modules/typescript/lib/tsc.js"), ...switches, ...sources);
   const printed = await ran("sh", "-c", 'cd "$0" && node fdad47d.js && node dbf0407.js', folder);
   expect(printed).toBe(`false unknown-declaration error <stdin> 5

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { extract } from "tar-stream";
 import { describe, expect, test } from "vitest";
+import { firstOfEach } from "../../src/support/group-by.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 
@@ -80,17 +81,14 @@ function manifestOf(folder: string): { readonly text: string; readonly files: Re
   return { text, files: new Map(entries) };
 }
 
+const digests = [...Object.values(environmentWith("one")), ...Object.values(environmentWith("two")), LITERAL]
+  .flatMap((secret) => [secret, `${secret}\n`])
+  .map((secret) => createHash("sha256").update(secret).digest("hex"));
+
 /** Expects neither the secrets nor anything that gives them away. */
 function expectSilent(text: string): void {
   expect(text).not.toContain("never-told");
-  for (const salt of ["one", "two"]) {
-    for (const secret of [...Object.values(environmentWith(salt)), LITERAL]) {
-      for (const ending of ["", "\n"]) {
-        const digest = createHash("sha256").update(secret + ending);
-        expect(text).not.toContain(digest.digest("hex"));
-      }
-    }
-  }
+  expect(digests.filter((digest) => text.includes(digest))).toEqual([]);
 }
 
 const systems = [
@@ -150,9 +148,10 @@ describe.each(systems)("on %s under %s", (os, init) => {
     const quiet = (await run(folder, one, "check", "c.mesos", "--format", "json", ...targets)).text;
     expect(quiet).toContain("secret-in-source");
     expectSilent(quiet);
-    for (const [path, { secret }] of manifestOf(folder).files) {
-      if (secret === true) expectSilent((await run(folder, one, "why", path, "c.mesos", ...targets)).text);
-    }
+    // Each file of a role, on the first node that has it.
+    const secrets = [...manifestOf(folder).files].filter(([, { secret }]) => secret === true);
+    for (const [path] of firstOfEach(secrets, ([, file]) => file.path))
+      expectSilent((await run(folder, one, "why", path, "c.mesos", ...targets)).text);
     expectSilent((await run(folder, { ...one, WEB: "" }, "check", "c.mesos", ...targets)).text);
   });
 

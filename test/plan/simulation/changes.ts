@@ -5,6 +5,7 @@ import { planChange, type Plan } from "../../../src/operations/plan/plan.ts";
 import type { Round } from "../../../src/operations/plan/round.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord, ServiceRecord } from "../../../src/compiler/record/record.ts";
+import { memoizeText } from "../../../src/support/memoize.ts";
 import { analysisOf } from "../../kit/analyse.ts";
 import { ensembleOf } from "./ensemble.ts";
 import { none, only, unionOf, type NodeSet } from "./node-set.ts";
@@ -28,14 +29,20 @@ export interface Planned {
   readonly plan: Plan;
 }
 
+/** Many changes start from the same cluster. */
+const recordBefore = memoizeText((text) => {
+  const { cluster } = analysisOf(text);
+  return cluster && recordOf(cluster);
+});
+
 export function planOf({ name, before, after }: ClusterChange): Planned {
-  const former = analysisOf(before).cluster;
-  const analysis = analysisOf(after, { previous: before });
+  const former = recordBefore(before);
+  const analysis = analysisOf(after, { previous: former });
   if (former === undefined || analysis.checked === undefined) {
     const errors = analysis.diagnostics.filter(({ code }) => code.severity === "error");
     throw new Error([name, ...errors.map(({ code, data }) => code.message(data as never))].join("\n"));
   }
-  return { cluster: analysis.checked, plan: planChange(recordOf(former), analysis.checked, analysis) };
+  return { cluster: analysis.checked, plan: planChange(former, analysis.checked, analysis) };
 }
 
 export function simulateChange(change: ClusterChange, { cluster, plan }: Planned): Outcome {
