@@ -187,7 +187,7 @@ is_new_machine() {
 # Waits until the service works and still is who it was.
 await() {
   local deadline=$((SECONDS + ${tries:-300}))
-  while [ $SECONDS -lt $deadline ]; do
+  while :; do
     sleep 1
     case $(state) in
       sole | leading | working)
@@ -195,8 +195,8 @@ await() {
         ;;
       starting | refused) if [ "${expects-}" = runs ] && stays_up; then return; fi ;;
     esac
+    [ $SECONDS -lt $deadline ] || return 1
   done
-  return 1
 }
 
 # Whether an upgrade has got its new program. A service that doesn't tell its release has it.
