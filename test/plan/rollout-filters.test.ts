@@ -1,4 +1,4 @@
-// What does the playbook do with the answers of its machines? The filters run in Python, as Ansible runs them.
+// What does the playbook do with the answers of its machines? Its Python runs here without Ansible.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -15,7 +15,7 @@ import { analysisOf } from "../kit/analyse.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { needsProgram } from "../kit/real.ts";
 
-const plugins = join(import.meta.dirname, "../../targets/ansible/filter_plugins");
+const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
 
 interface Step {
   readonly text: string;
@@ -29,12 +29,12 @@ interface Survey {
   readonly left: readonly string[];
 }
 
-/** The result of an expression in Python, which has the plugins as modules, and these variables. */
+/** The result of an expression in Python, which has the playbook's modules, and these variables. */
 function evaluate(expression: string, variables: object): unknown {
   const script = `import json, sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, sys.argv[1])
-import machines, records, rollout
+from mesosc_rollout import machines, records, steps
 globals().update(json.load(sys.stdin))
 print(json.dumps(${expression}))`;
   const { stdout, stderr } = spawnSync("python3", ["-c", script, plugins], {
@@ -45,8 +45,8 @@ print(json.dumps(${expression}))`;
   return JSON.parse(stdout);
 }
 
-function filter(plugin: string, name: string, ...values: readonly unknown[]): unknown {
-  return evaluate(`${plugin}.${name}(*values)`, { values });
+function call(name: string, ...values: readonly unknown[]): unknown {
+  return evaluate(`${name}(*values)`, { values });
 }
 
 const ensemble = (nodes: string, more = ""): string => `cluster c { os = debian12 }
@@ -87,9 +87,9 @@ async function project(before: string | undefined, after: string) {
   const told = (cluster: string, node: string): string =>
     `inventory ${inventory}\nchanged zookeeper\nrecord zookeeper zookeeper c 12\ntold ${lineOf(cluster, node)}\nend`;
   const survey = (said: Readonly<Record<string, string>>, ...wishes: readonly string[]): Survey => {
-    const call =
-      "rollout.survey(said, records.places(said, folder), machines.belongings(said, folder), folder, *wishes)";
-    return evaluate(call, { said, folder, wishes }) as Survey;
+    const expression =
+      "steps.survey(said, records.places(said, folder), machines.belongings(said, folder), folder, *wishes)";
+    return evaluate(expression, { said, folder, wishes }) as Survey;
   };
   return { folder, inventory, told, survey };
 }
@@ -160,7 +160,8 @@ describe.skipIf(!needsProgram("python3"))("with a plan", () => {
     };
     expect(todo(survey(said))).toEqual([expect.stringMatching(/^zookeeper on z3 is not there any more. .*compile/)]);
     writeFileSync(`${folder}.deployed`, ["z1", "z2", "z3"].map((node) => lineOf(old, node)).join("\n"));
-    expect(filter("records", "deployed", folder, said, [], [])).not.toContain('"node":"z3"');
+    call("records.refresh_copy", folder, said, []);
+    expect(readFileSync(`${folder}.deployed`, "utf8")).not.toContain('"node":"z3"');
   });
 
   test("a server that was imported, and not rolled out yet, has its data", async () => {
@@ -253,7 +254,7 @@ describe.skipIf(!needsProgram("python3"))("nodes take a step", () => {
     serial: [1],
   };
   const turn = (states: object, more: object = {}, done: readonly unknown[] = [], before: readonly object[] = []) =>
-    filter("rollout", "turn", states, [...before, { ...step, ...more }], before.length, done) as {
+    call("steps.turn", states, [...before, { ...step, ...more }], before.length, done) as {
       readonly problem: string;
       readonly waits: string;
       readonly hosts: readonly string[];
@@ -279,12 +280,18 @@ describe.skipIf(!needsProgram("python3"))("nodes take a step", () => {
     );
   });
 
+  test("also if --limit leaves out the first of them", () => {
+    const all = ["a", "b", "c"];
+    expect(call("steps.asked", { ...step, asks: false }, all, ["a"])).toEqual(["b"]);
+    expect(call("steps.asked", { ...step, asks: true, members: all }, all, ["a"])).toEqual(all);
+  });
+
   test("after all others have taken the steps before it, and clients have changed", () => {
     const states = { a: "leading", b: "working", c: "working" };
-    const earlier = { ...step, text: "first", hosts: ["a"], index: 0 };
+    const earlier = { ...step, text: "first", hosts: ["a"] };
     const waits = "a didn't take an earlier step, so this one has to wait: first";
-    expect(turn(states, {}, [], [earlier])).toMatchObject({ hosts: [], waits });
-    const done = [["a", "zookeeper", "", 0]];
+    expect(turn(states, {}, [[]], [earlier])).toMatchObject({ hosts: [], waits });
+    const done = [["a"]];
     expect(turn(states, {}, done, [earlier])).toMatchObject({ hosts: ["b", "c", "a"], waits: "" });
     const clients = "clients can use both ports";
     expect(turn(states, {}, done, [{ ...earlier, clients }])).toMatchObject({
@@ -297,9 +304,10 @@ describe.skipIf(!needsProgram("python3"))("nodes take a step", () => {
 test.skipIf(!needsProgram("python3"))("the copy of what the machines have follows them", async () => {
   const [old, now] = [ensemble(three), ensemble(three, "maxClientCnxns = 99")];
   const { folder, told } = await project(old, now);
-  const copy = (said: object, done: readonly unknown[] = [], gone = ""): readonly string[] => {
-    const text = String(filter("records", "deployed", folder, said, done, [], gone));
-    writeFileSync(`${folder}.deployed`, text);
+  /** What the copy has after a function of records.py. */
+  const after = (name: string, ...values: readonly unknown[]): readonly string[] => {
+    call(`records.${name}`, folder, ...values);
+    const text = readFileSync(`${folder}.deployed`, "utf8");
     const found = text.split("\n").flatMap((line) => {
       if (line === "") return [];
       const { node, unreached, service } = JSON.parse(line) as {
@@ -312,13 +320,16 @@ test.skipIf(!needsProgram("python3"))("the copy of what the machines have follow
     return found.sort();
   };
   const said = { z1: told(old, "z1"), z2: told(old, "z2") };
-  expect(copy(said)).toEqual(["z1 -", "z2 -"]);
-  expect(copy(said, [["z1", "zookeeper", "", 0]])).toEqual(["z1 99", "z2 -"]);
+  expect(after("refresh_copy", said, [])).toEqual(["z1 -", "z2 -"]);
+  expect(after("update_copy", "z1", "zookeeper", "")).toEqual(["z1 99", "z2 -"]);
   const left = { ...JSON.parse(told(old, "z3").split("told ")[1]?.split("\n")[0] ?? ""), address: "10.0.0.9" };
   writeFileSync(`${folder}.deployed`, `${JSON.stringify(left)}\n`);
-  expect(copy(said)).toEqual(["z1 -", "z2 -", "z3 - unreached"]);
-  expect(copy(said, [], "10.0.0.9")).toEqual(["z1 -", "z2 -"]);
+  expect(after("refresh_copy", said, [])).toEqual(["z1 -", "z2 -", "z3 - unreached"]);
+  expect(after("refresh_copy", said, [], "10.0.0.9")).toEqual(["z1 -", "z2 -"]);
+  // A machine that left has no files in the project.
+  writeFileSync(`${folder}.deployed`, `${JSON.stringify(left)}\n`);
+  expect(after("update_copy", "10.0.0.9", "zookeeper", "")).toEqual([]);
   // Another cluster can have services on these machines.
   const foreign = [["z2", "zookeeper"]];
-  expect(filter("records", "deployed", folder, said, [], foreign)).not.toContain('"node":"z2"');
+  expect(after("refresh_copy", said, foreign)).toEqual(["z1 -"]);
 });

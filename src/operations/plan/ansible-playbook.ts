@@ -36,7 +36,7 @@ export function playbookView(plan: PlaybookPlan): PlaybookView {
   };
 }
 
-/** Ansible reads all plays before it starts, so there is room for the steps that were made in advance. rollout.py fills it. */
+/** Ansible reads all plays before it starts, so there is room for the steps that were made in advance. steps.py fills it. */
 function spareSlots({ groups }: PlaybookPlan): readonly Slot[] {
   const slots: Slot[] = [];
   for (const { service, inAdvance } of groups) {

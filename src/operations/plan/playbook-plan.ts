@@ -37,8 +37,6 @@ interface PlaybookStep extends Pick<
   readonly task: string;
   /** How many nodes take it at a time. */
   readonly serial: readonly (number | string)[];
-  /** Whether the masters have to list the nodes afterwards. */
-  readonly registers: boolean;
   /** All nodes with the service. */
   readonly members: readonly string[];
   /** Whether their state decides about the order. */
@@ -144,10 +142,12 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlaybookGroup["inA
 
 function playbookStep(step: AdvanceStep, previous: Step | undefined, members: readonly string[]): PlaybookStep {
   const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs, from, rollout } = step;
+  // The masters have to list such nodes again.
+  const rejoins = (action === "restart" || action === "replace") && rollout.drained === true;
   return {
     text,
     textForOne,
-    task: tasks[action],
+    task: rejoins ? "rejoin" : tasks[action],
     action,
     wait,
     service,
@@ -165,7 +165,6 @@ function playbookStep(step: AdvanceStep, previous: Step | undefined, members: re
     files: "",
     mayInstall: action === "start" || installs.length > 0,
     clients: step.awaitsClients ?? "",
-    registers: (action === "restart" || action === "replace") && rollout.drained === true,
     ...(from !== undefined && { from }),
   };
 }
@@ -187,7 +186,6 @@ const stopOthers: PlaybookStep = {
   asks: false,
   settles: false,
   joins: false,
-  registers: false,
   files: "",
   mayInstall: false,
   clients: "",

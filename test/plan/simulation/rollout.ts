@@ -113,7 +113,7 @@ function turnAt(steps: readonly SimulatedStep[], state: State, unreachable: Node
   return undefined;
 }
 
-/** See `planned` in targets/ansible/filter_plugins/rollout.py. */
+/** See `planned` in targets/ansible/action_plugins/mesosc_rollout/steps.py. */
 function nodesFor({ step, nodes, from, configuration }: SimulatedStep, state: State, unreachable: NodeSet): NodeSet {
   const { configurations, running, filled } = state;
   const there = indexesOf(without(nodes, unreachable));

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 from datetime import date
 from pathlib import Path
-from typing import Any, Callable, Dict, List
+from typing import Any, Callable, Dict, List, Tuple
 
 Record = Dict[str, Any]
+# What the machines have, by address and service.
+Copy = Dict[Tuple[str, str], Record]
 
 
 def places(said: Dict[str, str], project: str) -> Dict[str, Dict[str, Any]]:
@@ -38,19 +41,12 @@ def places(said: Dict[str, str], project: str) -> Dict[str, Dict[str, Any]]:
     return found
 
 
-def deployed(
-    project: str, said: Dict[str, str], done: List[List[Any]], foreign: List[List[str]], gone: str = "", is_limited: bool = False
-) -> str:
-    """What all machines have now, a line of JSON for each service.
-
-    `done` has the hosts and services that got other files or stopped since then, the folder of the files, and the step. `foreign`
-    has those of other clusters.
-    """
+def refresh_copy(project: str, said: Dict[str, str], foreign: List[List[str]], gone: str = "", is_limited: bool = False) -> None:
+    """Writes down what all machines have. `foreign` has the hosts and services of other clusters."""
     plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
     nodes = plan["nodes"]
     is_gone = endings(said, nodes)
-    old = [json.loads(line) for line in lines_of(f"{project}.deployed")]
-    records = {(each.get("address", each["node"]), each["service"]["name"]): each for each in old}
+    records = read_copy(project)
     for host, answer in said.items():
         # The machine may have had another address.
         address = nodes.get(host, host)
@@ -58,21 +54,56 @@ def deployed(
         there = [line.split()[0] for word in ("record", "left") for line in lines_with(word, answer)]
         new = {name: record_in(project, host, "", name) for name in lines_with("same", answer)}
         new.update(told_by(answer))
-        new.update({name: record_in(project, host, path, name) for where, name, path, _ in done if where == host})
         ended = [name for where, name in records if where == address and name not in there and is_gone(host, name)]
         others = [name for where, name in foreign if where == host]
         for name in {*new, *ended, *others}:
             records.pop((address, name), None)
         own = {name: each for name, each in new.items() if each and name not in others}
-        # It may have belonged to another cluster before.
-        records.update({(address, name): {**each, "address": address, "cluster": plan["cluster"]} for name, each in own.items()})
+        records.update({(address, name): placed(each, address, plan) for name, each in own.items()})
     for key in list(records):
         if key[0] in gone.split(","):
             del records[key]
         elif key[0] not in nodes.values() and key[0] not in said and not is_limited:
             # It left, and may come back.
             records[key].setdefault("unreached", date.today().isoformat())
-    return "".join(f"{json.dumps(each, separators=(',', ':'), ensure_ascii=False)}\n" for each in records.values())
+    write_copy(project, records)
+
+
+def update_copy(project: str, host: str, service: str, files: str) -> None:
+    """Writes down that a service has the files of a folder now. If there are none for it, it has stopped."""
+    plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
+    address = plan["nodes"].get(host, host)
+    records = read_copy(project)
+    record = record_in(project, host, files, service)
+    if record:
+        records[address, service] = placed(record, address, plan)
+    else:
+        records.pop((address, service), None)
+    write_copy(project, records)
+
+
+def placed(record: Record, address: str, plan: Dict[str, Any]) -> Record:
+    """The service may have belonged to another cluster before."""
+    return {**record, "address": address, "cluster": plan["cluster"]}
+
+
+def read_copy(project: str) -> Copy:
+    records = [json.loads(line) for line in lines_of(f"{project}.deployed")]
+    return {(each.get("address", each["node"]), each["service"]["name"]): each for each in records}
+
+
+def write_copy(project: str, records: Copy) -> None:
+    """A line of JSON for each service. `mesosc plan` never finds a part of them."""
+    text = "".join(f"{json.dumps(each, separators=(',', ':'), ensure_ascii=False)}\n" for each in records.values())
+    file, part = Path(f"{project}.deployed"), Path(f"{project}.deployed.{os.getpid()}")
+    if file.is_file() and file.read_text("utf-8") == text:
+        return
+    try:
+        part.write_text(text, "utf-8")
+        part.chmod(0o644)
+        part.replace(file)
+    finally:
+        part.unlink(missing_ok=True)
 
 
 def endings(said: Dict[str, str], nodes: Dict[str, str]) -> Callable[[str, str], bool]:
@@ -125,10 +156,3 @@ def differences(left: Record, right: Record) -> List[str]:
 def plain(value: Any) -> str:
     """Digests of secrets depend on a key."""
     return re.sub(r'\{"secret": "[^"]*"\}', "a secret", json.dumps(value, sort_keys=True))
-
-
-class FilterModule:
-    """How Ansible finds the filters."""
-
-    def filters(self) -> Dict[str, Callable[..., Any]]:
-        return {"places": places, "deployed": deployed}

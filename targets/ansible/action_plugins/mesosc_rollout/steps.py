@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from pathlib import Path
-from typing import Any, Callable, Dict, List
+from typing import Any, Dict, List
 
 Step = Dict[str, Any]
 WORKS = ("working", "leading", "sole")
@@ -102,24 +102,25 @@ def survey(
     left = {*machines["listed"], *plan["left"].values()} - {*plan["nodes"].values(), *gone.split(",")}
     lacks = [line.split()[1:] + [host] for host, lines in found.lines.items() for line in lines if line.startswith("lacks ")]
     accounts = [f"{service} runs tasks as {name}, an account that {host} doesn't have." for service, name, host in lacks]
-    changes = {host: sorted({each["service"] for each in steps if host in each["hosts"]} - {""}) for host in plan["nodes"]}
+    is_changing = any(host in plan["nodes"] for step in steps if step["service"] for host in step["hosts"])
+    with_files = [step for step in steps if step["action"] != "stop"]
     return {
         **machines,
         "problem": problem,
-        "blocked": " ".join([*plan["problems"], *accounts[:5]]) if any(changes.values()) else "",
+        "blocked": " ".join([*plan["problems"], *accounts[:5]]) if is_changing else "",
         "notes": notes(steps, [host for host in [*plan["nodes"], *sorted(left)] if host not in said]),
-        "steps": [{**step, "index": index} for index, step in enumerate(steps)],
-        "asked": [asked(step, said) for step in steps],
-        "changes": changes,
+        "steps": steps,
+        "changes": {host: sorted({step["service"] for step in with_files if host in step["hosts"]}) for host in plan["nodes"]},
         "left": sorted(left),
         "registrar": {**plan["registrar"], "nodes": [host for host in plan["registrar"]["nodes"] if host in said]},
     }
 
 
-def asked(step: Step, said: Dict[str, str]) -> List[str]:
-    """The hosts whose state decides about the order of a step."""
-    hosts: List[str] = step["hosts"]
-    return [host for host in step["members"] if host in said] if step["asks"] and hosts else hosts[:1]
+def asked(step: Step, reached: List[str], left_out: List[str]) -> List[str]:
+    """The hosts whose state decides about the order of a step. If no state does, one that --limit doesn't leave out."""
+    if step["asks"] and step["hosts"]:
+        return [host for host in step["members"] if host in reached]
+    return [host for host in step["hosts"] if host not in left_out][:1]
 
 
 def notes(steps: List[Step], away: List[str]) -> List[str]:
@@ -131,12 +132,15 @@ def notes(steps: List[Step], away: List[str]) -> List[str]:
     return found
 
 
-def turn(states: Dict[str, str], steps: List[Step], index: int, done: List[List[Any]]) -> Dict[str, Any]:
-    """In which order the hosts take a step: broken ones first, the leader last. Or why they can't."""
+def turn(states: Dict[str, str], steps: List[Step], index: int, done: List[List[str]]) -> Dict[str, Any]:
+    """In which order the hosts take a step: broken ones first, the leader last. Or why they can't.
+
+    `done` has the hosts that took each of the earlier steps in this run.
+    """
     step = steps[index]
     service, hosts, needs = step["service"], step["hosts"], step["needs"]
-    for earlier in steps[:index]:
-        now = [host for host, _, _, own in done if own == earlier["index"]]
+    for number, earlier in enumerate(steps[:index]):
+        now = done[number]
         # With --limit or --tags, others can still have to take it.
         waiting = [host for host in earlier["hosts"] if host not in now]
         if waiting:
@@ -187,10 +191,3 @@ def filled(step: Step, parts: Dict[str, List[str]], todo: List[str]) -> Step:
 def listed(names: List[str]) -> str:
     shown = names if len(names) < 5 else [*names[:3], f"{len(names) - 3} others"]
     return " and ".join(filter(None, [", ".join(shown[:-1]), *shown[-1:]]))
-
-
-class FilterModule:
-    """How Ansible finds the filters."""
-
-    def filters(self) -> Dict[str, Callable[..., Any]]:
-        return {"survey": survey, "turn": turn}

@@ -10,7 +10,7 @@ from collections import Counter
 from getpass import getuser
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, Callable, Dict, List
+from typing import Any, Dict, List
 
 
 def belongings(said: Dict[str, str], project: str, adopt: str = "") -> Dict[str, Any]:
@@ -74,7 +74,7 @@ def locked(said: Dict[str, str], first: str) -> str:
     for since, who in words(said[first], "locked"):
         user, _, process = who.rpartition(":")
         command = Path("/proc", process, "cmdline")
-        is_here = user == rollout_id(False).rpartition(":")[0]
+        is_here = user == rollout_id().rpartition(":")[0]
         # It may have been killed, and another program can have its number by now.
         if not is_here or (command.exists() and b"ansible" in command.read_bytes()):
             return (
@@ -99,14 +99,7 @@ def owner_of(cluster: str, owners: List[str], answers: str) -> str:
     return known.most_common(1)[0][0] if known else f"{cluster} {sha256(answers.encode()).hexdigest()[:8]}"
 
 
-def rollout_id(unlock: bool) -> str:
-    """Who is rolling out, for others who try the same. Ansible fills in templates in processes of their own."""
+def rollout_id() -> str:
+    """Who is rolling out, for others who try the same. Ansible runs tasks in processes of their own."""
     parent = multiprocessing.parent_process()
-    return f"{getuser()}@{socket.gethostname()}:{parent.pid if parent else os.getpid()}{' unlock' if unlock else ''}"
-
-
-class FilterModule:
-    """How Ansible finds the filters."""
-
-    def filters(self) -> Dict[str, Callable[..., Any]]:
-        return {"belongings": belongings, "rollout_id": rollout_id}
+    return f"{getuser()}@{socket.gethostname()}:{parent.pid if parent else os.getpid()}"
