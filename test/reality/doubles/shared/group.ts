@@ -1,4 +1,5 @@
 // Groups of numbered ephemeral nodes, as in Mesos and Curator: the lowest number leads.
+import { setTimeout as pause } from "node:timers/promises";
 import type { Session } from "./session.ts";
 
 export interface Member {
@@ -15,8 +16,13 @@ export async function joinGroup(session: Session, path: string, label: string, d
 }
 
 /** The members whose names start with one of the labels, sorted by number; none if the path does not exist. */
-export async function membersOf(session: Session, path: string, labels: readonly string[]): Promise<readonly Member[]> {
-  const names = await session.children(path).catch(() => []);
+export async function membersOf(
+  session: Session,
+  path: string,
+  labels: readonly string[],
+  onChange?: () => void,
+): Promise<readonly Member[]> {
+  const names = await session.children(path, onChange);
   const members = await Promise.all(
     names
       .filter((name) => labels.some((label) => name.startsWith(label) && /^[0-9]+$/.test(name.slice(label.length))))
@@ -26,7 +32,7 @@ export async function membersOf(session: Session, path: string, labels: readonly
   return members.filter((member): member is Member => member.data !== undefined);
 }
 
-/** Calls back with the members now and after each change, until the session is lost. Polls four times a second. */
+/** Calls back with the members now and after each change, until the session is lost. */
 export function watchGroup(
   session: Session,
   path: string,
@@ -38,17 +44,23 @@ export function watchGroup(
   void session.lost.then(() => {
     isOver = true;
   });
-  const look = async (): Promise<void> => {
-    if (isOver) return;
-    const members = await membersOf(session, path, labels).catch(() => undefined);
-    const shown = JSON.stringify(members);
-    if (members !== undefined && shown !== former) {
-      former = shown;
-      tell(members);
+  let wake = (): void => {};
+  const onChange = (): void => wake();
+  const follow = async (): Promise<void> => {
+    while (!isOver) {
+      const changed = new Promise<void>((resolve) => (wake = resolve));
+      const members = await membersOf(session, path, labels, onChange).catch(() => undefined);
+      const shown = JSON.stringify(members);
+      if (members !== undefined && shown !== former) {
+        former = shown;
+        tell(members);
+      }
+      // Nobody reports a change after a failure, or of a path that doesn't exist yet.
+      const isWatched = members !== undefined && members.length > 0;
+      await Promise.race([changed, pause(isWatched ? 5000 : 250)]);
     }
-    setTimeout(() => void look(), 250);
   };
-  void look();
+  void follow();
 }
 
 function numberOf(name: string): number {

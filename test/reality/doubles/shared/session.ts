@@ -8,7 +8,8 @@ export interface Session {
   ensure(path: string): Promise<void>;
   /** Resolves with the full path of the new node, including its number. */
   createMember(path: string, label: string, data: string): Promise<string>;
-  children(path: string): Promise<readonly string[]>;
+  /** None if the path does not exist. Otherwise, the server calls `onChange` once, when they change. */
+  children(path: string, onChange?: () => void): Promise<readonly string[]>;
   /** Undefined if the node does not exist. */
   data(path: string): Promise<string | undefined>;
   /** Writes a persistent node. */
@@ -18,8 +19,8 @@ export interface Session {
 
 /** `servers` is `host:port,host:port`. */
 export function openSession(servers: string, timeoutMilliseconds: number): Session {
-  const client = zookeeper.createClient(servers, { sessionTimeout: timeoutMilliseconds, spinDelay: 300, retries: 0 });
-  const lost = watchLife(client);
+  const client = zookeeper.createClient(servers, { sessionTimeout: timeoutMilliseconds, spinDelay: 1000, retries: 0 });
+  const lost = watchLife(client, Math.min(timeoutMilliseconds / 10, 1000));
   client.connect();
 
   const create = (path: string, data: string, mode: number): Promise<string> =>
@@ -34,7 +35,12 @@ export function openSession(servers: string, timeoutMilliseconds: number): Sessi
       }
     },
     createMember: (path, label, data) => create(`${path}/${label}`, data, zookeeper.CreateMode.EPHEMERAL_SEQUENTIAL),
-    children: (path) => promised((done) => client.getChildren(path, done)),
+    async children(path, onChange) {
+      const listed = promised<string[]>((done) =>
+        onChange === undefined ? client.getChildren(path, done) : client.getChildren(path, onChange, done),
+      );
+      return (await listed.catch(unless(zookeeper.Exception.NO_NODE))) ?? [];
+    },
     data: async (path) => {
       const read = promised<Buffer | undefined>((done) => client.getData(path, done));
       const data = await read.catch(unless(zookeeper.Exception.NO_NODE));
@@ -55,7 +61,7 @@ export function openSession(servers: string, timeoutMilliseconds: number): Sessi
  * response closes the connection. Without any response until the session timeout, the session counts as lost, as in Mesos,
  * whatever the servers think.
  */
-function watchLife(client: Client): Promise<void> {
+function watchLife(client: Client, everyMilliseconds: number): Promise<void> {
   const manager = (client as unknown as { connectionManager: { socket?: { destroy(): void } } }).connectionManager;
   return new Promise((resolve) => {
     let alive = Date.now();
@@ -77,7 +83,7 @@ function watchLife(client: Client): Promise<void> {
         if (isFailure(error)) return;
         alive = Date.now();
       });
-    }, 200);
+    }, everyMilliseconds);
     const end = (): void => {
       clearInterval(timer);
       client.close();
