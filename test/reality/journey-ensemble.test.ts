@@ -26,8 +26,7 @@ const withInstall = `-e '${JSON.stringify({ install })}'`;
 
 /** The parts of the example in docs/zookeeper.md. */
 const page = readFileSync(join(import.meta.dirname, "../../docs/zookeeper.md"), "utf8");
-const [, keys = "", tlsBetweenServers = "", tlsForClients = ""] =
-  /## TLS[^]*?```mesos\n([^]*?)ensemble .*\n([^]*?)(# for clients[^]*?)\}\n```/.exec(page) ?? [];
+const [, keys = "", tls = ""] = /## TLS[^]*?```mesos\n([^]*?)ensemble .*\n([^]*?)\}\n```/.exec(page) ?? [];
 
 /** Adds settings to the last block, which is the ensemble. */
 const withSettings = (text: string, settings: string): string => text.replace(/\}\n$/, () => `${settings}\n}\n`);
@@ -114,29 +113,24 @@ describe.skipIf(!canTravel() || !needsProgram("openssl") || nextRelease === unde
     await serveSsh(folder, [former]);
   });
 
-  it("gets TLS between its servers in three restarts", async () => {
-    text = keys + withSettings(text, tlsBetweenServers);
-    // Keys are neither on a command line nor in the output.
-    expect(await whileWriting(plain, 30)).not.toContain("PRIVATE KEY");
-    await untilModes(lab, three, ["leader", "follower", "follower"]);
-    expect(await said(three[0], "grep", "-c", "portUnification", "/etc/zookeeper/conf/zoo.cfg")).toBe("0");
-  });
-
   it("gets another port for elections", async () => {
     text = withSettings(text, "electionPort = 3999");
     await whileWriting(plain, 60);
     await untilModes(lab, three, ["leader", "follower", "follower"]);
   });
 
-  it("keeps its port without TLS until clients have changed", async () => {
-    text = withSettings(text, tlsForClients);
-    const ports = () => said(three[0], "grep", "-i", "^[a-z]*clientport=", "/etc/zookeeper/conf/zoo.cfg");
-    expect(await journey.rollOut(text)).toContain(
-      "clients can use both ports. Change them, and run this playbook again",
-    );
-    expect(await ports()).toMatch(/^clientPort=2181\nsecureClientPort=2281$/);
-    await whileWriting(secure, 30);
-    expect(await ports()).toBe("secureClientPort=2281");
+  it("gets TLS between its servers in three restarts, and keeps its port without TLS until clients have changed", async () => {
+    text = keys + withSettings(text, tls);
+    const lines = (pattern: string) => said(three[0], "grep", "-i", pattern, "/etc/zookeeper/conf/zoo.cfg");
+    const first = await whileWriting(plain, 30);
+    expect(first).toMatch(/clients can use both ports.*Change them, and run this playbook again/);
+    expect(await lines("^[a-z]*clientport=")).toBe("clientPort=2181\nsecureClientPort=2281");
+    const second = await whileWriting(secure, 30);
+    expect(await lines("^[a-z]*clientport=")).toBe("secureClientPort=2281");
+    expect(await lines("^sslQuorum=\\|portUnification")).toBe("sslQuorum=true");
+    await untilModes(lab, three, ["leader", "follower", "follower"], secure);
+    // Keys are neither on a command line nor in the output.
+    expect(first + second).not.toContain("PRIVATE KEY");
   });
 
   it("is upgraded from 3.8 to 3.9 one server at a time, and gets dynamic reconfiguration", async () => {

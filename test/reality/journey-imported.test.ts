@@ -2,6 +2,7 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { ansibles } from "../kit/ansibles.ts";
 import { runExamples } from "../kit/console.ts";
 import { secondsHere } from "../kit/patience.ts";
 import { needsProgram } from "../kit/real.ts";
@@ -27,7 +28,9 @@ const addresses = {
 
 const agents = [addresses.a1, addresses.a2];
 
-describe.skipIf(!canTravel() || !needsProgram("curl"))("a cluster that grows", () => {
+const newest = ansibles.at(-1);
+
+describe.skipIf(!canTravel() || !needsProgram("curl") || newest?.isThere !== true)("a cluster that grows", () => {
   const folder = prepareJourney();
   let lab: Lab;
   let journey: Journey<keyof typeof addresses>;
@@ -52,7 +55,7 @@ describe.skipIf(!canTravel() || !needsProgram("curl"))("a cluster that grows", (
   beforeAll(async () => {
     lab = await openLab("10.0.0.254");
     const trees = await packagedTrees(lab, Object.keys(addresses), join(root, "docs/examples/three-masters"));
-    journey = await beginJourney(folder, lab, trees, addresses);
+    journey = await beginJourney(folder, lab, trees, addresses, newest);
     symlinkSync(join(root, "docs"), join(folder, "docs"));
   });
 

@@ -70,6 +70,19 @@ describe.skipIf(!canTravel())("the playbook", () => {
     expect(await said(z2, "ls", "/etc/mesos-master")).not.toContain("log_auto_initialize");
   });
 
+  it("changes nothing if a new server would replace all, or an agent lacks the account that tasks run as", async () => {
+    const harmful = cluster("node z[1..4] at 10.79.0.[1..4]")
+      .replace("main on z*", "main on z4")
+      .replace("masters on z*", "masters on z[1..3]")
+      .replace("chronos on z1", "chronos on z1 { chronos.user = web }");
+    const output = await journey.rollOut(harmful);
+    expect(output).toContain("only 0 of the 3 that have the data would stay");
+    expect(output).toContain("chronos runs tasks as web, an account that z1 doesn't have.");
+    expect(output).not.toMatch(/changed=[1-9]/);
+    expect(await said(journey.nodes.z1, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);
+    expect(await said(journey.nodes.z1, "systemctl", "is-active", "zookeeper")).toBe("active");
+  });
+
   it("changes nothing while another server is down", async () => {
     const { z1, z2, z3 } = journey.nodes;
     await z2.run("systemctl", "stop", "zookeeper");
@@ -85,29 +98,15 @@ describe.skipIf(!canTravel())("the playbook", () => {
     await untilModes(lab, [z1, z2, z3], ["leader", "follower", "follower"]);
   });
 
-  it("changes nothing if an agent doesn't have the account that tasks run as", async () => {
-    const output = await journey.rollOut(
-      cluster(three).replace("chronos on z1", "chronos on z1 { chronos.user = web }"),
-    );
-    expect(output).toContain("chronos runs tasks as web, an account that z1 doesn't have.");
-    expect(output).not.toMatch(/changed=[1-9]/);
-  });
-
-  it("stops no server if a new one would replace all", async () => {
-    const moved = cluster("node z[1..4] at 10.79.0.[1..4]")
-      .replace("main on z*", "main on z4")
-      .replace("masters on z*", "masters on z[1..3]");
-    expect(await journey.rollOut(moved)).toContain("only 0 of the 3 that have the data would stay");
-    expect(await said(journey.nodes.z1, "systemctl", "is-active", "zookeeper")).toBe("active");
-  });
-
   it("moves Marathon to another machine, where it starts first, and removes an option", async () => {
     const { z1, z2 } = journey.nodes;
     const id = await registeredAgent(lab, z1);
     const moved = cluster(three, "", "z2").replace("{ gc_delay = 2d }", "");
-    const output = await journey.succeed(moved);
+    const output = await journey.succeed(moved, "--diff");
+    expect(output).toContain("\n-/etc/mesos-slave/gc_delay: 2days\n");
     const changing = output.split("\nPLAY ").filter((play) => /^changed: /m.test(play));
     expect(changing.map((play) => /^\[(.*?)\] \*/.exec(play)?.[1])).toEqual([
+      "Show what changes, and stop if it would do harm",
       "step 1 of 3: mesos-slave: restart z1, and wait until it has registered",
       "step 2 of 3: marathon: start z2, and wait until it answers /ping",
       "step 3 of 3: marathon: stop z1",

@@ -54,18 +54,26 @@ describe.skipIf(!canTravel() || newest?.isThere !== true)("the playbook", () => 
 
   beforeAll(async () => {
     const lab = await openLab("10.78.0.254");
-    const journey = await beginJourney(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses);
-    ({ nodes } = journey);
-    session = { ...journey.session, environment: { ...newest?.environment, ...journey.session.environment } };
-    expect(await rollOut("old", cluster("old", "old1"))).toContain("failed=0");
-    expect(await rollOut("lab", cluster("lab", "lab1"))).toContain("failed=0");
+    const journey = await beginJourney(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses, newest);
+    ({ nodes, session } = journey);
+  });
+
+  it("gives each cluster its own files if a playbook of the company imports both", async () => {
+    const play = (name: string) => `- ansible.builtin.import_playbook: out-${name}/rollout.yml\n`;
+    writeFileSync(join(folder, "site.yml"), play("old") + play("lab"));
+    writeFileSync(join(folder, "old.mesos"), cluster("old", "old1"));
+    writeFileSync(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 800"));
+    const compile = "for name in old lab; do mesosc compile $name.mesos -o out-$name/ --format ansible || exit; done";
+    const playbook = "ansible-playbook -i out-old/inventory.yml -i out-lab/inventory.yml site.yml";
+    expect(await runInBash(`${compile}; ${playbook} --check && ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
+    const tick = (node: Node) => said(node, "grep", "tickTime", "/etc/zookeeper/conf/zoo.cfg");
+    expect(await Promise.all([nodes.old1, nodes.lab1].map(tick))).toEqual(["tickTime=500", "tickTime=800"]);
   });
 
   it("touches only the machines of its own inventory, whatever others it gets", async () => {
     writeFileSync(join(folder, "company.ini"), company);
     const before = await stateOf(nodes.old1);
-    const changed = cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 600");
-    const output = await rollOut("lab", changed, "-i company.ini -i out-old/inventory.yml");
+    const output = await rollOut("lab", cluster("lab", "lab1"), "-i company.ini -i out-old/inventory.yml");
     expect(output).toMatch(/^lab1 .* changed=[1-9].* failed=0/m);
     expect(output).not.toMatch(/^(old1|server1) /m);
     expect(await stateOf(nodes.old1)).toBe(before);
@@ -97,18 +105,5 @@ describe.skipIf(!canTravel() || newest?.isThere !== true)("the playbook", () => 
     expect(output).toMatch(/^lab1 .* failed=0/m);
     expect(await said(nodes.lab1, "cat", "/var/lib/mesosc/zookeeper.owner")).toMatch(/^lab \w{8}$/);
     expect(await said(nodes.lab1, "ls", "/var/lib/mesosc")).not.toMatch(/^machines$/m);
-  });
-
-  it("gives each cluster its own files if a playbook of the company imports both", async () => {
-    const play = (name: string) => `- ansible.builtin.import_playbook: out-${name}/rollout.yml\n`;
-    writeFileSync(join(folder, "site.yml"), play("old") + play("lab"));
-    const [old, lab] = [cluster("old", "old1"), cluster("lab", "lab1")];
-    writeFileSync(join(folder, "old.mesos"), old.replace("tickTime = 500", "tickTime = 700"));
-    writeFileSync(join(folder, "lab.mesos"), lab.replace("tickTime = 500", "tickTime = 800"));
-    const compile = "for name in old lab; do mesosc compile $name.mesos -o out-$name/ --format ansible || exit; done";
-    const playbook = "ansible-playbook -i out-old/inventory.yml -i out-lab/inventory.yml site.yml";
-    expect(await runInBash(`${compile}; ${playbook} --check && ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
-    const tick = (node: Node) => said(node, "grep", "tickTime", "/etc/zookeeper/conf/zoo.cfg");
-    expect(await Promise.all([nodes.old1, nodes.lab1].map(tick))).toEqual(["tickTime=700", "tickTime=800"]);
   });
 });

@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect } from "vitest";
+import type { Ansible } from "../../kit/ansibles.ts";
 import { runInBash, type Session } from "../../kit/console.ts";
 import { temporaryFolder } from "../../kit/folder.ts";
 import { needsProgram } from "../../kit/real.ts";
@@ -35,16 +36,17 @@ export function prepareJourney(): string {
   return temporaryFolder({}, (remove) => afterAll(remove));
 }
 
-/** Boots the machines, and lets Ansible in. */
+/** Boots the machines, and lets Ansible in: the installed one, or another release. */
 export async function beginJourney<Name extends string>(
   folder: string,
   lab: Lab,
   trees: Trees,
   addresses: Readonly<Record<Name, string>>,
+  ansible?: Ansible,
 ): Promise<Journey<Name>> {
   const nodes = await makeNodes(lab, trees, addresses);
   await Promise.all(Object.values<Node>(nodes).map((node) => node.boot()));
-  const environment = await serveSsh(folder, Object.values(nodes));
+  const environment = { ...ansible?.environment, ...(await serveSsh(folder, Object.values(nodes))) };
   const session = { folder, enter: lab.enter, environment };
 
   function rollOut(text: string, options = "", prefix = ""): Promise<string> {

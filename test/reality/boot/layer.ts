@@ -1,9 +1,9 @@
 // The layer over this machine's root folder that makes a node of it: the compiled tree and the identity of the node.
 import { chownSync, chmodSync, copyFileSync, existsSync, lchownSync, lstatSync, mkdirSync } from "node:fs";
 import { readFileSync, readdirSync, readlinkSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { quickJava } from "../../kit/java.ts";
-import { patientTimeout } from "../../kit/patience.ts";
+import { quickStart } from "./java.ts";
 import type { Owned } from "./trees.ts";
 
 export interface LayerOptions {
@@ -16,6 +16,17 @@ export interface LayerOptions {
   /** The text of `/etc/hosts`. */
   readonly hosts: string;
 }
+
+/**
+ * A script in place of `timeout`. The playbook gives a service a second to answer, which is too little if it shares its core with
+ * others. A fixed longer time would pass in full whenever a server that starts accepts a connection and never answers.
+ */
+const timeoutByLoad = `#!/bin/sh
+read -r average _ _ now _ </proc/loadavg
+average=\${average%.*} now=\${now%/*} seconds=$1
+shift
+exec /usr/bin/timeout $((seconds * (2 + (average > now ? average : now) / ${availableParallelism()}))) "$@"
+`;
 
 /** Fills an empty folder, which becomes the upper layer of a node's root. */
 export function fillLayer(layer: string, { tree, files, node, machineId, hosts }: LayerOptions): void {
@@ -37,10 +48,12 @@ export function fillLayer(layer: string, { tree, files, node, machineId, hosts }
   write("/etc/hosts", hosts);
   write("/etc/resolv.conf", "");
   write("/etc/fstab", "");
+  // openssl reads all authorities at each start, which takes longer than its question.
+  write("/etc/ssl/certs/ca-certificates.crt", "");
   // With this folder, the journal is persistent.
   write("/var/log/journal/.keep", "");
-  write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava}"\n`);
-  write("/usr/local/bin/timeout", patientTimeout, 0o755);
+  write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickStart}"\n`);
+  write("/usr/local/bin/timeout", timeoutByLoad, 0o755);
   for (const unit of unitsOfTheMachine()) {
     const mask = join("/etc/systemd/system", unit);
     makeFolders(layer, mask);

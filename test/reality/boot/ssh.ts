@@ -26,7 +26,7 @@ export async function serveSsh(folder: string, nodes: readonly Node[]): Promise<
     }),
   );
   // Otherwise Ansible looks for results a thousand times a second. No variable sets this.
-  writeFileSync(join(folder, ".ansible.cfg"), "[defaults]\ninternal_poll_interval = 0.01\n");
+  writeFileSync(join(folder, ".ansible.cfg"), "[defaults]\ninternal_poll_interval = 0.03\n");
   const options = { ControlMaster: "auto", ControlPersist: "300", UserKnownHostsFile: "/dev/null", LogLevel: "ERROR" };
   return {
     HOME: folder,

@@ -21,7 +21,7 @@ export interface Port {
 export const plain: Port = { number: 2181 };
 
 const askPlainly = `exec 3<>"/dev/tcp/$1/$2" && printf %s "$0" >&3 && cat <&3`;
-const askWithTls = `printf %s "$0" | openssl s_client -quiet -connect "$1:$2" -cert "$3"`;
+const askWithTls = `printf %s "$0" | openssl s_client -quiet -no-CAfile -connect "$1:$2" -cert "$3"`;
 
 /** What a node's server says to a four-letter command; nothing if it does not answer. */
 export async function answerOf(lab: Lab, { address }: Node, command: string, port = plain): Promise<string> {
