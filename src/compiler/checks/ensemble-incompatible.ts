@@ -23,17 +23,16 @@ masters on m[1..3]
   *run(cluster) {
     for (const role of cluster.roles) {
       for (const ensemble of cluster.ensembles) {
-        if (role === ensemble) continue;
-        for (const { member, other, accepts, otherwise } of refusedReleases(role, ensemble).slice(0, 1)) {
-          if (!usesEnsemble(role, ensemble, cluster)) continue;
-          const release = workingRelease(other, (each) => inEra(accepts, each.release));
-          yield {
-            span: role.span,
-            message: `${programTitle(member)} can't talk to ZooKeeper ${other.release} of ${roleTitle(ensemble)}: ${otherwise}`,
-            label: `can't talk to ZooKeeper ${other.release}`,
-            help: release === undefined ? undefined : `use ZooKeeper ${release}`,
-          };
-        }
+        const [refused] = role === ensemble ? [] : refusedReleases(role, ensemble);
+        if (refused === undefined || !usesEnsemble(role, ensemble, cluster)) continue;
+        const { member, other, accepts, otherwise } = refused;
+        const release = workingRelease(other, (each) => inEra(accepts, each.release));
+        yield {
+          span: role.span,
+          message: `${programTitle(member)} can't talk to ZooKeeper ${other.release} of ${roleTitle(ensemble)}: ${otherwise}`,
+          label: `can't talk to ZooKeeper ${other.release}`,
+          help: release === undefined ? undefined : `use ZooKeeper ${release}`,
+        };
       }
     }
   },

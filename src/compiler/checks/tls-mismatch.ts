@@ -49,7 +49,7 @@ agents on a[1..2]`,
   *run({ masters, agents, frameworks }) {
     const master = masters?.members[0];
     if (masters === undefined || master === undefined) return;
-    const requiredBy = memoize(({ members }: Role) =>
+    const tlsRequiredBy = memoize(({ members }: Role) =>
       members.map((member) => tlsOf(member, master)).filter((tls) => tls.at && !tls.isOptional),
     );
     for (const role of [...agents, ...frameworks]) {
@@ -57,7 +57,7 @@ agents on a[1..2]`,
         [masters, role],
         [role, masters],
       ] as const) {
-        const required = requiredBy(strict).at(0);
+        const [required] = tlsRequiredBy(strict);
         if (required?.at === undefined) continue;
         const without = other.members.filter((member) => tlsOf(member, master).at === undefined);
         const [lacking] = without;

@@ -35,10 +35,15 @@ export function overridesIn(
   const next = files
     .filter(isRead)
     .flatMap(({ path, thenReads }) =>
-      thenReads === undefined ? [] : [{ path: path.replace(/[^/]*$/, thenReads), line: undefined }],
+      thenReads === undefined ? [] : [{ path: beside(path, thenReads), line: undefined }],
     );
   const others = [...overrides, ...(flavour?.overrides ?? [])].filter(isRead);
   return [...next, ...others.flatMap(({ paths, line }) => paths.map((path) => ({ path, line })))];
+}
+
+/** The file of that name in the same directory. */
+export function beside(path: string, name: string): string {
+  return path.slice(0, path.lastIndexOf("/") + 1) + name;
 }
 
 function matchesPath(glob: string, path: string): boolean {

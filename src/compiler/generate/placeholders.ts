@@ -44,7 +44,6 @@ export function fillPath(path: string, installation: Installation): string {
 /** Placeholders without a value become empty. */
 export function fillPlaceholders(text: string, installation: Installation): string {
   if (!text.includes("{")) return text;
-  if (!text.includes("{")) return text;
   return text.replace(/\{([\w:.-]+)\}/g, (_, name: string) => placeholderText(name, installation) ?? "");
 }
 

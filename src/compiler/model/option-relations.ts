@@ -16,7 +16,7 @@ export const optionsWith: (target: ProgramTarget, fact: keyof OptionFacts) => re
     [...target.options.values()].filter((facts) => facts[fact as keyof OptionFacts] !== undefined),
 );
 
-/** The same for the options that a member of the role has a setting for. They are even fewer. */
+/** The keys of a role's settings for which the data says `fact`. They are even fewer, and don't grow with the data. */
 export function keysWith(role: Role, fact: keyof OptionFacts): readonly string[] {
   const keys: string[] = [];
   for (const { option } of optionsSetIn(role).values()) if (option.facts[fact] !== undefined) keys.push(option.name);

@@ -35,7 +35,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     const { valid, diagnostics: errors } = validateTargets(raw, existingTargets(targets, all.shapes));
     diagnostics.push(...errors);
     all = {
-      targets: [...all.targets, ...valid.targets.map(inTodaysForm)],
+      targets: [...all.targets, ...valid.targets.map(withCurrentFiles)],
       platforms: [...all.platforms, ...valid.platforms],
       variables: [...all.variables, ...valid.variables.map(withCurrentOptions)],
       shapes: [...all.shapes, ...valid.shapes],
@@ -47,7 +47,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
 }
 
 /** Only for people's own targets: to convert those that are built in would take a tenth of a short command's time. */
-function inTodaysForm(target: RawTarget): RawTarget {
+function withCurrentFiles(target: RawTarget): RawTarget {
   return { ...target, manifest: withCurrentManifest(target.manifest), options: target.options.map(withCurrentOptions) };
 }
 

@@ -30,7 +30,7 @@ export function candidateFor(
   return known.get(layout);
 }
 
-/** Many nodes have the same commands. */
+/** Many nodes have the same commands. Each list of them belongs to one service. */
 const candidatesOf = memoize((_: readonly StartCommand[]) => new WeakMap<ProgramLayout, Candidate | undefined>());
 
 function findCandidate(

@@ -13,6 +13,7 @@ import { createDraft, type ProgramDraft } from "./program-draft.ts";
 import { parseProperties } from "./properties.ts";
 import { addedHeap, lostLogs, readJava } from "./read-java.ts";
 import { hasVariables, readSettingsFile } from "./read-settings.ts";
+import { beside } from "../../compiler/generate/overrides.ts";
 
 /** What comes later wins: the environment, the files, then the command. */
 export function readProgram(
@@ -89,7 +90,8 @@ function placesToRead({ found, service, files }: ProgramDraft): readonly Place[]
     const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
     if (isOfService && !files.seen.has(files.resolve(path) ?? "")) continue;
     places.push({ facts, path });
-    const next = facts.thenReads === undefined ? path : path.replace(/[^/]*$/, facts.thenReads);
+    if (facts.thenReads === undefined) continue;
+    const next = beside(path, facts.thenReads);
     if (next !== path) places.push({ facts, path: next });
   }
   return places;

@@ -19,13 +19,13 @@ export function classifyChanges(
   return changes.toSorted(byStartOrder).map((change) => {
     const { kind, node, service } = change;
     // A service that leaves may come from a record without roles.
-    const role = service.role ?? roles.get(service.name);
-    if (kind !== "changed") return { ...change, service: { ...service, role } };
+    if (kind !== "changed")
+      return { ...change, service: { ...service, role: service.role ?? roles.get(service.name) } };
     return {
-      losesRegistration: losesRegistration(diagnostics, node, role),
-      madeFrom: sourceSettings(memberOf(change, cluster)),
       ...change,
       kind: kindOf(change, changes, diagnostics),
+      losesRegistration: losesRegistration(diagnostics, node, service.role),
+      madeFrom: sourceSettings(memberOf(change, cluster)),
     };
   });
 }

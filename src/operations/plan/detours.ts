@@ -27,7 +27,7 @@ export function detoursFor(change: PlannedChange, all: readonly PlannedChange[])
 
 /** Whether the option, the release or the packaging changes as the detour describes it. */
 function isTriggered(detour: Detour, option: OptionFacts, changes: readonly Change[]): boolean {
-  if (detour.changes === "release") return true;
+  if (detour.changes === "release") return changes.length > 0;
   if (detour.changes === "packaging") return changes.some(({ before }) => before === detour.from);
   const own = changes.filter(({ kind }) => kind === "option" || kind === "variable");
   return own.some((each) => (detour.login === true ? losesLogin(each) : hasValues(detour, each, option)));

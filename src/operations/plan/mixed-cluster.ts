@@ -1,13 +1,12 @@
 // A cluster in the middle of a change, for the checks: some services are as before, and others as after it.
 import { checks } from "../../compiler/checks/checks.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import type { CheckedCluster, Cluster, Member, Role } from "../../compiler/model/cluster.ts";
+import { membersOf, type CheckedCluster, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { withSettings } from "./interim.ts";
 import { changeFinder, type PlannedChange } from "./planned-change.ts";
 import { formerSetting } from "./round-settings.ts";
-import { membersOf } from "../../compiler/model/cluster.ts";
 
 /** A service that stands for all of its group with the same change. */
 export interface Sample {
