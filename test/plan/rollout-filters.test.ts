@@ -164,6 +164,14 @@ describe.skipIf(!needsProgram("python3"))("with a plan", () => {
     expect(readFileSync(`${folder}.deployed`, "utf8")).not.toContain('"node":"z3"');
   });
 
+  test("an account that a machine lacks blocks a change that is safe otherwise", async () => {
+    const { survey, told } = await project(old, now);
+    const said = { z1: told(old, "z1"), z2: told(old, "z2"), z3: told(old, "z3") };
+    expect(survey(said).blocked).toBe("");
+    const lacking = { ...said, z2: said.z2.replace(/end$/, "lacks chronos web\nend") };
+    expect(survey(lacking).blocked).toBe("chronos runs tasks as web, an account that z2 doesn't have.");
+  });
+
   test("a server that was imported, and not rolled out yet, has its data", async () => {
     const { survey, told, inventory } = await project(old, now);
     const list = "machine c 12 z3 10.0.0.3\nend";
@@ -321,14 +329,15 @@ test.skipIf(!needsProgram("python3"))("the copy of what the machines have follow
   };
   const said = { z1: told(old, "z1"), z2: told(old, "z2") };
   expect(after("refresh_copy", said, [])).toEqual(["z1 -", "z2 -"]);
-  expect(after("update_copy", "z1", "zookeeper", "")).toEqual(["z1 99", "z2 -"]);
+  expect(after("update_copy", { z1: { zookeeper: "" } })).toEqual(["z1 99", "z2 -"]);
+  expect(after("update_copy", { z2: { zookeeper: "" }, z3: { zookeeper: "" } })).toEqual(["z1 99", "z2 99", "z3 99"]);
   const left = { ...JSON.parse(told(old, "z3").split("told ")[1]?.split("\n")[0] ?? ""), address: "10.0.0.9" };
   writeFileSync(`${folder}.deployed`, `${JSON.stringify(left)}\n`);
   expect(after("refresh_copy", said, [])).toEqual(["z1 -", "z2 -", "z3 - unreached"]);
   expect(after("refresh_copy", said, [], "10.0.0.9")).toEqual(["z1 -", "z2 -"]);
   // A machine that left has no files in the project.
   writeFileSync(`${folder}.deployed`, `${JSON.stringify(left)}\n`);
-  expect(after("update_copy", "10.0.0.9", "zookeeper", "")).toEqual([]);
+  expect(after("update_copy", { "10.0.0.9": { zookeeper: "" } })).toEqual([]);
   // Another cluster can have services on these machines.
   const foreign = [["z2", "zookeeper"]];
   expect(after("refresh_copy", said, foreign)).toEqual(["z1 -"]);

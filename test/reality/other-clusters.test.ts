@@ -68,6 +68,12 @@ describe.skipIf(!canTravel() || newest?.isThere !== true)("the playbook", () => 
     expect(await runInBash(`${compile}; ${playbook} --check && ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
     const tick = (node: Node) => said(node, "grep", "tickTime", "/etc/zookeeper/conf/zoo.cfg");
     expect(await Promise.all([nodes.old1, nodes.lab1].map(tick))).toEqual(["tickTime=500", "tickTime=800"]);
+    // Now they run, and have owners.
+    writeFileSync(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 700"));
+    const before = await stateOf(nodes.old1);
+    expect(await runInBash(`${compile}; ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
+    expect(await tick(nodes.lab1)).toBe("tickTime=700");
+    expect(await stateOf(nodes.old1)).toBe(before);
   });
 
   it("touches only the machines of its own inventory, whatever others it gets", async () => {

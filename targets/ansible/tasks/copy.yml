@@ -8,3 +8,7 @@
 
 - name: Stop the new ones, and put the state in place
   mesosc: { do: take_over }
+
+- name: Remove the state from this machine
+  mesosc: { do: forget_state }
+  run_once: true

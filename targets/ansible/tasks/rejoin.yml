@@ -12,6 +12,9 @@
 - name: Put the files in place, restart the service, and wait until it works
   mesosc: { do: change }
 
+- name: Note where it is done, and stop here if it does not work
+  mesosc: { do: conclude }
+
 - name: Ask the agents who they are
   mesosc: { do: identify }
 

@@ -2,3 +2,6 @@
 
 - name: Stop it, and remove its files
   mesosc: { do: stop }
+
+- name: Note where it is done
+  mesosc: { do: conclude }

@@ -17,6 +17,7 @@ class Notes:
     said/HOST            what `look.sh` printed
     left-out/HOST        --limit leaves it out
     survey               what is left to do
+    news/HOST            what the copy of what the machines have doesn't say yet
     step/N/plays         the step, and the hosts of its two plays
     step/N/state/HOST    how its service was before the step
     step/N/done/HOST     it has taken the step

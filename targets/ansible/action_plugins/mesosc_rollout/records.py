@@ -69,16 +69,18 @@ def refresh_copy(project: str, said: Dict[str, str], foreign: List[List[str]], g
     write_copy(project, records)
 
 
-def update_copy(project: str, host: str, service: str, files: str) -> None:
-    """Writes down that a service has the files of a folder now. If there are none for it, it has stopped."""
+def update_copy(project: str, news: Dict[str, Dict[str, str]]) -> None:
+    """`news` has, by host and service, the folder whose files it has now. If there are none for it, it has stopped."""
     plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
-    address = plan["nodes"].get(host, host)
     records = read_copy(project)
-    record = record_in(project, host, files, service)
-    if record:
-        records[address, service] = placed(record, address, plan)
-    else:
-        records.pop((address, service), None)
+    for host, services in news.items():
+        address = plan["nodes"].get(host, host)
+        for service, files in services.items():
+            record = record_in(project, host, files, service)
+            if record:
+                records[address, service] = placed(record, address, plan)
+            else:
+                records.pop((address, service), None)
     write_copy(project, records)
 
 

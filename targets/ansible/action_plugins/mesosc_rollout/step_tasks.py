@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from shlex import quote
-from typing import Any, Dict, Iterable
+from typing import Any, Dict, Sequence
 
 from . import records, steps
 from .task import SKIPPED, Failure, Result, Task
@@ -47,13 +47,23 @@ def order(task: Task) -> Result:
     return {"msg": step["waits"]}
 
 
-def finish(task: Task, changed: Iterable[str] = (), files: str = "") -> Result:
+def finish(task: Task, changed: Sequence[str] = (), files: str = "") -> Result:
     """Notes that the node has taken the step, in which these services got the files of a folder, or stopped."""
     task.notes.write(note(task, f"done/{task.node}"), True)
-    with task.notes.alone():
-        for service in changed:
-            records.update_copy(task.project, task.node, service, files)
+    if changed:
+        task.notes.write(f"news/{task.node}", {service: files for service in changed})
     return {"changed": True}
+
+
+def conclude(task: Task) -> Result:
+    """Updates the copy of what the machines have, once for all nodes that changed together. Then a failure ends the run."""
+    with task.notes.alone():
+        news = task.notes.read_all("news")
+        if news:
+            records.update_copy(task.project, news)
+            task.notes.forget("news")
+    failure: Result = task.notes.read(note(task, f"failure/{task.node}"), {})
+    return failure
 
 
 def change(task: Task) -> Result:
@@ -69,7 +79,8 @@ def change(task: Task) -> Result:
     }
     ran = task.service(step["files"] + step["service"], "change", task.notes.read("survey")["owner"], **variables)
     if ran.status != 0:
-        return {"failed": True, "rc": ran.status, "msg": ran.lines}
+        task.notes.write(note(task, f"failure/{task.node}"), {"failed": True, "rc": ran.status, "msg": ran.lines})
+        return {"msg": "It does not work. The next task says why."}
     return {**finish(task, [step["service"]], step["files"]), "msg": ran.output.strip().splitlines()}
 
 
@@ -111,6 +122,12 @@ def take_over(task: Task) -> Result:
     task.service(step_of(task)["service"], "stop_now")
     task.ansible.script(task.notes.read(note(task, "script")).encode(), [], {}).checked()
     return finish(task)
+
+
+def forget_state(task: Task) -> Result:
+    """It has all the data of the service, and a run that is killed would leave it on this computer."""
+    task.notes.forget(note(task, "script"))
+    return {}
 
 
 def asks_master(task: Task) -> bool:
