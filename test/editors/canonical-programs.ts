@@ -1,5 +1,5 @@
 // Programs formatted by `mesosc fmt`, to compare with the indentation of editors.
-import { withNewLines } from "../kit/new-lines.ts";
+import { withEveryLine } from "../kit/every-line.ts";
 import { clusterFiles, goodExamples, languagePrograms, starterFiles, type Programs } from "../kit/programs.ts";
 
 /** Declarations over several lines, which the project's own programs do not have. */
@@ -49,7 +49,7 @@ function shapesOf(text: string): readonly string[] {
   return lines.map((line, index) => `${lines[index - 1] ?? ""}\n${line}`);
 }
 
-export const canonicalPrograms: Programs = withNewLines(programs, ([, text]) => shapesOf(text));
+export const canonicalPrograms: Programs = withEveryLine(programs, ([, text]) => shapesOf(text));
 
 /** Removes all indentation. */
 export function flush(text: string): string {

@@ -9,7 +9,7 @@ import { analysisOf, type Given } from "./analyse.ts";
 import { languagePrograms, storyPrograms } from "./corpus.ts";
 import { isFull, runs } from "./fuzz.ts";
 import { platformNamed, platformsWith, targets } from "./init.ts";
-import { withNewLines } from "./new-lines.ts";
+import { withEveryLine } from "./every-line.ts";
 import { validCluster } from "./valid-cluster.ts";
 
 export interface Definition {
@@ -74,9 +74,14 @@ export function definitionsUnder(init: string, generated: number, reader = init)
   return [...found.values()];
 }
 
-/** For shellcheck, which takes a third of a second for a script: those with a line that is new apart from its names, numbers and paths. */
+/** For shellcheck, which takes a third of a second for a script: each line once, apart from comments, names, numbers and paths. */
 export function differentScripts(scripts: readonly string[]): readonly string[] {
-  return withNewLines(scripts, (script) => script.replaceAll(/(?<=\w[ =])[\w./:,-]+/g, "word").split("\n"));
+  return withEveryLine(scripts, (script) =>
+    script
+      .replaceAll(/^ *# (?!shellcheck).*/gm, "")
+      .replaceAll(/(?<=\w[ =])[\w./:,-]+|(?<= )\/[\w./-]+/g, "word")
+      .split("\n"),
+  );
 }
 
 /** A cluster for each program in each of its packagings on one operating system of each kind, by what it is about. */

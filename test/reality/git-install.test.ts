@@ -11,9 +11,9 @@ const hasRegistry = needs("the npm registry", run("env", [...npm, "ping", "--fet
 // Into a project, it is the same without what .config/prepare.mjs does for `--global`. `npm ci` in a new clone goes that way.
 test.skipIf(!hasRegistry)("the command works from the global directory", async () => {
   const folder = temporaryFolder({ "cluster.mesos": "cluster c { os = debian12 }\n" });
-  // A clone has what is committed, and no dist/.
+  // A clone has what is committed, and no dist/. npm would copy all of its history twice.
   const clone = join(folder, "clone");
-  expect(run("git", ["clone", "--quiet", root, clone]).status).toBe(0);
+  expect(run("git", ["clone", "--quiet", "--depth=1", `file://${root}`, clone]).status).toBe(0);
   const installed = await runAside("env", [
     ...npm,
     "install",
