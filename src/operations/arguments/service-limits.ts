@@ -26,7 +26,7 @@ const second = 1_000_000;
 
 /** How the units of systemd.time(7) begin, and their microseconds. The first that fits counts. */
 const units: readonly (readonly [RegExp, number])[] = [
-  [/^[uµμ]s/, 1],
+  [/^[u\u00B5\u03BC]s/, 1],
   [/^ms/, 1000],
   [/^(?:M$|month)/, 2_629_800 * second],
   [/^m/, 60 * second],
@@ -38,7 +38,7 @@ const units: readonly (readonly [RegExp, number])[] = [
 
 /** `20`, `20s` or `1min 30s`, rounded up. */
 function readSeconds(text: string): string | undefined {
-  const parts = [...text.matchAll(/([\d.]+)\s*([a-zA-Zµμ]*)/g)];
+  const parts = [...text.matchAll(/([\d.]+)\s*([a-zA-Z\u00B5\u03BC]*)/g)];
   if (parts.length === 0) return undefined;
   let microseconds = 0;
   for (const [, count, unit = ""] of parts) {
