@@ -10,7 +10,13 @@ const root = join(import.meta.dirname, "..");
 const halfAnHour = 1_800_000;
 
 /** The files that take longest, in the order in which they start. If one began late, the run would end with idle cores. */
-const long = [/\/journey-/, /\/other-clusters\./, /\/vscode\.test/, /\/git-install\./, /\/test\/reality\//];
+const long = [
+  /\/journey-/,
+  /\/other-clusters\./,
+  /\/vscode\.test/,
+  /\/git-install\./,
+  /\/test\/(reality|editors|whole|sources)/,
+];
 
 class LongOnesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -10,8 +10,10 @@ import { definitionValues, ownTargets } from "../../src/compiler/workspace/works
 
 /** The environment of a program: variables, other files, definitions and targets. */
 export interface Given extends ExampleContext {
-  /** The cluster file of the previous compile, or its record. */
-  readonly previous?: string | ClusterRecord | undefined;
+  /** The cluster file of the previous compile. */
+  readonly previous?: string | undefined;
+  /** Its record, in place of the file. */
+  readonly previousRecord?: ClusterRecord | undefined;
   readonly definitions?: Readonly<Record<string, string>>;
   readonly targets?: Targets;
   /** When certificates have to be valid; by default, in the year 2026. */
@@ -49,7 +51,7 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
     targets: given.targets ?? ownTargets(),
     targetDiagnostics: [],
     needsSecrets: given.withoutSecrets !== true,
-    previous: typeof given.previous === "string" ? recordIn(given.previous) : given.previous,
+    previous: given.previous === undefined ? given.previousRecord : recordIn(given.previous),
   });
 }
 

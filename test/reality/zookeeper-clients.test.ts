@@ -90,24 +90,37 @@ describe.skipIf(!canRun || newer === undefined).each([
     return stdout + stderr;
   }
 
+  /** Waits until the first server serves clients. `connect` passes a question on to it, at less cost than a client in Java. */
+  async function serving(connect: string): Promise<void> {
+    const look = async () => {
+      const { stdout } = await lab.run("bash", "-c", `sleep 1; cd "${folder}"; echo srvr | { ${connect}; }`);
+      return { seen: stdout, reached: stdout.includes("Mode: ") };
+    };
+    await eventually("a server that serves", look, log);
+  }
+
+  const log = () => Promise.resolve(readFileSync(join(folder, "zk1.log"), "utf8").slice(-3000));
+
   async function expectOnly(name: string, script: string, without: string): Promise<void> {
     let seen = "";
     const look = async () => ({ seen, reached: (seen = await list(name, script)).includes("[zookeeper]") });
-    await eventually("a client that gets in", look, () =>
-      Promise.resolve(readFileSync(join(folder, "zk1.log"), "utf8").slice(-3000)),
-    );
+    await eventually("a client that gets in", look, log);
     expect(script).toContain(without);
     expect(await list(name, script.replace(without, ""))).not.toContain("[zookeeper]");
   }
 
   it("lets in clients with a password", async () => {
     const text = `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${exampleOf("Logins").replace("zk[1..3]", "zk1")}`;
-    await expectOnly("login", await start("login", text), "-Djava.security.auth.login.config=login.conf");
+    const script = await start("login", text);
+    await serving("exec 3<>/dev/tcp/127.0.0.1/2181; cat >&3; cat <&3");
+    await expectOnly("login", script, "-Djava.security.auth.login.config=login.conf");
   });
 
   it("lets in clients with a certificate", async () => {
-    const own = '{\n  tickTime = 500\n  secureClientPortAddress = "${node.address}"\n';
+    const own = '{\n  secureClientPortAddress = "${node.address}"\n';
     const text = `cluster c { os = ${os} }\nnode zk[1..3] at 127.0.0.[1..3]\n${exampleOf("TLS").replace("{\n", own)}`;
-    await expectOnly("tls", await start("tls", text), "-Dzookeeper.ssl.keyStore.location=client.pem");
+    const script = await start("tls", text);
+    await serving("openssl s_client -quiet -connect 127.0.0.1:2281 -cert client.pem");
+    await expectOnly("tls", script, "-Dzookeeper.ssl.keyStore.location=client.pem");
   });
 });

@@ -37,7 +37,7 @@ const recordBefore = memoizeText((text) => {
 
 export function planOf({ name, before, after }: ClusterChange): Planned {
   const former = recordBefore(before);
-  const analysis = analysisOf(after, { previous: former });
+  const analysis = analysisOf(after, { previousRecord: former });
   if (former === undefined || analysis.checked === undefined) {
     const errors = analysis.diagnostics.filter(({ code }) => code.severity === "error");
     throw new Error([name, ...errors.map(({ code, data }) => code.message(data as never))].join("\n"));
