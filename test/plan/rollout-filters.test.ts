@@ -16,8 +16,6 @@ import { temporaryFolder } from "../kit/folder.ts";
 import { needsProgram, run } from "../kit/real.ts";
 
 const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
-/** Where Python keeps the compiled plugins. */
-const compiled = temporaryFolder({}, afterAll);
 
 interface Step {
   readonly text: string;
@@ -33,7 +31,7 @@ interface Survey {
 
 let interpreter: string | undefined;
 
-/** `python3` can be a script, such as that of pyenv, which takes longer than the filters. */
+/** `python3` can be a script, such as that of pyenv, which takes as long as Python itself. */
 function python(): string {
   return (interpreter ??= run("python3", ["-c", "import sys; print(sys.executable)"]).stdout.trim());
 }
@@ -41,11 +39,12 @@ function python(): string {
 /** The result of an expression in Python, which has the playbook's modules, and these variables. */
 function evaluate(expression: string, variables: object): unknown {
   const script = `import json, sys
+sys.dont_write_bytecode = True
 sys.path.insert(0, sys.argv[1])
 from mesosc_rollout import machines, records, steps
 globals().update(json.load(sys.stdin))
 print(json.dumps(${expression}))`;
-  const { stdout, stderr } = spawnSync(python(), ["-X", `pycache_prefix=${compiled}`, "-c", script, plugins], {
+  const { stdout, stderr } = spawnSync(python(), ["-c", script, plugins], {
     input: JSON.stringify(variables),
     encoding: "utf8",
   });
