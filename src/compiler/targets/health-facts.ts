@@ -121,7 +121,14 @@ export interface AskFacts {
  * - `frameworkCount`: how many frameworks there are, also of those that the list hides
  */
 export type ToldFact =
-  "release" | "options" | "leader" | "connections" | "transaction" | "agents" | "frameworks" | "frameworkCount";
+  | "release"
+  | "options"
+  | "leader"
+  | "connections"
+  | "transaction"
+  | "agents"
+  | "frameworks"
+  | "frameworkCount";
 
 /** A service that wants TLS at `port`, or if the variable `if` is true and `unless` is not. */
 export interface TlsFacts extends Era {

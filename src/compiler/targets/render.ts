@@ -19,7 +19,8 @@ export function render(template: Template, values: Values): string {
 
 /** The names that a template uses, or a syntax error with its zero-based line and column. */
 export type ParsedTemplate =
-  { readonly names: readonly string[] } | { readonly problem: string; readonly line: number; readonly column: number };
+  | { readonly names: readonly string[] }
+  | { readonly problem: string; readonly line: number; readonly column: number };
 
 export function parseTemplate(template: Template): ParsedTemplate {
   try {

@@ -24,7 +24,15 @@ import type { FilePosition } from "./session.ts";
 
 /** `clause` is a keyword that continues a declaration, `framework` a kind of framework. */
 export type Expected =
-  "declaration" | "clause" | "path" | "framework" | "selector" | "key" | "map-key" | "value" | "nothing";
+  | "declaration"
+  | "clause"
+  | "path"
+  | "framework"
+  | "selector"
+  | "key"
+  | "map-key"
+  | "value"
+  | "nothing";
 
 export type Cursor = ReturnType<typeof cursorAt>;
 
