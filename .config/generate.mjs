@@ -1,7 +1,7 @@
 // Writes the lists that would otherwise be edited by hand: checks, codes, output formats, commands, editor requests, schemas. `--check` only says whether they are stale.
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { format, resolveConfig } from "prettier";
+import { formatted } from "./format.mjs";
 import { schemasIn } from "./schemas.mjs";
 
 const root = join(import.meta.dirname, "..");
@@ -130,7 +130,7 @@ for (const [name, [type, title]] of Object.entries(targetFiles))
 const isCheck = process.argv.includes("--check");
 for (const [list, print] of Object.entries(lists)) {
   const path = join(root, list);
-  const text = await format(print(list), { ...(await resolveConfig(path)), filepath: path });
+  const text = await formatted(path, print(list));
   if (existsSync(path) && source(list) === text) continue;
   if (!isCheck) writeFileSync(path, text);
   else {

@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { format, resolveConfig } from "prettier";
 import { expect, test } from "vitest";
+import { formatted } from "../../.config/format.mjs";
 import { groups } from "../../site/guides.ts";
 import { runExamples } from "../kit/console.ts";
 import { contractsTable, uniformOptions } from "../kit/contracts-table.ts";
@@ -30,8 +30,7 @@ async function withTables(text: string, page: string): Promise<string> {
     const place = new RegExp(`(?<=<!-- ${name} -->\\n)[^]*(?=<!-- /${name} -->)`);
     updated = updated.replace(place, () => `\n${table}\n\n`);
   }
-  const path = join(root, page);
-  return updated === text ? text : format(updated, { ...(await resolveConfig(path)), filepath: path });
+  return updated === text ? text : formatted(page, updated);
 }
 
 test.each(["README.md", ...pages])("%s shows what mesosc prints", async (page) => {

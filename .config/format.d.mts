@@ -1,0 +1,2 @@
+// Types of format.mjs, for tests.
+export function formatted(path: string, text: string): Promise<string>;
