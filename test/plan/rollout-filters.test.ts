@@ -349,3 +349,12 @@ test.skipIf(!needsProgram("python3"))("the copy of what the machines have follow
   const foreign = [["z2", "zookeeper"]];
   expect(after("refresh_copy", said, foreign)).toEqual(["z1 -"]);
 });
+
+test.skipIf(!needsProgram("python3"))("a lock is taken over only from a run of one's own that is over", () => {
+  const own = String(call("machines.rollout_id")).replace(/:\d+$/, "");
+  const isStale = (who: string): unknown => call("machines.has_stale_lock", `locked 2026-12-21T12:00:00 ${who}\nend`);
+  // No process has such a number.
+  expect(isStale(`${own}:99999999`)).toBe(true);
+  expect(isStale("bob@desk:99999999")).toBe(false);
+  expect(call("machines.has_stale_lock", "end")).toBe(false);
+});

@@ -102,12 +102,16 @@ describe.skipIf(!canTravel())("the playbook", () => {
     const { z1, z2 } = journey.nodes;
     const refusal = "2i grep -qs 9days /etc/mesos-slave/gc_delay && { echo No room for 9 days; exit 1; }";
     await z1.run("sed", "-i", refusal, "/usr/bin/mesos-init-wrapper");
+    // The refused run before this one has left its lock.
+    const holder = () => said(z1, "cat", "/var/lib/mesosc/rollout");
+    const former = await holder();
     const output = await journey.rollOut(
       cluster(three, "", "z2").replace("= 2d", "= 9d"),
       `-e tries=${secondsHere(5)}`,
     );
     expect(output).toMatch(/^fatal: \[z1\][^]*It has its former files again[^]*No room for 9 days/m);
     expect(await said(z1, "cat", "/etc/mesos-slave/gc_delay")).toBe("2days");
+    expect(await holder()).not.toBe(former);
     expect(await said(z2, "systemctl", "is-active", "marathon")).not.toBe("active");
     await untilRegistered(lab, await leadingMaster(lab, [z1, z2, journey.nodes.z3]), everybody);
   });

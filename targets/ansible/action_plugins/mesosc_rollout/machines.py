@@ -72,16 +72,22 @@ def unreadable(host: str, answer: str, inventory: str) -> str:
 def locked(said: Dict[str, str], first: str) -> str:
     """Of two that started at once, the one that came first to one of the machines goes on."""
     for since, who in words(said[first], "locked"):
+        return (
+            f"{who} has been rolling out since {since}, says /var/lib/mesosc/rollout on {first}. Wait until that is over. "
+            "If it was killed, add -e unlock=true, or wait for two hours."
+        )
+    return ""
+
+
+def has_stale_lock(answer: str) -> bool:
+    """Whether a machine is locked by a run of this user on this computer that is over."""
+    for _, who in words(answer, "locked"):
         user, _, process = who.rpartition(":")
         command = Path("/proc", process, "cmdline")
-        is_here = user == rollout_id().rpartition(":")[0]
-        # It may have been killed, and another program can have its number by now.
-        if not is_here or (command.exists() and b"ansible" in command.read_bytes()):
-            return (
-                f"{who} has been rolling out since {since}, says /var/lib/mesosc/rollout on {first}. Wait until that is over. "
-                "If it was killed, add -e unlock=true, or wait for two hours."
-            )
-    return ""
+        # Another program can have its number by now.
+        is_running = command.exists() and b"ansible" in command.read_bytes()
+        return user == rollout_id().rpartition(":")[0] and not is_running
+    return False
 
 
 def contested(host: str, service: str, owner: str, cluster: str) -> str:

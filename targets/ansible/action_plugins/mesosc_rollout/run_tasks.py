@@ -19,8 +19,14 @@ def look(task: Task) -> Result:
     services = task.text(f"{node}/.services/look") if node in nodes_of(task) else ""
     # As a command, the script needs one connection instead of four.
     script = task.text("tasks/look.sh") + 'look "$@"'
-    ran = ansible.command(f"bash -c {quote(script)} look {quote(who)} {ansible.variable('leaving')} {services}").checked()
-    task.notes.write(f"said/{node}", f"inventory {task.arguments['inventory']}\n{ran.output}")
+
+    def ask(holder: str) -> str:
+        return ansible.command(f"bash -c {quote(script)} look {quote(holder)} {ansible.variable('leaving')} {services}").checked().output
+
+    answer = ask(who)
+    if machines.has_stale_lock(answer):
+        answer = ask(f"{who} unlock")
+    task.notes.write(f"said/{node}", f"inventory {task.arguments['inventory']}\n{answer}")
     return {}
 
 
