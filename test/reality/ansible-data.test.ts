@@ -35,7 +35,9 @@ chroot "$root" bash /steps
 const steps = `
 export PATH=/usr/local/sbin:$PATH
 rm -rf /var/lib/mesosc /srv
-client() { java ${quickStart} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | tail -n 1; }
+# Another thread of the client prints the connection event, before or after the answer.
+answer() { grep -v '^WATCHER::\\|^WatchedEvent\\|^$' | tail -n 1; }
+client() { java ${quickStart} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | answer; }
 roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^  /'; }
 where() { (cd /srv && find . -type f -name '*.*' ! -name '.*' -printf '%h %f\\n' | sed 's/\\.[^.]*$//' | sort -u); }
 `;
