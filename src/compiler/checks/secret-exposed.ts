@@ -1,8 +1,7 @@
 // secret-exposed: a secret on the command line of a program, or on a page that anybody can open.
 import { isUnknown } from "../catalog/value.ts";
-import type { Setting } from "../model/cluster.ts";
+import type { Role, Setting } from "../model/cluster.ts";
 import { formatCondition } from "../catalog/condition.ts";
-import type { Role } from "../model/cluster.ts";
 import { optionOf } from "../model/effective-text.ts";
 import { programTitle } from "../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "./check.ts";

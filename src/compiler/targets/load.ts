@@ -37,7 +37,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     all = {
       targets: [...all.targets, ...valid.targets.map(withCurrentFiles)],
       platforms: [...all.platforms, ...valid.platforms],
-      variables: [...all.variables, ...valid.variables.map(withCurrentOptions)],
+      variables: [...all.variables, ...valid.variables.map((file) => converted(file, optionsInCurrentForm))],
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
     };
@@ -46,15 +46,15 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
   return { targets, diagnostics };
 }
 
-/** Only for people's own targets: to convert those that are built in would take a tenth of a short command's time. */
+/** Only for people's own targets: to convert those that are built in would slow every start. */
 function withCurrentFiles(target: RawTarget): RawTarget {
-  return { ...target, manifest: withCurrentManifest(target.manifest), options: target.options.map(withCurrentOptions) };
+  return {
+    ...target,
+    manifest: converted(target.manifest, inCurrentForm),
+    options: target.options.map((file) => converted(file, optionsInCurrentForm)),
+  };
 }
 
-function withCurrentManifest({ uri, name, text }: Source): Source {
-  return { uri, name, text: JSON.stringify(inCurrentForm(JSON.parse(text))) };
-}
-
-function withCurrentOptions({ uri, name, text }: Source): Source {
-  return { uri, name, text: JSON.stringify(optionsInCurrentForm(JSON.parse(text))) };
+function converted({ uri, name, text }: Source, convert: (json: unknown) => unknown): Source {
+  return { uri, name, text: JSON.stringify(convert(JSON.parse(text))) };
 }

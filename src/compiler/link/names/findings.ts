@@ -17,14 +17,18 @@ export interface Findings {
 export function collectFindings(): Findings {
   const diagnostics: Diagnostic[] = [];
   const references: Reference[] = [];
-  const isNew = createFilter();
+  const reportedIn = memoize((_: Source) => new Set<string>());
   const targetsAt = memoize((_: Source) => new Map<number, Set<Span>>());
   return {
     diagnostics,
     references,
     report(diagnostic) {
       const { source, start, end } = diagnostic.span;
-      if (isNew(source, `${diagnostic.code.code} ${start} ${end}`)) diagnostics.push(diagnostic);
+      const reported = reportedIn(source);
+      const key = `${diagnostic.code.code} ${start} ${end}`;
+      if (reported.has(key)) return;
+      reported.add(key);
+      diagnostics.push(diagnostic);
     },
     note(reference) {
       const { span, target } = reference;
@@ -34,16 +38,5 @@ export function collectFindings(): Findings {
       starts.set(span.start, targets.add(target));
       references.push(reference);
     },
-  };
-}
-
-/** Returns true the first time it sees a key for a source. */
-function createFilter(): (source: Source, key: string) => boolean {
-  const seen = new Map<Source, Set<string>>();
-  return (source, key) => {
-    const keys = seen.get(source) ?? new Set();
-    seen.set(source, keys);
-    const { size } = keys;
-    return keys.add(key).size > size;
   };
 }
