@@ -61,10 +61,9 @@ function* settings(cluster: Cluster): Generator<Finding> {
   for (const roles of services.values()) {
     const members = membersOf(roles);
     for (const { key, beside } of addresses) {
-      // Derived ones are the addresses of the nodes, which are compared already.
+      // Only written ones count: derived ones are the addresses of the nodes, which are compared above.
       if (!roles.some((role) => isWrittenIn(role, key))) continue;
       for (const group of groupsOfSeveral(members, (member) => addressOf(member, key, beside)).values()) {
-        // If all of them are derived from the addresses of the nodes, these are reported instead.
         for (const { setting, span } of writtenSettings(group, key).slice(-1)) {
           const nodes = nodeNames(group);
           yield {

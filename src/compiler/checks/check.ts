@@ -92,7 +92,7 @@ export function declareCertificateCheck({
   return { ...check, readsCertificates: true };
 }
 
-/** A missing secret ends the work on one role only. */
+/** A missing secret ends the work on one role only. `whileKnown` would make an array for each role and check, which is slower. */
 function inEachRole(roles: readonly Role[], find: Find<[Role]>): readonly (Finding | Diagnostic)[] {
   const found: (Finding | Diagnostic)[] = [];
   for (const role of roles) {

@@ -180,7 +180,7 @@ export function nodesWithSeveral(cluster: Cluster): readonly Node[] {
 
 const membersByNode = memoize(({ roles }: Cluster) => groupBy(membersOf(roles), ({ node }) => node));
 
-/** The members of all these roles. `flatMap` takes ten times as long, and there can be thousands. */
+/** The members of all these roles. There can be thousands, and `flatMap` is much slower than a loop. */
 export function membersOf(roles: readonly Role[]): readonly Member[] {
   const members: Member[] = [];
   for (const role of roles) for (const member of role.members) members.push(member);

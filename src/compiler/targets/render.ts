@@ -1,5 +1,5 @@
 // Renders templates, which only have values, `each`, `if` and `unless`. The values are already quoted.
-// Only its parser: to load the rest takes a thirtieth of a short command's time.
+// Only its parser: to load the rest would slow every start.
 import { parse as parseHandlebars } from "handlebars/dist/cjs/handlebars/compiler/base.js";
 import { memoize } from "../../support/memoize.ts";
 import type { Template } from "./target.ts";

@@ -59,6 +59,7 @@ function filesOfScripts(program: ProgramArguments, written: ReadonlySet<string>,
 
 /** Where else a program has its configuration, or its tarball would have it. Each ends with a slash. */
 function foldersOutsideEtc({ options, layout, prefix }: ProgramArguments): readonly string[] {
+  // Nearly all are in /etc, and this runs for each node: leave those out before any work is done on them.
   const paths = [...options.values()].map(({ file }) => file).filter((file) => !file.startsWith("/etc/"));
   if (prefix !== undefined) {
     for (const path of layout.files.flatMap(({ elsewhere = [] }) => elsewhere)) {

@@ -1,7 +1,7 @@
 // Names of nodes in the order and the form that people expect.
 import { collapseRanges } from "./collapse-ranges.ts";
 
-/** Made when it is needed: that takes a tenth of a short command's time. */
+/** Made only when it is needed: making it would slow every start. */
 let collator: Intl.Collator | undefined;
 
 /** `zk2` before `zk10`. */

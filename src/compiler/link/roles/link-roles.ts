@@ -76,7 +76,7 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
       mastersZk?.value.kind === "text" ? mastersZk.value.text : (mastersZk?.value.path ?? defaultMastersPath),
     mastersZk: () => zkDefaults.ofMasters(role, mastersZk),
     defaultZk: () => zkDefaults.ofEnsemble(role, statePath, mastersZk),
-    // At the start, it would take twenty times as long.
+    // Last, because V8 is slow to add properties after a spread.
     ...shared,
   });
 

@@ -93,7 +93,7 @@ def pause(task: Task) -> Result:
 
 
 def stop(task: Task) -> Result:
-    """Stops services that the cluster file no longer has on a machine, and removes their files."""
+    """Stops the services that leave a machine, and removes their files."""
     step, owner = step_of(task), task.notes.read("survey")["owner"]
     services = [step["service"]] if step["service"] else step["leaving"][task.node]
     if task.is_dry:
