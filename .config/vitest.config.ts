@@ -15,7 +15,9 @@ const long = [
   /\/other-clusters\./,
   /\/vscode\.test/,
   /\/git-install\./,
-  /\/test\/(reality|editors|whole|sources)/,
+  /\/test\/(reality(?!\/site\.)|editors|whole|sources)/,
+  // After most booted clusters have ended: the playground waits only ten seconds for its language server.
+  /\/reality\/site\./,
 ];
 
 class LongOnesFirst extends BaseSequencer {
