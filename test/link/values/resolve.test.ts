@@ -128,6 +128,14 @@ describe("a let", () => {
     const [first] = found(agents('hostname = "${a60}"', ["let a0 = xxxxxxxxxx", ...doubling].join("\n")));
     expect(first).toContain("out-of-range");
   });
+
+  it.each([
+    ["word", "x".repeat(100_000)],
+    ["string", `"${"x".repeat(100_000)}"`],
+  ])("with a long %s counts each time that a list has it", (_, long) => {
+    const [first] = found(agents(`attributes = { a: [${"$long, ".repeat(50)}] }`, `let long = ${long}`));
+    expect(first).toContain("out-of-range");
+  });
 });
 
 describe("a secret", () => {

@@ -12,8 +12,6 @@ export function createScale(report: Report): (datum: Datum) => Datum | undefined
   const sum = (parts: readonly Datum[]): number => parts.reduce((total, part) => total + weightOf(part), 1);
 
   function weightOf(datum: Datum): number {
-    // A word counts as one item, whatever its length: the limit does not cover a long word that lets repeat.
-    if (datum.kind === "word") return 1;
     if (datum.kind !== "list" && datum.kind !== "map") return revealOutline(datum.text).length + 1;
     const weight =
       weights.get(datum) ?? sum(datum.kind === "list" ? datum.items : datum.entries.map(({ value }) => value));
