@@ -15,9 +15,7 @@ const long = [
   /\/other-clusters\./,
   /\/vscode\.test/,
   /\/git-install\./,
-  /\/test\/(reality(?!\/site\.)|editors|whole|sources)/,
-  // After most booted clusters have ended: the playground waits only ten seconds for its language server.
-  /\/reality\/site\./,
+  /\/test\/(reality|editors|whole|sources)/,
 ];
 
 class LongOnesFirst extends BaseSequencer {

@@ -14,10 +14,13 @@ import type * as lsp from "vscode-languageserver-protocol";
 
 export type Published = (uri: string, diagnostics: readonly lsp.Diagnostic[]) => void;
 
+/** The longest time that a timer takes. A worker loses no request, but its download can be slow, and nothing is asked twice. */
+const never = 2 ** 31 - 1;
+
 export function connect(worker: Worker, published: Published): LSPClient {
   const client = new LSPClient({
     rootUri: "file:///",
-    timeout: 10_000,
+    timeout: never,
     extensions: [
       serverCompletion(),
       hoverTooltips(),

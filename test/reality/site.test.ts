@@ -3,7 +3,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { visit, type Visit } from "../kit/browser.ts";
 import { temporaryFolder } from "../kit/folder.ts";
@@ -28,11 +28,12 @@ describe.skipIf(!needsProgram("chromium"))("the website", () => {
     expect(complaints.splice(0)).toEqual([]);
   });
 
-  async function open(path: string): Promise<Page> {
+  async function open(path: string, prepare?: (page: Page) => Promise<void>): Promise<Page> {
     const page = await server.browser.newPage();
     page.setDefaultTimeout(patience);
     page.on("console", (message) => complaints.push(`${path}: ${message.text()}`));
     page.on("pageerror", (error) => complaints.push(`${path}: ${error.message}`));
+    await prepare?.(page);
     await page.goto(server.address + path);
     return page;
   }
@@ -57,6 +58,21 @@ describe.skipIf(!needsProgram("chromium"))("the website", () => {
     await problem.waitFor({ state: "detached" });
     await page.locator("[data-picture]", { hasText: "no findings" }).waitFor();
     expect(await textIn(page)).not.toContain("quorum = 1");
+  });
+
+  it("waits for a compiler that takes minutes to arrive", async () => {
+    const downloads: Route[] = [];
+    const page = await open("playground.html", async (blank) => {
+      await blank.route("**/worker.js", (route) => void downloads.push(route));
+      await blank.clock.install();
+      await blank.addInitScript(`const post = Worker.prototype.postMessage;
+        Worker.prototype.postMessage = function (message) { window.hasAsked = true; post.call(this, message); };`);
+    });
+    await page.waitForFunction("window.hasAsked");
+    await page.clock.fastForward("05:00");
+    await expect.poll(() => downloads).toHaveLength(1);
+    await downloads[0]?.continue();
+    await page.locator("[data-picture]", { hasText: "no findings" }).waitFor();
   });
 
   it("keeps the text in the link, with the files and the plan for a change", async () => {
