@@ -13,6 +13,9 @@ export interface Certificate {
   readonly keyUsage: readonly string[] | undefined;
   readonly validFrom: string;
   readonly validTo: string;
+  /** Has a line that starts with `OCSP` for each responder. */
+  readonly infoAccess: string | undefined;
+  readonly raw: { includes(bytes: string, encoding: "latin1"): boolean };
   readonly fingerprint256: string;
   readonly publicKey: Key;
   checkHost(name: string): string | undefined;

@@ -25,6 +25,8 @@ sign short ca IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 9
 sign names ca DNS:zk1.example.com,DNS:localhost 365
 sign strange other IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 365
 sign server ca IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 365 extendedKeyUsage=serverAuth
+sign listed ca IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 365 crlDistributionPoints=URI:http://ca.example/crl
+sign answered ca IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 365 "authorityInfoAccess=OCSP;URI:http://ca.example"
 sign middle ca "" 365 basicConstraints=CA:TRUE
 sign deep middle IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3 365
 cat middle.crt >>deep.pem
@@ -115,6 +117,21 @@ masters on zk* {
     ["turned.pem", "3.8.0", ["error: `turned.pem` has a private key that belongs to another certificate"]],
   ])("%s with ZooKeeper %s", (file, release, expected) => {
     expect(found(file, release)).toEqual(expected);
+  });
+
+  test.each([
+    ["listed.pem", "crl", []],
+    ["listed.pem", "ocsp", []],
+    ["answered.pem", "ocsp", []],
+    ["answered.pem", "crl", [expect.stringMatching(/^error: .* zk1, zk2 and zk3 names no revocation list/)]],
+    ["${node.name}.pem", "ocsp", [expect.stringMatching(/^warning: .* names no OCSP responder/)]],
+  ])("%s with ssl.quorum.%s", (file, option, expected) => {
+    expect(found(file, "3.8.0", `ssl.quorum.${option} = true`)).toEqual(expected);
+  });
+
+  test("nobody asks whether a certificate in the trust store is revoked", () => {
+    const trusted = { ...otherFiles, "ca.pem": otherFiles["answered.crt"] ?? "" };
+    expect(found("answered.pem", "3.8.0", "ssl.quorum.crl = true", { otherFiles: trusted })).toEqual([]);
   });
 
   test("a trust store needs no private key", () => {

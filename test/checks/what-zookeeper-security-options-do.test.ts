@@ -80,6 +80,10 @@ test.each([
   ["3.7.0", `client.portUnification = true  ${netty}  ssl.keyStore.location = "/k.pem"  ${trust}`, "authProvider.x509"],
   ["3.9.5", `${clients}  ${trust}  ssl.protocol = "TLSv1.2"  ${both}`, "`ssl.enabledProtocols` counts instead"],
   ["3.9.6", `${clients}  ${trust}  ssl.protocol = "TLSv1.2"`, "accepts all versions that Java allows"],
+  ["3.8.4", `${clients}  ${trust}  ssl.ocsp = true`, ""],
+  ["3.9.3", `${clients}  ${trust}  ${both}  ssl.ocsp = true`, "a bug that ZooKeeper 3.9.4 fixes"],
+  ["3.9.3", `${clients}  ${both}  ssl.clientAuth = none  ssl.ocsp = true`, "a bug that ZooKeeper 3.9.4 fixes"],
+  ["3.9.4", `${clients}  ${trust}  ${both}  ssl.ocsp = true`, ""],
   // Metrics and logs.
   ["3.9.5", "metricsProvider.httpPort = 7001", "metrics are only exported with"],
   ["3.9.5", "audit.enable = true", ""],
@@ -100,6 +104,8 @@ function outside(before: string, after: string): readonly string[] {
 
 test.each([
   [`${clients}  ${trust}`, `${clients}  ${trust}`.replace("/k.pem", "/new.pem"), "trust the new certificates"],
+  [`${clients}  ${trust}`, `${clients}  ${trust}  ssl.crl = true`, "certificates of clients name a revocation list"],
+  [servers, `${servers}  ssl.quorum.ocsp = true`, "certificates of the servers name an OCSP responder"],
   ["admin.serverPort = 8090", "admin.serverPort = 8091", "new port of the admin server"],
   ["", "DigestAuthenticationProvider.enabled = false", "log in another way"],
   ["skipACL = yes", "", "permissions that the ACLs of znodes ask for"],

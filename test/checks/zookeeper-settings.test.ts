@@ -58,3 +58,14 @@ test.each([
 ])("%s, %s: %s", (release, packaging, settings, codes) => {
   expect(codesFor(release, packaging, settings)).toEqual(codes);
 });
+
+test.each([
+  ["debian", ["setting-risky"]],
+  ["tarball", []],
+])("OpenSSL with the packaging %s", (packaging, codes) => {
+  const text = `cluster c { os = debian13  packaging = ${packaging}  versions { zookeeper = 3.9.3 } }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m[1..3] { ${tls}  ssl.enabledProtocols = [TLSv1.2, TLSv1.3]  ssl.sslProvider = OPENSSL }
+`;
+  expect(analyse(text).map(({ code }) => code.code)).toEqual(codes);
+});

@@ -198,6 +198,8 @@ export interface CertificateFacts {
   readonly authorities?: OptionName;
   /** The others check the address of the node if all these options have these values. */
   readonly verified?: readonly OptionCondition[];
+  /** The options that make the others ask whether the certificate is revoked: in lists, or at OCSP responders as well. */
+  readonly revocation?: { readonly lists: OptionName; readonly responders: OptionName };
 }
 
 /** What a program needs in a login file (JAAS). */

@@ -24,6 +24,8 @@ export default declareCertificateCheck({
   title: "certificate that others reject",
   why: `The servers of an ensemble with TLS check each other's certificates: whether they are valid today, whether an authority in the trust store has signed them, and, up to ZooKeeper 3.8, whether they contain the address of the server. Clients check the addresses, too. If a certificate fails, the server runs, but nobody talks to it.
 
+With \`ssl.quorum.crl\` or \`ssl.quorum.ocsp\`, they also reject a certificate that doesn't say where to ask whether it is revoked.
+
 A certificate that expires within 30 days is a warning. So is one that contains only names, for a node at an IP address: it works if every machine finds one of these names for the address, in DNS or in /etc/hosts.
 
 For masters and agents of Mesos, a certificate that has expired or is that of another node is a warning: only those reject it who verify certificates.`,
@@ -46,6 +48,7 @@ ensemble main on m[1..3] {
       for (const other of others) yield* datesOf(other, reader.now, "the certificate of an authority for");
       yield* addressProblems(own, file);
       yield* trustProblems(file);
+      yield* revocationProblems(own, file);
     });
   },
 });
@@ -129,6 +132,43 @@ function* trustProblems({ facts, member, pem, beside }: CertificateFile): Genera
     label: `not in \`${option}\` of ${formatList(nodeNames(others))}`,
     help: "add the certificate of that authority there",
   };
+}
+
+/** Java asks about each certificate that is not in the trust store itself, and refuses it without an answer. */
+function* revocationProblems(own: Certificate, { facts, member, beside }: CertificateFile): Generator<Problem> {
+  if (facts.revocation === undefined || facts.authorities === undefined) return;
+  const { lists, responders } = facts.revocation;
+  const asksResponders = meets(member, { option: responders, is: "true" }) === true;
+  if (!asksResponders && meets(member, { option: lists, is: "true" }) !== true) return;
+  if (namesRevocationList(own) || (asksResponders && namesResponder(own))) return;
+  const authorities = beside(member, facts.authorities)?.certificates;
+  if (authorities === undefined || authorities.some((each) => each.fingerprint256 === own.fingerprint256)) return;
+  const of = "the certificate for";
+  if (asksResponders)
+    yield {
+      of,
+      message: `names no OCSP responder, which the others need with \`${responders}\``,
+      help: "create one with `authorityInfoAccess = OCSP;URI:…`",
+      // Java's own settings can name a responder for all certificates.
+      severity: "warning",
+    };
+  else
+    yield {
+      of,
+      message: `names no revocation list, which the others need with \`${lists}\``,
+      help: "create one with `crlDistributionPoints = URI:…`",
+    };
+}
+
+/** The object identifier 2.5.29.31, of an extension that Node.js doesn't read. */
+const distributionPoints = "\x06\x03\x55\x1d\x1f";
+
+function namesRevocationList({ raw }: Certificate): boolean {
+  return raw.includes(distributionPoints, "latin1");
+}
+
+function namesResponder({ infoAccess = "" }: Certificate): boolean {
+  return /^OCSP /m.test(infoAccess);
 }
 
 /** TLS clients, and everything. */
