@@ -2,13 +2,21 @@
 import type { ChildProcess } from "node:child_process";
 import { chromium, type BrowserContext } from "playwright-core";
 import { patience } from "./patience.ts";
-import { findProgram } from "./real.ts";
+import { findProgram, needs } from "./real.ts";
 
 export interface Visit {
   readonly address: string;
   /** Its pages share a window and a cache. */
   readonly browser: BrowserContext;
   close(): Promise<void>;
+}
+
+/** The first one has no windows, and needs a third less CPU time. */
+const program = findProgram("chromium-headless-shell") ?? findProgram("chromium");
+
+/** As `needs`. */
+export function needsBrowser(): boolean {
+  return needs("chromium-headless-shell or chromium", program !== undefined);
 }
 
 /** Waits until the server prints its address, and starts Chromium. */
@@ -22,7 +30,7 @@ export async function visit(server: ChildProcess): Promise<Visit> {
   });
   // As root, Chromium starts only without its sandbox. Without a graphics card, it would simulate one.
   const browser = await chromium.launch({
-    executablePath: findProgram("chromium") ?? "",
+    executablePath: program ?? "",
     args: ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"],
     timeout: patience,
   });

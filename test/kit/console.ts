@@ -32,7 +32,7 @@ async function runExample(example: string, session: Session): Promise<string> {
 /** The output and errors of a command, in which `mesosc` is the built program. */
 export function runInBash(command: string, { folder, environment, enter = [] }: Session): Promise<string> {
   const script = `mesosc() { "${process.execPath}" "${root}/dist/mesosc.js" "$@"; }; cd "${folder}"; exec 2>&1\n${command}`;
-  const [program = "", ...words] = [...enter, "bash", "-c", script];
+  const [program = "", ...words] = [...enter, "bash", "--norc", "-c", script];
   const env = { ...process.env, LC_ALL: "C.UTF-8", NO_COLOR: "1", ...environment };
   return new Promise((resolve) => {
     execFile(program, words, { env, maxBuffer: 1 << 26 }, (_, stdout) => resolve(stdout));

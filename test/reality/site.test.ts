@@ -5,15 +5,14 @@ import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { visit, type Visit } from "../kit/browser.ts";
+import { needsBrowser, visit, type Visit } from "../kit/browser.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { patience } from "../kit/patience.ts";
-import { needsProgram } from "../kit/real.ts";
 
 const root = join(import.meta.dirname, "../..");
 const built = join(root, "site/dist");
 
-describe.skipIf(!needsProgram("chromium"))("the website", () => {
+describe.skipIf(!needsBrowser())("the website", () => {
   let server: Visit;
   const complaints: string[] = [];
 
@@ -68,7 +67,7 @@ describe.skipIf(!needsProgram("chromium"))("the website", () => {
       await blank.addInitScript(`const post = Worker.prototype.postMessage;
         Worker.prototype.postMessage = function (message) { window.hasAsked = true; post.call(this, message); };`);
     });
-    await page.waitForFunction("window.hasAsked");
+    await expect.poll(() => page.evaluate("window.hasAsked")).toBe(true);
     await page.clock.fastForward("05:00");
     await expect.poll(() => downloads).toHaveLength(1);
     await downloads[0]?.continue();

@@ -5,15 +5,15 @@ import { join } from "node:path";
 import { errors, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { packageExtension } from "../../editors/vscode/package.mjs";
-import { visit, type Visit } from "../kit/browser.ts";
+import { needsBrowser, visit, type Visit } from "../kit/browser.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 import { patience } from "../kit/patience.ts";
-import { needs, needsProgram } from "../kit/real.ts";
+import { needs } from "../kit/real.ts";
 
 const root = join(import.meta.dirname, "../..");
 const program = join(root, "node_modules/.cache/vscode/node_modules/code-server/out/node/entry.js");
 const walkthrough = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
-const isThere = needsProgram("chromium") && needs("VS Code (npm run vscode)", existsSync(program));
+const isThere = needsBrowser() && needs("VS Code (npm run vscode)", existsSync(program));
 
 /** Each test has a file of its own. They share a window, because VS Code takes longer to open one than they take. */
 const clusters = {

@@ -6,7 +6,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compile } from "../../src/surfaces/library/api.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../kit/debian-packages.ts";
-import { quickJava } from "../kit/java.ts";
 import { needs, needsProgram, needsRoot } from "../kit/real.ts";
 import { certify } from "./boot/certificates.ts";
 import { eventually } from "./boot/eventually.ts";
@@ -27,7 +26,6 @@ for jar in zookeeper zookeeper-jute; do
   [ -z "$2" ] || mount --bind "$(realpath "$2/$jar.jar")" "$(realpath "/usr/share/java/$jar.jar")"
 done
 . /etc/zookeeper/conf/environment
-export JAVA_TOOL_OPTIONS="${quickJava}"
 eval "$3"`;
 const serve = 'exec $JAVA -Xmx128m $SERVER_JVMFLAGS -cp "$CLASSPATH" $ZOOMAIN $ZOOCFG';
 

@@ -1,9 +1,12 @@
 // Certificates for the machines of a test.
 import { execFileSync } from "node:child_process";
 
-const script = `openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -days 9 -keyout ca.key -out ca.pem 2>/dev/null
+// With RSA, a Java that has just started needs twice as long for each connection. boot-instances.test.ts has such a key.
+const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:P-256";
+
+const script = `openssl req -x509 ${newKey} -nodes -subj /CN=ca -days 9 -keyout ca.key -out ca.pem 2>/dev/null
 while [ $# -gt 0 ]; do
-  openssl req -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout key.pem -out request.pem 2>/dev/null
+  openssl req ${newKey} -nodes -subj "/CN=$1" -keyout key.pem -out request.pem 2>/dev/null
   echo "subjectAltName=IP:$2" >names
   openssl x509 -req -in request.pem -CA ca.pem -CAkey ca.key -CAcreateserial -days 9 -extfile names -out cert.pem 2>/dev/null
   cat key.pem cert.pem >"$1.pem"
