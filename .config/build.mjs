@@ -58,9 +58,9 @@ const { existsSync, readFileSync } = require("node:fs");
 const { Script } = require("node:vm");
 const filename = __dirname + "/program.cjs";
 const cache = __dirname + "/program.cache";
-// Most commands end before V8's optimized code has paid for its compilation: without this, a compile of 1,000 nodes takes a third
-// more CPU time. Node 22 optimizes in smaller steps.
-if (process.version.startsWith("v20.")) require("node:v8").setFlagsFromString("--interrupt-budget=200000");
+// Most commands end before V8's optimized code has paid for its compilation. So it optimizes later, and one function at a time:
+// otherwise, a compile of 1,000 nodes takes a third more CPU time. Node 22 optimizes in smaller steps.
+if (process.version.startsWith("v20.")) require("node:v8").setFlagsFromString("--interrupt-budget=200000 --no-turbo-inlining");
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
 const script = new Script(readFileSync(filename, "latin1"), { filename, cachedData });
 module.exports = script;

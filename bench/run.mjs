@@ -119,7 +119,7 @@ function compileAnew(build, input) {
 
 async function measureCompile() {
   const input = fileWith("cluster.mesos", clusterOf(1_000));
-  await compare("first compile of 1,000 nodes", { rounds: 7, limit: 0.95 }, (build) => compileAnew(build, input));
+  await compare("first compile of 1,000 nodes", { rounds: 21, limit: 0.95 }, (build) => compileAnew(build, input));
   const copy = join(folder, "copy");
   await printOther("`cp -r` of its output", 5, () => {
     rmSync(copy, { recursive: true, force: true });

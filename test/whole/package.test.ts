@@ -31,7 +31,7 @@ test("the package installs and runs offline, with its licenses, and for programs
   const switches = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
   // TypeScript 5, which these programs were written for. It checks mesosc's declarations, but not its own.
   switches.push("--skipDefaultLibCheck");
-  await ran("node", join(root, "node_modules/typescript/lib/tsc.js"), ...switches, ...sources);
+  await ran("node", "--no-turbo-inlining", join(root, "node_modules/typescript/lib/tsc.js"), ...switches, ...sources);
   const printed = await ran("sh", "-c", 'cd "$0" && node fdad47d.js && node dbf0407.js', folder);
   expect(printed).toBe(`false unknown-declaration error <stdin> 5
 c m1 1 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
