@@ -69,3 +69,14 @@ ensemble main on m[1..3] { ${tls}  ssl.enabledProtocols = [TLSv1.2, TLSv1.3]  ss
 `;
   expect(analyse(text).map(({ code }) => code.code)).toEqual(codes);
 });
+
+test.each([
+  ["debian9", false],
+  ["debian11", true],
+])("whether the package of %s lacks Netty: %s", (os, isLacking) => {
+  const text = `cluster c { os = ${os} }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m[1..3] { serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory }
+`;
+  expect(analyse(text).map(({ code }) => code.code)).toEqual(isLacking ? ["setting-risky"] : []);
+});
