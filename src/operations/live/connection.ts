@@ -200,7 +200,8 @@ function reasonOf(error: NodeJS.ErrnoException, limits: Limits): NoAnswer {
   if (code === "ETIMEDOUT") return silent(limits);
   if (code.startsWith("HPE_")) return { why: "it doesn't speak HTTP", silence: false };
   const isTls = /^(ERR_TLS|ERR_SSL|CERT_|DEPTH_|SELF_|UNABLE_)/.test(code);
-  const [firstLine = ""] = message.split("\n");
-  const inGeneral = isTls ? `TLS: ${firstLine}` : code || message;
+  // Node 24 adds advice about its own switches.
+  const [problem = ""] = message.split(/[\n;]/);
+  const inGeneral = isTls ? `TLS: ${problem}` : code || message;
   return { why: reasons[code] ?? inGeneral, silence: false };
 }
