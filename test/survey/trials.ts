@@ -115,7 +115,7 @@ const quorumLogins: Settings = { ...logins, "quorum.auth.enableSasl": "true" };
 
 const alone: Settings = {};
 
-/** Options that do nothing without others. The first match counts. */
+/** Options that do nothing without others. The first match counts, and only options of the same line change together. */
 const contexts: readonly (readonly [RegExp, Settings])[] = [
   [/^admin\./, { "admin.enableServer": "true", "admin.serverAddress": "127.0.0.1", "admin.serverPort": "{port1}" }],
   [/^enforce\.auth\.enabled$/, { "enforce.auth.schemes": "digest" }],
@@ -124,6 +124,9 @@ const contexts: readonly (readonly [RegExp, Settings])[] = [
   [/^quorum\.auth\.serverRequireSasl$/, { ...quorumLogins, "quorum.auth.learnerRequireSasl": "true" }],
   [/^quorum\.(auth|cnxn)\./, quorumLogins],
   [/^(sslQuorum|portUnification)$/, quorumStores],
+  // Without certificates from the other side, the options that check them would seem to work.
+  [/^ssl\.quorum\.clientAuth$/, { ...quorumStores, sslQuorum: "true" }],
+  [/^ssl\.clientAuth$/, { ...netty, ...clientStores, ...securePort }],
   [/^(ssl\.quorum\.|sslQuorumReload)/, { ...quorumStores, sslQuorum: "true" }],
   [/^client\.portUnification$/, { ...netty, ...clientStores }],
   [/^(ssl\.|client\.|netty\.|fips|secureClientPort)/, { ...netty, ...clientStores, ...securePort }],
