@@ -1,5 +1,5 @@
 // Does the ensemble of `mesosc init` serve its clients and keep their data, from blank machines to TLS alone on five servers?
-import { cpSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
@@ -60,8 +60,10 @@ describe.skipIf(!canTravel() || !needsProgram("openssl") || nextRelease === unde
     lab = await openLab(client);
     const trees = blankTrees(lab, Object.keys(addresses));
     for (const name of Object.keys(addresses)) {
-      const options = { recursive: true, dereference: true };
-      cpSync(join(nextRelease ?? "", "usr/share/java"), join(trees.folder, name, "opt/next"), options);
+      const next = join(trees.folder, name, "opt/next");
+      mkdirSync(next, { recursive: true });
+      for (const jar of ["zookeeper.jar", "zookeeper-jute.jar"])
+        copyFileSync(join(nextRelease ?? "", "usr/share/java", jar), join(next, jar));
     }
     journey = await beginJourney(folder, lab, trees, addresses);
     three = [journey.nodes.zk1, journey.nodes.zk2, journey.nodes.zk3];
