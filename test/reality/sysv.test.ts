@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Service } from "../../src/compiler/generate/tree.ts";
+import { tryTo } from "../../src/support/try-to.ts";
 import { aService, definition } from "../kit/init.ts";
 import { patience } from "../kit/patience.ts";
 import { needsProgram, needsRoot, run } from "../kit/real.ts";
@@ -12,6 +13,7 @@ import { redHatFunctions } from "./red-hat-functions.ts";
 
 interface Sandbox {
   readonly folder: string;
+  readonly script: string;
   /** Runs the script and returns its exit status. */
   call(action: string): number;
   said(action: string): string;
@@ -43,6 +45,7 @@ function sandbox(platform: string, shell: string, changes: Partial<Service>): Sa
   writeFileSync(join(folder, "functions"), redHatFunctions);
   const made: Sandbox = {
     folder,
+    script,
     call: (action) => run(script, [action]).status,
     said: (action) => run(script, [action]).stdout,
     pid(file) {
@@ -66,15 +69,15 @@ afterEach(() => {
 
 /** Whether a process is alive and not a zombie. */
 function isAlive(pid: number | undefined): boolean {
-  if (pid === undefined || !existsSync(`/proc/${pid}/stat`)) return false;
-  return !/^\d+ \(.*\) [ZX] /s.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
+  const stat = tryTo(() => readFileSync(`/proc/${String(pid)}/stat`, "utf8"));
+  return stat !== undefined && !/^\d+ \(.*\) [ZX] /s.test(stat);
 }
 
 async function until(what: () => boolean): Promise<void> {
   const end = Date.now() + patience;
   while (Date.now() < end) {
     if (what()) return;
-    await pause(100);
+    await pause(20);
   }
   throw new Error("waited in vain");
 }
@@ -130,17 +133,40 @@ describe.skipIf(!isThere).each([
     expect(call("status")).toBe(3);
   });
 
+  it("stop waits for a supervisor that is slow to exit", () => {
+    const { script, call, pid } = box({ stopTimeoutSeconds: 600 });
+    writeFileSync(script, readFileSync(script, "utf8").replace("supervise\n    exit", "supervise; sleep 0.5; exit"));
+    call("start");
+    const supervisor = pid("pid");
+    expect(call("stop")).toBe(0);
+    expect(isAlive(supervisor)).toBe(false);
+  });
+
+  it("the supervisor ends at once, at whichever line the signal reaches it", () => {
+    const { script } = box({ restartDelaySeconds: 6000, command: ["/bin/false"] });
+    const lines = readFileSync(script, "utf8").split("\n");
+    const first = lines.findIndex((line) => line.includes("trap ")) + 1;
+    const last = lines.findIndex((line) => line.includes('wait "$pause"'));
+    expect(last).toBeGreaterThan(first);
+    for (let index = first; index <= last; index++) {
+      writeFileSync(script, [...lines.slice(0, index), "kill -s TERM $$", ...lines.slice(index)].join("\n"));
+      const { status } = run("timeout", ["-s", "KILL", String(patience / 1000), script, "supervise"]);
+      expect(status, lines[index]).toBe(0);
+    }
+  });
+
   it("gives the supervisor another name than the service", async () => {
     const { call, pid } = box();
     call("start");
     await until(() => readFileSync(`/proc/${String(pid("pid"))}/comm`, "utf8") === "supervise-probe\n");
   });
 
-  it("restarts a program whose supervisor was killed", () => {
+  it("restarts a program whose supervisor was killed", async () => {
     const { call, said, pid } = box();
     call("start");
     const orphan = pid("program");
     kill(pid("pid"), "SIGKILL");
+    await until(() => !isAlive(pid("pid")));
     expect(said("status")).toContain("its supervisor is not");
     expect(call("start")).toBe(0);
     expect(isAlive(orphan)).toBe(false);
@@ -183,8 +209,11 @@ describe.skipIf(!isThere).each([
     await until(() => existsSync(join(folder, "child")) && readFileSync(join(folder, "child"), "utf8") !== "");
     const child = Number(readFileSync(join(folder, "child"), "utf8"));
     expect(call("stop")).toBe(0);
-    expect(isAlive(child)).toBe(ends === "process");
-    if (isAlive(child)) process.kill(child, "SIGKILL");
+    if (ends === "process") {
+      expect(isAlive(child)).toBe(true);
+      process.kill(child, "SIGKILL");
+    }
+    await until(() => !isAlive(child));
     rmSync(folder, { recursive: true });
   });
 
@@ -215,11 +244,13 @@ describe.skipIf(!isThere).each([
   });
 
   it("does not restart a program that should not be restarted or that succeeded", async () => {
-    const { call } = box({ restart: "no", command: ["/bin/sh", "-c", "sleep 1; exit 3"] });
-    const well = box({ restart: "on-failure", successStatus: [3], command: ["/bin/sh", "-c", "sleep 1; exit 3"] });
+    const { call, pid } = box({ restart: "no" });
+    const well = box({ restart: "on-failure", successStatus: [137] });
     expect([call("start"), well.call("start")]).toEqual([0, 0]);
+    kill(pid("program"), "SIGKILL");
+    kill(well.pid("program"), "SIGKILL");
     await until(() => call("status") === 3 && well.call("status") === 3);
-    expect(well.log()).toContain("ended with status 3");
+    expect(well.log()).toContain("ended with status 137");
   });
 
   it("reports missing files and unsupported actions", () => {
