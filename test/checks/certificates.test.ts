@@ -54,7 +54,7 @@ describeTests.skipIf(!needsProgram("openssl"))("an ensemble with TLS", () => {
 node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk[1..3] {
   packaging = tarball
-  sslQuorum = true
+  ${more.includes("sslQuorum") ? "" : "sslQuorum = true"}
   ssl.quorum.keyStore.location = secret("file:${file}")
   ssl.quorum.trustStore.location = file("ca.pem")
   ${more}
@@ -127,6 +127,15 @@ masters on zk* {
     ["${node.name}.pem", "ocsp", [expect.stringMatching(/^warning: .* names no OCSP responder/)]],
   ])("%s with ssl.quorum.%s", (file, option, expected) => {
     expect(found(file, "3.8.0", `ssl.quorum.${option} = true`)).toEqual(expected);
+  });
+
+  test.each([
+    ["answered.pem", "ssl.quorum.crl = true"],
+    ["answered.pem", "ssl.quorum.crl = true  admin.forceHttps = true"],
+    ["strange.pem", ""],
+    ["zk2.pem", ""],
+  ])("nobody rejects %s while servers don't use TLS: %s", (file, more) => {
+    expect(found(file, "3.8.0", `sslQuorum = false  ${more}`).filter((each) => each.startsWith("error"))).toEqual([]);
   });
 
   test("nobody asks whether a certificate in the trust store is revoked", () => {

@@ -1,6 +1,6 @@
 // certificate-rejected: a certificate that others don't accept, or won't accept for much longer.
 import { formatList } from "../diagnostics/wording.ts";
-import type { Node } from "../model/cluster.ts";
+import { settingOf, type Member, type Node } from "../model/cluster.ts";
 import { nodeNames } from "../model/role-title.ts";
 import type { Certificate } from "../../support/pem.ts";
 import {
@@ -15,6 +15,7 @@ import { flawOf } from "./certificate-unusable.ts";
 import { declareCertificateCheck } from "./check.ts";
 import { exampleAuthority, exampleKeyStore } from "./example-certificate.ts";
 import { meets } from "../model/conditions.ts";
+import { isIneffective } from "../model/option-relations.ts";
 
 const day = 24 * 60 * 60 * 1000;
 
@@ -44,6 +45,7 @@ ensemble main on m[1..3] {
     yield* judgeCertificates(role, reader, function* (file) {
       const [own, ...others] = file.pem.certificates;
       if (own === undefined || file.facts.keys === undefined || flawOf(file) !== undefined) return;
+      if (isIneffective(file.setting, file.member)) return;
       yield* datesOf(own, reader.now, "the certificate for");
       for (const other of others) yield* datesOf(other, reader.now, "the certificate of an authority for");
       yield* addressProblems(own, file);
@@ -138,8 +140,8 @@ function* trustProblems({ facts, member, pem, beside }: CertificateFile): Genera
 function* revocationProblems(own: Certificate, { facts, member, beside }: CertificateFile): Generator<Problem> {
   if (facts.revocation === undefined || facts.authorities === undefined) return;
   const { lists, responders } = facts.revocation;
-  const asksResponders = meets(member, { option: responders, is: "true" }) === true;
-  if (!asksResponders && meets(member, { option: lists, is: "true" }) !== true) return;
+  const asksResponders = isOn(member, responders);
+  if (!asksResponders && !isOn(member, lists)) return;
   if (namesRevocationList(own) || (asksResponders && namesResponder(own))) return;
   const authorities = beside(member, facts.authorities)?.certificates;
   if (authorities === undefined || authorities.some((each) => each.fingerprint256 === own.fingerprint256)) return;
@@ -158,6 +160,12 @@ function* revocationProblems(own: Certificate, { facts, member, beside }: Certif
       message: `names no revocation list, which the others need with \`${lists}\``,
       help: "create one with `crlDistributionPoints = URI:…`",
     };
+}
+
+function isOn(member: Member, option: string): boolean {
+  const setting = settingOf(member, option);
+  if (setting !== undefined && isIneffective(setting, member)) return false;
+  return meets(member, { option, is: "true" }) === true;
 }
 
 /** The object identifier 2.5.29.31, of an extension that Node.js doesn't read. */

@@ -17,6 +17,7 @@ import { settingSpan, spanKey } from "../model/spans.ts";
 export interface CertificateFile {
   readonly facts: CertificateFacts;
   readonly member: Member;
+  readonly setting: Setting;
   readonly pem: Pem;
   /** What another option of a member has in the same way; undefined if mesosc doesn't have the file. */
   readonly beside: (member: Member, option: string) => Pem | undefined;
@@ -49,7 +50,7 @@ export function* judgeCertificates(
       // Several options can have the same file from a `let`.
       const span = setting.origin.kind === "written" ? setting.origin.span : settingSpan(setting, role);
       const path = setting.value.kind === "content" ? setting.value.file : undefined;
-      for (const problem of whileKnown(() => judge({ facts, member, pem, beside })))
+      for (const problem of whileKnown(() => judge({ facts, member, setting, pem, beside })))
         problems.push({ ...problem, span, path, node: member.node.name });
     }
   }
