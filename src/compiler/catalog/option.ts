@@ -209,6 +209,31 @@ export interface LoginFacts {
   readonly modules: readonly (Conditional & { readonly name: Text })[];
 }
 
+export interface Note extends Era {
+  readonly text: Text;
+  readonly sources?: Sources;
+}
+
+export interface TypeChange extends Partial<TypeFacts> {
+  readonly since: Release;
+}
+
+export interface Alias extends Era {
+  readonly name: Text;
+  readonly deprecated?: boolean;
+}
+
+export interface BooleanForm {
+  readonly since?: Release;
+  readonly form: "value" | "flag" | "toggle";
+  readonly off?: Text;
+}
+
+export interface TextFormat {
+  readonly since?: Release;
+  readonly format: Text;
+}
+
 /** An option as declared in targets/<target>/options/*.json, with its data for all releases. */
 export interface OptionFacts extends Era, TypeFacts {
   /** A name that ends in `.N` stands for all keys with any word in that place (`authProvider.1`). */
@@ -216,7 +241,7 @@ export interface OptionFacts extends Era, TypeFacts {
   /** One line. */
   readonly summary?: Text;
   /** Advice for operators. */
-  readonly notes?: NonEmpty<Era & { readonly text: Text; readonly sources?: Sources }>;
+  readonly notes?: NonEmpty<Note>;
   /** Replaces `values` if the allowed words depend on the release. */
   readonly words?: NonEmpty<WordFacts>;
   readonly detours?: NonEmpty<Detour>;
@@ -226,7 +251,7 @@ export interface OptionFacts extends Era, TypeFacts {
    */
   readonly default?: NonEmpty<DefaultFacts>;
   /** Changes to the type since a release, oldest first. */
-  readonly types?: NonEmpty<{ readonly since: Release } & Partial<TypeFacts>>;
+  readonly types?: NonEmpty<TypeChange>;
   /**
    * The releases that do not start without this option, or true for all.
    * @expects true, or an object with "since" or "until"
@@ -250,7 +275,7 @@ export interface OptionFacts extends Era, TypeFacts {
   readonly deprecated?: Era & { readonly use?: OptionName; readonly note?: Text };
   /** Set for options that operators must not set, because mesosc does or because the service would not run. */
   readonly managed?: Era & ManagedFacts;
-  readonly aliases?: NonEmpty<{ readonly name: Text; readonly deprecated?: boolean } & Era>;
+  readonly aliases?: NonEmpty<Alias>;
   /** Names of the same option in other releases. */
   readonly renamedFrom?: OptionName;
   readonly renamedTo?: OptionName;
@@ -263,16 +288,12 @@ export interface OptionFacts extends Era, TypeFacts {
   /** A value for which the program gets no option at all. */
   readonly omittedIf?: Text;
   /** How a boolean is passed: `value`: `--x=false`; `flag`: `--x`, cannot be disabled; `toggle`: `--x` or `--<off>`. */
-  readonly form?: NonEmpty<{
-    readonly since?: Release;
-    readonly form: "value" | "flag" | "toggle";
-    readonly off?: Text;
-  }>;
+  readonly form?: NonEmpty<BooleanForm>;
   /**
    * The syntax that a release accepts for structured text, oldest first. Credentials: `text` or `json`. Attributes:
    * `one-colon`, `colons` or `finite`.
    */
-  readonly formats?: NonEmpty<{ readonly since?: Release; readonly format: Text }>;
+  readonly formats?: NonEmpty<TextFormat>;
   /** Whether the value is or contains a secret. */
   readonly sensitive?: boolean;
   /** For paths: the option names a file, whose content can be given with `file(…)` or `secret(…)`. */

@@ -182,6 +182,16 @@ export interface Transport {
   readonly alters?: Distinct<Alteration>;
 }
 
+export interface Prefix {
+  readonly since?: Release;
+  /**
+   * @pattern ^/
+   * @expects an absolute path such as "/opt/zookeeper-{release}"
+   * @refersTo placeholders
+   */
+  readonly path: string;
+}
+
 /** The files and the service of one instance of a program. */
 export interface InstanceLayout {
   readonly files: readonly FileFacts[];
@@ -208,15 +218,7 @@ export interface InstanceLayout {
   readonly packagedVariables?: Distinct<Line>;
   readonly reservedVariables?: readonly ReservedVariable[];
   /** Where a tarball is unpacked unless the cluster file sets `prefix`, oldest first. */
-  readonly prefix?: NonEmpty<{
-    readonly since?: Release;
-    /**
-     * @pattern ^/
-     * @expects an absolute path such as "/opt/zookeeper-{release}"
-     * @refersTo placeholders
-     */
-    readonly path: string;
-  }>;
+  readonly prefix?: NonEmpty<Prefix>;
   /** Programs in the directory where somebody built them, and where `make install` would put them. */
   readonly build?: { readonly programs: NonEmpty<LineWithPlaceholders>; readonly installedIn: Line };
 }
