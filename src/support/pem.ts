@@ -1,6 +1,6 @@
 // Certificates and private keys, as the library of Node.js reads them.
 import type * as Crypto from "node:crypto";
-import { createRequire } from "node:module";
+import { nodeModule } from "./node-module.ts";
 import { reveal, type Text } from "./secret.ts";
 import { tryTo } from "./try-to.ts";
 
@@ -48,7 +48,7 @@ export interface PemReader {
 
 /** Most clusters have no certificates, and loading this takes a twentieth of a short command's time. */
 function loadCrypto(): typeof Crypto {
-  return createRequire(`${import.meta.dirname}/`)("node:crypto") as typeof Crypto;
+  return nodeModule("node:crypto") as typeof Crypto;
 }
 
 /** The object identifier 1.2.840.113549.1.5.13. */

@@ -1,7 +1,7 @@
 // Notices files with secrets that the next `git add` would put into a repository.
 import type * as ChildProcess from "node:child_process";
-import { createRequire } from "node:module";
 import { visible } from "../../compiler/diagnostics/visible.ts";
+import { nodeModule } from "../../support/node-module.ts";
 
 /**
  * A line for the user if Git neither ignores nor tracks one of the files, and otherwise nothing: people who track them have decided.
@@ -10,7 +10,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 export function unignoredSecretsNote(directory: string, secrets: readonly string[], shown = directory): string {
   if (secrets.length === 0) return "";
   // Only now, because it brings Node's network modules along.
-  const { spawnSync } = createRequire(`${import.meta.dirname}/`)("node:child_process") as typeof ChildProcess;
+  const { spawnSync } = nodeModule("node:child_process") as typeof ChildProcess;
   const { status, stdout } = spawnSync("git", ["-C", directory, "ls-files", "-z", "--others", "--exclude-standard"], {
     encoding: "utf8",
     maxBuffer: Infinity,
