@@ -28,10 +28,17 @@ export async function visit(server: ChildProcess): Promise<Visit> {
     });
     server.once("exit", () => failed(new Error(`${server.spawnargs.join(" ")} ended without an address`)));
   });
-  // As root, Chromium starts only without its sandbox. Without a graphics card, it would simulate one.
   const browser = await chromium.launch({
     executablePath: program ?? "",
-    args: ["--no-sandbox", "--disable-gpu", "--disable-software-rasterizer"],
+    args: [
+      // As root, Chromium starts only without its sandbox.
+      "--no-sandbox",
+      // Without a graphics card, it would simulate one.
+      "--disable-gpu",
+      "--disable-software-rasterizer",
+      // A page closes before optimized code has paid for its compilation.
+      "--js-flags=--no-turbofan --no-maglev",
+    ],
     timeout: patience,
   });
   return {

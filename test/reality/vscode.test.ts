@@ -1,6 +1,6 @@
 // Does the packaged extension work in VS Code? `npm run vscode` installs it. With SCREENSHOTS=FOLDER, each test leaves a picture.
 import { execFileSync, spawn } from "node:child_process";
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { errors, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
@@ -31,7 +31,7 @@ const settings = {
   "editor.minimap.enabled": false,
   // Editors close without a question.
   "files.autoSave": "onFocusChange",
-  "git.enabled": false,
+  "remote.autoForwardPorts": false,
   "workbench.reduceMotion": "on",
   "extensions.autoCheckUpdates": false,
   "extensions.ignoreRecommendations": true,
@@ -43,6 +43,7 @@ const settings = {
 describe.skipIf(!isThere)("VS Code", () => {
   let server: Visit;
   let page: Page;
+  let folder: string;
   const removals: (() => void)[] = [];
 
   beforeAll(async () => {
@@ -51,37 +52,43 @@ describe.skipIf(!isThere)("VS Code", () => {
     // Otherwise it writes to the home folder.
     const env = { ...process.env, XDG_CONFIG_HOME: join(own, "config"), XDG_DATA_HOME: join(own, "share") };
     const start = [program, "--user-data-dir", join(own, "data"), "--extensions-dir", join(own, "extensions")];
+    // Without the ninety extensions that it comes with, it starts in half the time.
+    start.push(
+      "--builtin-extensions-dir",
+      temporaryFolder({}, (remove) => removals.push(remove)),
+    );
     execFileSync(process.execPath, [...start, "--install-extension", join(own, "mesosc.vsix")], { env, stdio: "pipe" });
     const serving = "--bind-addr 127.0.0.1:0 --auth none --disable-workspace-trust --disable-update-check".split(" ");
     const serve = () =>
       visit(spawn(process.execPath, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
     // It ends if its own child process takes more than ten seconds to start.
     server = await vi.waitFor(serve, { timeout: patience, interval: 1000 });
-    await openFolder(temporaryFolder(clusters, (remove) => removals.push(remove)));
-    await item("error.mesos").waitFor();
+    folder = temporaryFolder({}, (remove) => removals.push(remove));
+    cpSync(join(root, "docs/examples/nodes"), join(folder, "nodes"), { recursive: true });
+    page = await server.browser.newPage();
+    await page.setViewportSize({ width: 1400, height: 900 });
+    page.setDefaultTimeout(patience);
+    await page.goto(`${server.address}?folder=${folder}`);
+    await item("nodes").waitFor();
   });
   afterAll(async () => {
     await server.close();
     for (const remove of removals) remove();
   });
   afterEach(async ({ task }) => {
-    const folder = process.env["SCREENSHOTS"];
-    if (folder !== undefined) await page.screenshot({ path: join(folder, `${task.name}.png`) });
+    const pictures = process.env["SCREENSHOTS"];
+    if (pictures !== undefined) await page.screenshot({ path: join(pictures, `${task.name}.png`) });
   });
-
-  /** Opens a folder in a new window. */
-  async function openFolder(folder: string): Promise<void> {
-    page = await server.browser.newPage();
-    await page.setViewportSize({ width: 1400, height: 900 });
-    page.setDefaultTimeout(patience);
-    await page.goto(`${server.address}?folder=${folder}`);
-  }
 
   /** Opens a file as the only one. */
   async function openCluster(name: keyof typeof clusters): Promise<void> {
-    await until(item(name), () => runCommand("View: Show Explorer"));
-    const isEmpty = page.locator(".part.editor > .content.empty");
-    await until(isEmpty, () => runCommand("View: Close All Editors"));
+    await until(page.locator(".part.editor > .content.empty"), () => press("Escape", "Control+k", "Control+w"));
+    writeFileSync(join(folder, name), clusters[name]);
+    await until(page.locator(".explorer-folders-view"), () => press("Control+Shift+e"));
+    await until(item(name), async () => {
+      await page.locator(".explorer-folders-view").hover();
+      await page.locator("[aria-label='Refresh Explorer']").click();
+    });
     await until(page.getByRole("tab", { name }), () => item(name).dblclick());
     // The language server answers.
     await page.locator(".squiggly-info, .squiggly-warning, .squiggly-error").first().waitFor();
@@ -109,16 +116,31 @@ describe.skipIf(!isThere)("VS Code", () => {
     }
   }
 
+  async function press(...keys: readonly string[]): Promise<void> {
+    for (const key of keys) await page.keyboard.press(key);
+  }
+
   /** Clicks on an entry of a menu. VS Code ignores a click that ends while the menu still appears. */
   const choose = (entry: Locator) => entry.click({ delay: 500 });
 
   async function runCommand(title: string): Promise<void> {
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("F1");
+    await press("Escape", "F1");
     // Keys that come before the palette would go into the cluster file, and no later attempt could work.
     await page.locator(".quick-input-box input").fill(`>${title}`);
     await choose(page.getByRole("option", { name: title }).first());
   }
+
+  // The folder has no cluster file so far, so the extension has not started.
+  it("imports the files of a running cluster", async () => {
+    // The dialog suggests to save `cluster.mesos` in this folder.
+    await until(page.locator(".quick-input-list").getByText("nodes"), async () => {
+      await press("Escape");
+      await item("nodes").click({ button: "right" });
+      await choose(page.getByRole("menuitem", { name: "Import a Running Cluster" }));
+    });
+    await until(page.getByRole("tab", { name: "cluster.mesos" }), () => press("Enter"));
+    await line("masters on m*").waitFor();
+  });
 
   it("marks an error, explains it and fixes it", async () => {
     await openCluster("error.mesos");
@@ -127,13 +149,9 @@ describe.skipIf(!isThere)("VS Code", () => {
       await line("quorum").hover();
     });
     await line("quorum").click();
-    await page.keyboard.press("End");
-    await until(page.getByText("Change to `2`"), async () => {
-      await page.keyboard.press("Escape");
-      await page.keyboard.press("Control+.");
-    });
-    await page.keyboard.press("ArrowDown");
-    await page.keyboard.press("Enter");
+    await press("End");
+    await until(page.getByText("Change to `2`"), () => press("Escape", "Control+."));
+    await press("ArrowDown", "Enter");
     await line("quorum = 2").waitFor();
     await page.locator(".squiggly-error").waitFor({ state: "detached" });
   });
@@ -141,10 +159,9 @@ describe.skipIf(!isThere)("VS Code", () => {
   it("suggests common options first", async () => {
     await openCluster("options.mesos");
     await line("/var/lib/mesos").click();
-    await page.keyboard.press("End");
-    await page.keyboard.press("Enter");
+    await press("End", "Enter");
     const suggestions = page.locator(".suggest-widget .label-name");
-    await until(suggestions.getByText("acls"), () => page.keyboard.press("Control+Space"));
+    await until(suggestions.getByText("acls"), () => press("Control+Space"));
     expect((await suggestions.allInnerTexts()).slice(0, 4)).toEqual(["hostname", "ip", "port", "quorum"]);
   });
 
@@ -153,7 +170,7 @@ describe.skipIf(!isThere)("VS Code", () => {
     await until(item("quorum"), () => page.getByText("3 nodes, 11 files each").click());
     await until(page.getByText("a majority of 3 masters"), () => item("quorum").click());
     // The cursor is in the file.
-    await until(page.getByRole("tab", { name: "files.mesos" }).nth(1), () => page.keyboard.press("F12"));
+    await until(page.getByRole("tab", { name: "files.mesos" }).nth(1), () => press("F12"));
     await page.getByText("Ln 12, Col 12").waitFor();
   });
 
@@ -165,7 +182,7 @@ describe.skipIf(!isThere)("VS Code", () => {
     );
     await picture.getByText("any one of master1–3 may fail").first().waitFor();
     await line("node slave").click();
-    await page.keyboard.press("End");
+    await press("End");
     await page.keyboard.type("\nnode spare at 10.0.0.99");
     await picture.getByText("spare").first().waitFor();
   });
@@ -174,21 +191,5 @@ describe.skipIf(!isThere)("VS Code", () => {
     await openCluster("down.mesos");
     const answer = page.getByText("zookeeper on m1 doesn't work at 127.9.9.1:2181: connection refused");
     await until(answer, () => runCommand("Ask the Running Services"));
-  });
-
-  // In a folder without a cluster file, the extension has not started yet.
-  it("imports the files of a running cluster", async () => {
-    const folder = temporaryFolder();
-    cpSync(join(root, "docs/examples/nodes"), join(folder, "nodes"), { recursive: true });
-    await page.close();
-    await openFolder(folder);
-    // The dialog suggests to save `cluster.mesos` in this folder.
-    await until(page.locator(".quick-input-list").getByText("nodes"), async () => {
-      await page.keyboard.press("Escape");
-      await item("nodes").click({ button: "right" });
-      await choose(page.getByRole("menuitem", { name: "Import a Running Cluster" }));
-    });
-    await until(page.getByRole("tab", { name: "cluster.mesos" }), () => page.keyboard.press("Enter"));
-    await line("masters on m*").waitFor();
   });
 });
