@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../kit/folder.ts";
-import { quickStart } from "./boot/java.ts";
+import { quickJava } from "../kit/java.ts";
 import { runOverRoot } from "../kit/overlay.ts";
 import { needsProgram, needsRoot } from "../kit/real.ts";
 
@@ -14,7 +14,7 @@ pid=$(cat /zk.pid 2>/dev/null)
 runs() { [ -n "$pid" ] && kill -0 "$pid" 2>/dev/null; }
 case $2 in
   start)
-    setsid java ${quickStart} -Xmx128m -cp /etc/zookeeper/conf:/usr/share/java/zookeeper.jar \\
+    setsid java ${quickJava} -Xmx128m -cp /etc/zookeeper/conf:/usr/share/java/zookeeper.jar \\
       org.apache.zookeeper.server.quorum.QuorumPeerMain /etc/zookeeper/conf/zoo.cfg >/var/log/zookeeper.log 2>&1 </dev/null &
     echo $! >/zk.pid
     ;;
@@ -37,7 +37,7 @@ export PATH=/usr/local/sbin:$PATH
 rm -rf /var/lib/mesosc /srv
 # Another thread of the client prints the connection event, before or after the answer.
 answer() { grep -v '^WATCHER::\\|^WatchedEvent\\|^$' | tail -n 1; }
-client() { java ${quickStart} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | answer; }
+client() { java ${quickJava} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | answer; }
 roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^  /'; }
 where() { (cd /srv && find . -type f -name '*.*' ! -name '.*' -printf '%h %f\\n' | sed 's/\\.[^.]*$//' | sort -u); }
 `;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../kit/folder.ts";
+import { quickJava } from "../kit/java.ts";
 import { runOverRoot } from "../kit/overlay.ts";
 import { needs, needsProgram, needsRoot } from "../kit/real.ts";
 
@@ -15,6 +16,7 @@ const ask = `
 exec 2>&1
 rm -rf "$root/etc/zookeeper"
 cp -a "$1/." "$root"
+export JAVA_TOOL_OPTIONS="${quickJava}"
 unshare --net sleep 600 &
 server=$!
 unshare --net sleep 600 &

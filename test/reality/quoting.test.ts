@@ -6,6 +6,7 @@ import fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { canQuote, quote, type QuoteStyle } from "../../src/compiler/generate/quote.ts";
 import { runs } from "../kit/fuzz.ts";
+import { quickJava } from "../kit/java.ts";
 import { hostileTexts } from "../kit/hostile-text.ts";
 import { findProgram, needsProgram, run } from "../kit/real.ts";
 
@@ -125,6 +126,7 @@ describe.skipIf(!needsProgram("java"))("Java", () => {
     const asLines = properties.map((text, index) => `v${index}=${quote("properties", text)}\n`).join("");
     const asItems = xml.map((text) => `<v a="${quote("xml", text)}">${quote("xml", text)}</v>`).join("\n");
     const { stdout, stderr } = run("java", [
+      ...quickJava.split(" "),
       written("Read.java", readInJava),
       written("values.properties", asLines),
       written("values.xml", `<?xml version="1.0" encoding="UTF-8"?><all>${asItems}</all>`),

@@ -42,31 +42,28 @@ describe.skipIf(!canRun || newer === undefined).each([
   const folder = mkdtempSync(join(tmpdir(), "clients-"));
   let lab: Lab;
   beforeAll(async () => {
-    // Servers on one machine reach each other from any of its addresses.
-    const names = "127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,DNS:localhost";
-    certify(folder, { zk1: names, zk2: names, zk3: names, client: names });
+    const names = "127.0.0.1,DNS:localhost";
+    certify(folder, { zk1: names, client: names });
     writeFileSync(join(folder, "login.conf"), loginFile);
     lab = await openLab("10.76.0.254");
   });
   afterAll(closeLabs);
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  /** Starts the servers of a cluster. Returns what `client-config` prints for ZooKeeper's own client. */
+  /** An example with one server. How several of them talk to each other is in journey-ensemble.test.ts. */
+  function clusterOf(title: string): string {
+    return `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${exampleOf(title).replace("zk[1..3]", "zk1")}`;
+  }
+
+  function runOnNode(name: string, command: string) {
+    return lab.run("unshare", "--mount", "sh", "-c", onNode, "sh", join(folder, name, "zk1"), jars, command);
+  }
+
+  /** Starts the server of a cluster. Returns what `client-config` prints for ZooKeeper's own client. */
   async function start(name: string, text: string): Promise<string> {
     const compiled = await compile({ source: { text }, folder, environment });
     await compiled.write(name);
-    for (const { node } of compiled.nodes())
-      void lab.run(
-        "unshare",
-        "--mount",
-        "sh",
-        "-c",
-        onNode,
-        "sh",
-        join(folder, name, node),
-        jars,
-        `${serve} >"${folder}/${node}.log" 2>&1`,
-      );
+    void runOnNode(name, `${serve} >"${folder}/zk1.log" 2>&1`);
     writeFileSync(join(folder, "c.mesos"), text);
     return (await mesosc(["client-config", "c.mesos", "--for", "zkcli"], { folder, environment })).results;
   }
@@ -74,21 +71,11 @@ describe.skipIf(!canRun || newer === undefined).each([
   /** What a client prints for the root of ZooKeeper. */
   async function list(name: string, script: string): Promise<string> {
     const command = `cd "${folder}"; PATH=$PATH:/usr/share/zookeeper/bin; ${script.trim().replace("zkCli.sh", "zkCli.sh -timeout 9000")} ls /`;
-    const { stdout, stderr } = await lab.run(
-      "unshare",
-      "--mount",
-      "sh",
-      "-c",
-      onNode,
-      "sh",
-      join(folder, name, "zk1"),
-      jars,
-      command,
-    );
+    const { stdout, stderr } = await runOnNode(name, command);
     return stdout + stderr;
   }
 
-  /** Waits until the first server serves clients. `connect` passes a question on to it, at less cost than a client in Java. */
+  /** Waits until the server serves clients. `connect` passes a question on to it, at less cost than a client in Java. */
   async function serving(connect: string): Promise<void> {
     const look = async () => {
       const { stdout } = await lab.run("bash", "-c", `sleep 1; cd "${folder}"; echo srvr | { ${connect}; }`);
@@ -108,16 +95,13 @@ describe.skipIf(!canRun || newer === undefined).each([
   }
 
   it("lets in clients with a password", async () => {
-    const text = `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${exampleOf("Logins").replace("zk[1..3]", "zk1")}`;
-    const script = await start("login", text);
+    const script = await start("login", clusterOf("Logins"));
     await serving("exec 3<>/dev/tcp/127.0.0.1/2181; cat >&3; cat <&3");
     await expectOnly("login", script, "-Djava.security.auth.login.config=login.conf");
   });
 
   it("lets in clients with a certificate", async () => {
-    const own = '{\n  secureClientPortAddress = "${node.address}"\n';
-    const text = `cluster c { os = ${os} }\nnode zk[1..3] at 127.0.0.[1..3]\n${exampleOf("TLS").replace("{\n", own)}`;
-    const script = await start("tls", text);
+    const script = await start("tls", clusterOf("TLS"));
     await serving("openssl s_client -quiet -connect 127.0.0.1:2281 -cert client.pem");
     await expectOnly("tls", script, "-Dzookeeper.ssl.keyStore.location=client.pem");
   });

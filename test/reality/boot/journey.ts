@@ -9,6 +9,7 @@ import { needsProgram } from "../../kit/real.ts";
 import { closeLabs, type Lab } from "./lab.ts";
 import { makeNodes, type Node } from "./node.ts";
 import { canBootZooKeeper } from "./prerequisites.ts";
+import { quickAnsible } from "./quick-ansible.ts";
 import { serveSsh } from "./ssh.ts";
 import type { Trees } from "./trees.ts";
 
@@ -46,7 +47,8 @@ export async function beginJourney<Name extends string>(
 ): Promise<Journey<Name>> {
   const nodes = await makeNodes(lab, trees, addresses);
   await Promise.all(Object.values<Node>(nodes).map((node) => node.boot()));
-  const environment = { ...ansible?.environment, ...(await serveSsh(folder, Object.values(nodes))) };
+  const login = await serveSsh(folder, Object.values(nodes));
+  const environment = { ...ansible?.environment, ...quickAnsible(folder), ...login };
   const session = { folder, enter: lab.enter, environment };
 
   function rollOut(text: string, options = "", prefix = ""): Promise<string> {

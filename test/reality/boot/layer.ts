@@ -3,7 +3,7 @@ import { chownSync, chmodSync, copyFileSync, existsSync, lchownSync, lstatSync, 
 import { readFileSync, readdirSync, readlinkSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { quickStart } from "./java.ts";
+import { quickJava } from "../../kit/java.ts";
 import type { Owned } from "./trees.ts";
 
 export interface LayerOptions {
@@ -52,7 +52,7 @@ export function fillLayer(layer: string, { tree, files, node, machineId, hosts }
   write("/etc/ssl/certs/ca-certificates.crt", "");
   // With this folder, the journal is persistent.
   write("/var/log/journal/.keep", "");
-  write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickStart}"\n`);
+  write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava}"\n`);
   write("/usr/local/bin/timeout", timeoutByLoad, 0o755);
   for (const unit of unitsOfTheMachine()) {
     const mask = join("/etc/systemd/system", unit);

@@ -1,6 +1,6 @@
 // Runs programs of the lab without blocking the test.
 import { spawn, type ChildProcess } from "node:child_process";
-import { quickStart } from "./java.ts";
+import { quickJava } from "../../kit/java.ts";
 import { patience } from "../../kit/patience.ts";
 import type { Ran } from "../../kit/real.ts";
 
@@ -9,7 +9,7 @@ const environment = {
   PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
   HOME: "/root",
   LANG: "C.UTF-8",
-  JAVA_TOOL_OPTIONS: quickStart,
+  JAVA_TOOL_OPTIONS: quickJava,
 };
 
 /** Runs a program without input. */

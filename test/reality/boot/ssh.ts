@@ -1,5 +1,5 @@
 // Lets Ansible log in to nodes over ssh.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { patience } from "../../kit/patience.ts";
 import { run } from "../../kit/real.ts";
@@ -25,11 +25,8 @@ export async function serveSsh(folder: string, nodes: readonly Node[]): Promise<
       if (status !== 0) throw new Error(`no sshd on ${node.name}: ${stderr}`);
     }),
   );
-  // Otherwise Ansible looks for results a thousand times a second. No variable sets this.
-  writeFileSync(join(folder, ".ansible.cfg"), "[defaults]\ninternal_poll_interval = 0.03\n");
   const options = { ControlMaster: "auto", ControlPersist: "300", UserKnownHostsFile: "/dev/null", LogLevel: "ERROR" };
   return {
-    HOME: folder,
     ANSIBLE_REMOTE_USER: "root",
     ANSIBLE_PRIVATE_KEY_FILE: key,
     ANSIBLE_HOST_KEY_CHECKING: "false",

@@ -52,7 +52,8 @@ export async function bundleDoubles(): Promise<Bundles> {
 /** Writes all programs, wrappers and libraries of a node, and replaces existing files. */
 export function layDoubles(bundles: Bundles, laying: Laying): void {
   const { tree, root, releases, packaging, java = "/usr/bin/java" } = laying;
-  const node = process.execPath;
+  // They mostly wait, so compilers and threads for garbage cost more than they save.
+  const node = `${process.execPath} --no-opt --single-threaded`;
   const put = (path: string, text: string, mode = 0o644): void => {
     mkdirSync(dirname(tree + path), { recursive: true });
     writeFileSync(tree + path, text);
