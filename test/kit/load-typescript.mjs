@@ -1,22 +1,18 @@
-// With `--import`, lets Node load TypeScript. Unlike tsx, it adds nothing to the code: tsx sets the name of each closure as it is made.
+// With `--import`, lets Node load the sources, as strip-types.ts has left them for this run.
 import { readFileSync } from "node:fs";
 import { register } from "node:module";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isMainThread } from "node:worker_threads";
+
+const root = join(import.meta.dirname, "../..");
 
 // Node loads this file again in a thread of its own, and calls `load` there.
 if (isMainThread) register(import.meta.url);
 
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!url.endsWith(".ts")) return nextLoad(url, context);
-  const { transform } = await import("esbuild");
-  const sourcefile = fileURLToPath(url);
-  const { code } = await transform(readFileSync(sourcefile, "utf8"), {
-    loader: "ts",
-    sourcefile,
-    sourcemap: "inline",
-    sourcesContent: false,
-    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
-  });
-  return { format: "module", source: code, shortCircuit: true };
+  const path = relative(root, fileURLToPath(url)).replace(/\.ts$/, ".js");
+  const source = readFileSync(join(process.env.MESOSC_STRIPPED, path), "utf8");
+  return { format: "module", source, shortCircuit: true };
 }

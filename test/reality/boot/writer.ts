@@ -30,7 +30,7 @@ const write = () => client.create("/written-", Buffer.from(""), CreateMode.PERSI
     if (last > 0) longest = Math.max(longest, Date.now() - last);
     last = Date.now();
   }
-  setTimeout(write, 250);
+  setTimeout(write, 500);
 });
 client.once("connected", write);
 client.connect();
