@@ -140,6 +140,10 @@ describe.skipIf(!isThere)("VS Code", () => {
     });
     await until(page.getByRole("tab", { name: "cluster.mesos" }), () => press("Enter"));
     await line("masters on m*").waitFor();
+    // The terminal with the report would hide lines that the other tests need.
+    const hide = page.getByRole("button", { name: "Hide Panel" });
+    await hide.click();
+    await hide.waitFor({ state: "hidden" });
   });
 
   it("marks an error, explains it and fixes it", async () => {
