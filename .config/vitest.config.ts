@@ -16,6 +16,7 @@ const long = [
   /\/vscode\.test/,
   /\/git-install\./,
   /\/test\/(reality|editors|whole|sources)/,
+  /\/(round-trip|every-value|simulation|hostile|record|built|ensembles)\.test/,
 ];
 
 class LongOnesFirst extends BaseSequencer {
