@@ -89,7 +89,7 @@ async function printOther(what, rounds, measure) {
 
 async function measureChecks() {
   const walkthrough = join(project, "fixtures/walkthrough/cluster.mesos");
-  await compare("check of the walkthrough", { rounds: 41, limit: 0.98 }, (build) =>
+  await compare("check of the walkthrough", { rounds: 101, limit: 0.98 }, (build) =>
     mesosc(build, "check", walkthrough),
   );
   await printOther("`node -e 0`", 21, () => run([process.execPath, "-e", "0"]));
@@ -101,11 +101,11 @@ async function measureChecks() {
 }
 
 async function measureEditor() {
-  for (const [racks, size] of [
-    [4, "1,000 lines in 5 files"],
-    [40, "10,000 lines in 41 files"],
+  for (const [racks, rounds, size] of [
+    [4, 5, "1,000 lines in 5 files"],
+    [40, 1, "10,000 lines in 41 files"],
   ]) {
-    await compare(`diagnostics after a keystroke, ${size}`, { rounds: 1, limit: 1 }, (build) =>
+    await compare(`diagnostics after a keystroke, ${size}`, { rounds, limit: 1 }, (build) =>
       measureKeystrokes(build.program, join(build.folder, `racks${racks}`), racks),
     );
   }
