@@ -135,7 +135,9 @@ describe.skipIf(!isThere).each([
 
   it("stop waits for a supervisor that is slow to exit", () => {
     const { script, call, pid } = box({ stopTimeoutSeconds: 600 });
-    writeFileSync(script, readFileSync(script, "utf8").replace("supervise\n    exit", "supervise; sleep 0.5; exit"));
+    const slow = readFileSync(script, "utf8").replace("supervise\n    exit", "supervise; sleep 0.5; exit");
+    expect(slow).toContain("sleep 0.5");
+    writeFileSync(script, slow);
     call("start");
     const supervisor = pid("pid");
     expect(call("stop")).toBe(0);
@@ -202,7 +204,8 @@ describe.skipIf(!isThere).each([
   });
 
   it.each(["process", "group"] as const)("stop ends the %s", async (ends) => {
-    const script = 'sleep 600 & echo "$!" >"$0"; wait';
+    // It would outlast the patience of the test.
+    const script = 'sleep 6000 & echo "$!" >"$0"; wait';
     const folder = mkdtempSync(join(tmpdir(), "mesosc-child-"));
     const { call } = box({ kill: ends, command: ["/bin/sh", "-c", script, join(folder, "child")] });
     call("start");
