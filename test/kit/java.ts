@@ -1,6 +1,6 @@
 // Java for programs that run for some seconds.
 
-/** Options for `java` that save half of a start of ZooKeeper. */
+/** Options for `java`: it compiles less and later, has no threads for garbage, counts nothing, and verifies no classes. */
 export const quickJava = [
   "-XX:TieredStopAtLevel=1",
   "-XX:CompileThresholdScaling=10",

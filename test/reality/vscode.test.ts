@@ -52,7 +52,7 @@ describe.skipIf(!isThere)("VS Code", () => {
     // Otherwise it writes to the home folder.
     const env = { ...process.env, XDG_CONFIG_HOME: join(own, "config"), XDG_DATA_HOME: join(own, "share") };
     const start = [program, "--user-data-dir", join(own, "data"), "--extensions-dir", join(own, "extensions")];
-    // Without the ninety extensions that it comes with, it starts in half the time.
+    // No test needs the extensions that it comes with, and they take time to start.
     start.push(
       "--builtin-extensions-dir",
       temporaryFolder({}, (remove) => removals.push(remove)),
