@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
-import { printProblems, printWriteSummary } from "../../src/surfaces/cli/write-summary.ts";
+import { printProblems } from "../../src/compiler/emit/problem.ts";
+import { printWriteSummary } from "../../src/surfaces/cli/write-summary.ts";
 
 test("a line a node and a total, in columns", () => {
   const nodes = [

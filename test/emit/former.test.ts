@@ -49,7 +49,7 @@ const none = { services: [], notCompared: [] };
 /** As the first release wrote it: without records. */
 function withoutRecords(out: string): void {
   const path = join(out, "mesosc.json");
-  writeFileSync(path, readFileSync(path, "utf8").replaceAll(/,"programs":\[.*?(?=,"tar":|,"files":)/g, ""));
+  writeFileSync(path, readFileSync(path, "utf8").replaceAll(/,"programs":\[.*?(?=,"tar":|,"files":\[)/g, ""));
 }
 
 describe.each([
@@ -105,6 +105,4 @@ test("the machines' own records count more than the last compile", async () => {
   };
   deployed("c");
   expect(changes(await formerIn(out)).services).toMatchObject([{ node: "m1", changes: [{ name: "resources" }] }]);
-  deployed("another");
-  expect(changes(await formerIn(out)), "those of another cluster").toEqual(none);
 });

@@ -54,7 +54,7 @@ test("describes files, links and secrets, the latter with a keyed digest", async
 
 test("lists services in the order in which they start", async () => {
   const out = join(temporaryFolder(), "out");
-  const service = (name: string) => ({ name }) as never;
+  const service = (name: string) => ({ name, switchedOff: [] }) as never;
   await writeTree(treesOf(nodeTree("m1", {}, { services: [service("zookeeper"), service("mesos-master")] })), out, {
     version,
   });
@@ -83,7 +83,7 @@ test.each(["", "{", "[]", "null", '{\n"mesosc":"1",\n"cluster":"c",\n"nodes":{\n
     const out = temporaryFolder();
     put(join(out, "mesosc.json"), text);
     expect(readManifest(out, out)).toMatchObject({ code: "output-damaged" });
-    expect(await formerCluster(out, targets)).toBeUndefined();
+    await expect(formerCluster(out, targets)).rejects.toThrow(/^output-damaged: \S+:\d+: /);
   },
 );
 
@@ -100,7 +100,7 @@ test("is reported if its end is missing", async () => {
   const { out, text } = await manifestOf({ "/a": "A\n" });
   for (let length = 0; length < text.length - 2; length += 3) {
     put(join(out, "mesosc.json"), text.slice(0, length));
-    await formerCluster(out, targets);
+    await expect(formerCluster(out, targets)).rejects.toThrow("output-damaged");
     const { problems } = await writeTree(trees({ m1: { "/a": "B\n" } }), out, { version });
     expect(problems.map(({ code }) => code)).toEqual(["output-damaged"]);
   }

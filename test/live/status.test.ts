@@ -357,6 +357,18 @@ test("what runs is saved, and what isn't known stays", async () => {
   expect(results).toContain("gc_delay 3days → 2days");
 });
 
+test("saving keeps the digest of the deployed files", async () => {
+  await startServices(cluster());
+  const folder = temporaryFolder({ "c.mesos": cluster() });
+  await mesosc(["compile", "c.mesos", "--format", "ansible"], { folder });
+  const line = readFileSync(join(folder, "out/a1/.services/records"), "utf8");
+  writeFileSync(join(folder, "out.deployed"), line);
+  await mesosc(["status", "c.mesos", "--save", "out"], { folder });
+  const saved = readFileSync(join(folder, "out.deployed"), "utf8");
+  expect(saved.split("\n").length).toBeGreaterThan(2);
+  expect(saved.match(/"files":"\w+"/g)).toEqual([/"files":"\w+"/.exec(line)?.[0]]);
+});
+
 test("scrape targets for Prometheus", async () => {
   const provider = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
   const text = `cluster c { os = debian12 }

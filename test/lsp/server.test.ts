@@ -508,6 +508,10 @@ test("the lens of the cluster shows the plan for what has changed since the last
   expect(await lens(), "the manifest knows what the files said").toMatchObject({
     title: "no changes since the last compile",
   });
+  writeFileSync(join(editor.folder, "compiled.deployed"), "\n<<<<<<< HEAD\n");
+  const damaged = await lens();
+  expect(damaged?.title).toMatch(/^error\[state-damaged\]: compiled.deployed:2: /);
+  expect(await editor.request("workspace/executeCommand", damaged)).toContain("= help: restore");
 });
 
 test("an editor that can't open documents gets no explanations and code lenses", async () => {

@@ -5,7 +5,8 @@ import { compare } from "../../src/compiler/record/compare.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import { printSettingName } from "../../src/compiler/record/setting-name.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
-import { readServiceLines, serviceLine, type DigestOf } from "../../src/compiler/record/stored.ts";
+import { deployedRecord, parseState } from "../../src/compiler/record/state-file.ts";
+import { serviceLine, type DigestOf } from "../../src/compiler/record/stored.ts";
 import { analysisOf } from "../kit/analyse.ts";
 import { corpusClusters } from "../kit/corpus.ts";
 import { targets } from "../kit/init.ts";
@@ -16,6 +17,12 @@ function stored({ cluster = "", nodes }: ClusterRecord): string {
   return nodes
     .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))
     .join("");
+}
+
+function readServiceLines(text: string, key: DigestOf | undefined): ClusterRecord | undefined {
+  const lines = parseState(text, key);
+  if ("kind" in lines) throw new Error(JSON.stringify(lines));
+  return deployedRecord(lines);
 }
 
 const programs = corpusClusters().map(({ name, checked }) => ({ name, record: recordOf(checked) }));
@@ -51,10 +58,4 @@ test.each<readonly [string, DigestOf | undefined, string]>([
   const names = [...changed, ...notCompared.map(({ name }) => name)];
   expect(new Set(names)).toEqual(new Set(["zk", "environment TOKEN"]));
   expect(services.length === 0 ? "not compared" : "changed").toBe(expected);
-});
-
-test("damaged lines are left out", () => {
-  const [first = "", ...rest] = stored(programs[0]?.record ?? { cluster: "", nodes: [] }).split("\n");
-  expect(readServiceLines([first.slice(0, 40), "{}", "[]", '{"node":"x","service":{}}'].join("\n"))).toBeUndefined();
-  expect(readServiceLines(["oops", ...rest].join("\n"))?.nodes.length).toBeGreaterThan(0);
 });

@@ -74,7 +74,8 @@ test.each(["master1", "slave1"])("the manifest says what %s runs, and what its f
     `${owner}:${group} for ${services.join(", ")}, from [${origin.join("; ")}]`,
   ]);
   const yaml = dump({ ...facts, files: Object.fromEntries(rows) as unknown }, { flowLevel: 3, lineWidth: -1 });
-  expectGolden(`walkthrough/manifest/${node}.txt`, yaml);
+  // The digests change with every template.
+  expectGolden(`walkthrough/manifest/${node}.txt`, yaml.replaceAll(/(?<=files: )[\da-f]{32}/g, "DIGEST"));
 });
 
 test("a master has the configuration and services of its programs", async () => {

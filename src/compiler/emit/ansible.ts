@@ -1,9 +1,11 @@
 // Writes an Ansible project: a directory for each node, with a program for each of its services, and the playbook.
 import type { ClusterTrees, NodeTree, Service, TreeFile } from "../generate/tree.ts";
+import type { FileDigests } from "../record/record.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { secretDigests, sha256 } from "./digest.ts";
 import { nodeEntry } from "./manifest.ts";
 import { contentOf, parentOf, type ClusterOutput, type Output } from "./output.ts";
+import { fileDigests, serviceFiles, switchedOff } from "./service-files.ts";
 import { packNode } from "./tar.ts";
 import { folderOf } from "./tree.ts";
 
@@ -26,8 +28,12 @@ export interface ServiceScript {
 export interface AnsibleParts {
   /** The files that belong to no node. */
   readonly playbook: readonly Output[];
-  /** By service. The last argument makes digests of secrets. */
-  readonly scripts: (node: string, digestOf: (text: string) => string) => ReadonlyMap<string, ServiceScript>;
+  /** By service. `digestOf` makes digests of secrets, and `files` go into the records. */
+  readonly scripts: (
+    node: string,
+    digestOf: (text: string) => string,
+    files?: FileDigests,
+  ) => ReadonlyMap<string, ServiceScript>;
   readonly rounds: (node: string) => readonly RoundFiles[];
   /** The configurations that the services of a node had before, a line of JSON for each. */
   readonly former: (node: string, digestOf: (text: string) => string) => readonly string[];
@@ -40,7 +46,7 @@ export function ansibleOutput(trees: ClusterTrees, { playbook, scripts, rounds, 
     async format(tree, digest) {
       const folder = `${tree.node}/.services`;
       const digestOf = secretDigests(digest);
-      const own = scripts(tree.node, digestOf);
+      const own = scripts(tree.node, digestOf, fileDigests(tree));
       const first = await Promise.all(
         rounds(tree.node).map((round, index) => roundOutputs(`${folder}/round${index + 1}`, round, digestOf)),
       );
@@ -72,7 +78,7 @@ async function roundOutputs(
 ): Promise<readonly Output[]> {
   const restarting = tree.services.filter(({ name }) => services.includes(name));
   if (restarting.length === 0) return [];
-  const own = scripts(tree.node, digestOf);
+  const own = scripts(tree.node, digestOf, fileDigests(tree));
   const programs = await Promise.all(restarting.map((service) => programFor(service, tree, folder, own)));
   const records = restarting.flatMap(({ name }) => own.get(name)?.record ?? []);
   return [...programs.map(({ output }) => output), linesFile(`${folder}/records`, records)];
@@ -90,19 +96,13 @@ async function programFor(
   scripts: ReadonlyMap<string, ServiceScript>,
 ): Promise<{ readonly output: Output; readonly digest: string }> {
   const { name } = service;
-  const needed = [name, ...switchedOff(tree, service)];
-  const files = tree.files.filter(({ services }) => services.some((each) => needed.includes(each)));
+  const files = serviceFiles(tree, service);
   const archive = await packService(tree, service, files);
   const script = contentOf({ content: scripts.get(name)?.text ?? "" });
   const secret = script.secret || files.some(({ content }) => content instanceof Secret);
   const content = Buffer.concat([Buffer.from(`${script.content}exit\n# The archive\n`), archive]);
   const path = `${folder}/${name}.sh`;
   return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, digest: sha256(archive) };
-}
-
-/** Other services of the package that the node must not run. */
-function switchedOff({ services }: NodeTree, service: Service): readonly string[] {
-  return service.switchedOff.filter((name) => services.every((running) => running.name !== name));
 }
 
 /** Two archives are equal exactly if their files are, so the playbook compares them. */

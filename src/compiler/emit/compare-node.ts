@@ -1,7 +1,7 @@
 // Compares the files of each node with those on disk, and finds out what would be lost by replacing them.
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import type { OptionFolder } from "../generate/tree.ts";
-import { writtenFiles, type Manifest, type WrittenFile } from "./manifest.ts";
+import { manifestDamage, writtenFiles, type Manifest, type WrittenFile } from "./manifest.ts";
 import {
   MANIFEST,
   parentOf,
@@ -12,7 +12,7 @@ import {
   type Output,
   type Digest,
 } from "./output.ts";
-import { damaged, edited, foreign, otherCluster, stray } from "./output-codes.ts";
+import { edited, foreign, otherCluster, stray } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { attempt, kindOf } from "./system.ts";
 
@@ -110,7 +110,7 @@ function compareFiles(
   const problems = new Map<string, OutputProblem>();
   if (record === undefined) {
     const what = `the entry for ${node === "" ? "common files" : node} is invalid`;
-    problems.set(MANIFEST, outputProblem(damaged, { path: `${old.shown}/${MANIFEST}`, what }));
+    problems.set(MANIFEST, manifestDamage(old.root, old.shown, { node, what }));
   }
   const replaced = new Set<string>();
   for (const [index, output] of outputs.entries()) {

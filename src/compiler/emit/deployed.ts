@@ -1,23 +1,70 @@
-// Writes the copy of what the machines have, beside the output directory. The playbook writes it as well.
-import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+// Reads and writes the state file, which is beside the output directory. The playbook writes it as well.
+import { mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
+import { lineOfOtherCluster, parseState, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
+import { decodeText } from "../text/decode.ts";
 import { createKey, digestWith, readKey, secretDigests } from "./digest.ts";
+import { stateDamaged, stateNewer, stateOtherCluster, stateUnreadable } from "./output-codes.ts";
 import { DEPLOYED, KEY } from "./output.ts";
+import { OutputError, outputProblem } from "./problem.ts";
+import { errnoOf, isThere, kindOf, systemReason } from "./system.ts";
 import { createFile, replaceFile } from "./whole-file.ts";
 
-/** `change` gets the text so far, "" if there is none, and returns the new one. */
-export function changeDeployed(directory: string, change: (text: string, digestOf: DigestOf) => string): void {
-  const copy = directory + DEPLOYED;
-  const known = readKey(directory);
+/** An output directory, which doesn't have to exist. */
+export interface OutputLocation {
+  readonly root: string;
+  /** Its name in messages, without a trailing slash. */
+  readonly shown: string;
+}
+
+/** Empty if there is no state file. Throws `OutputError` if there is one that can't be used. */
+export function readState({ root, shown }: OutputLocation, digestOf?: DigestOf): readonly StateLine[] {
+  const path = shown + DEPLOYED;
+  const parsed = parseState(stateText(root + DEPLOYED, path), digestOf);
+  if (!("kind" in parsed)) return parsed;
+  if (parsed.kind === "newer") throw new OutputError(outputProblem(stateNewer, { path, line: parsed.line }));
+  throw new OutputError(outputProblem(stateDamaged, { path, ...parsed }));
+}
+
+function stateText(file: string, path: string): string {
+  const unreadable = (reason: string): OutputError => new OutputError(outputProblem(stateUnreadable, { path, reason }));
+  try {
+    if (!isThere(file)) return "";
+    const status = statSync(file, { throwIfNoEntry: false });
+    if (status === undefined) throw unreadable("it is a broken symbolic link");
+    if (!status.isFile()) throw unreadable(`it is ${kindOf(status)}`);
+    return decodeText(readFileSync(file));
+  } catch (error) {
+    const errno = errnoOf(error);
+    throw errno === undefined ? error : unreadable(systemReason(errno));
+  }
+}
+
+/** Throws `OutputError`. A plan from the state of a different cluster would stop all of that cluster's services. */
+export function requireCluster(lines: readonly StateLine[], shown: string, cluster: string): void {
+  const other = lineOfOtherCluster(lines, cluster);
+  if (other === undefined) return;
+  const data = { path: shown + DEPLOYED, line: other.number, found: other.cluster ?? "", cluster };
+  throw new OutputError(outputProblem(stateOtherCluster, data));
+}
+
+/** `change` gets the current lines and returns the new text. A damaged file is never overwritten. */
+export function changeDeployed(
+  output: OutputLocation,
+  change: (lines: readonly StateLine[], digestOf: DigestOf) => string,
+): void {
+  const { root } = output;
+  const known = readKey(root);
   const key = known ?? createKey();
-  const text = change(existsSync(copy) ? readFileSync(copy, "utf8") : "", secretDigests(digestWith(key)));
-  mkdirSync(dirname(copy), { recursive: true });
+  const digestOf = secretDigests(digestWith(key));
+  const text = change(readState(output, digestOf), digestOf);
+  mkdirSync(dirname(root), { recursive: true });
   // The next compile needs the same key to compare the secrets.
   if (known === undefined && text.includes('{"secret":')) {
-    mkdirSync(directory, { recursive: true });
-    rmSync(`${directory}/${KEY}`, { force: true });
-    createFile(`${directory}/${KEY}`, key, 0o600);
+    mkdirSync(root, { recursive: true });
+    rmSync(`${root}/${KEY}`, { force: true });
+    createFile(`${root}/${KEY}`, key, 0o600);
   }
-  replaceFile(copy, text);
+  replaceFile(root + DEPLOYED, text);
 }

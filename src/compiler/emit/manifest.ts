@@ -6,8 +6,11 @@ import { memoize } from "../../support/memoize.ts";
 import { recordFormat, storedService } from "../record/stored.ts";
 import { Secret } from "../../support/secret.ts";
 import { looksLikeSettings } from "../settings/settings.ts";
-import { secretDigests, sha256 } from "./digest.ts";
-import { isObject, parseJson } from "../../support/json.ts";
+import { secretDigests } from "./digest.ts";
+import { isObject, JsonError, locateJson, parseJson } from "../../support/json.ts";
+import { describeUnparsable } from "../record/state-file.ts";
+import { decodeText, withoutMark } from "../text/decode.ts";
+import { contentDigest, fileDigests, octalMode, withFileDigests } from "./service-files.ts";
 import { contentOf, isSafeNode, isSafePath, MANIFEST, type Content, type Digest, type Output } from "./output.ts";
 import { damaged, newer, settings } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
@@ -76,7 +79,8 @@ export function nodeEntry(tree: NodeTree, digest: Digest, { archive, more }: Pac
   const files = tree.files.map((file) =>
     file.content instanceof Secret ? fileRecord(file, digest) : publicRecord(file),
   );
-  const programs = record.services.map((service) => storedService(service, secretDigests(digest)));
+  const records = withFileDigests(record, fileDigests(tree)).services;
+  const programs = records.map((service) => storedService(service, secretDigests(digest)));
   const rest = JSON.stringify({ ids, address, os, services, releases, fixed, programs, tar, more: packed }).slice(
     0,
     -1,
@@ -85,15 +89,14 @@ export function nodeEntry(tree: NodeTree, digest: Digest, { archive, more }: Pac
 }
 
 /** Nodes share files, whose digests need no key. */
-const publicRecord = memoize((file: TreeFile) => fileRecord(file, sha256));
+const publicRecord = memoize((file: TreeFile) => fileRecord(file, () => contentDigest(file)));
 
 function fileRecord(file: TreeFile, digest: Digest): string {
   const { path, kind, mode, owner, group, content, services, origins: origin } = file;
   if (kind === "link") return JSON.stringify({ path, kind, owner, group, target: content, services, origin });
-  const octal = mode.toString(8).padStart(4, "0");
   return JSON.stringify({
     path,
-    mode: octal,
+    mode: octalMode(mode),
     owner,
     group,
     ...digestRecord(contentOf(file), digest),
@@ -156,7 +159,7 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   if (!status.isFile()) return outputProblem(damaged, { path, what: `it is ${kindOf(status)}` });
   const opened = openLines(() => linesOf(file));
   if (opened !== undefined) return opened.format > recordFormat ? outputProblem(newer, { path }) : opened;
-  const text = readFileSync(file, "utf8");
+  const text = textOf(file);
   const format = Number(/^[^]{0,200}?"format":\s*(\d+)/.exec(text)?.[1] ?? 1);
   if (format > recordFormat) return outputProblem(newer, { path });
   const value = parseJson(text);
@@ -164,12 +167,45 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   // Someone may have formatted the file.
   const lines = layOut(value).split("\n");
   const laidOut = openLines(() => lines);
-  return laidOut === undefined ? notOurs(path) : { ...laidOut, header: "", format };
+  return laidOut === undefined ? manifestDamage(root, shown) : { ...laidOut, header: "", format };
 }
 
-function notOurs(path: string): OutputProblem {
-  return outputProblem(damaged, { path, what: "it is not a mesosc manifest" });
+function textOf(file: string): string {
+  return withoutMark(decodeText(readFileSync(file)));
 }
+
+/** Finds the line with the damage. `entry` is the node whose entry is invalid although it may be well-formed JSON. */
+export function manifestDamage(
+  root: string,
+  shown: string,
+  entry?: { readonly node: string; readonly what: string },
+): OutputProblem {
+  const text = textOf(`${root}/${MANIFEST}`);
+  const at = (offset: number, what: string): OutputProblem => {
+    const line = text.slice(0, offset).split("\n").length;
+    return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, line, what });
+  };
+  try {
+    const whole = locateJson(text, maxDepth);
+    const nodes = whole.kind === "map" ? whole.entries.find(({ key }) => key === "nodes")?.value : undefined;
+    const seen = new Set<string>();
+    for (const { key, start, value } of nodes?.kind === "map" ? nodes.entries : []) {
+      if (key === entry?.node) return at(start, entry.what);
+      if (seen.has(key)) return at(start, `node ${key} is listed twice`);
+      if (value.kind !== "map" || !isSafeNode(key)) return at(start, `the entry for ${key} is invalid`);
+      seen.add(key);
+    }
+    return at(0, entry?.what ?? "it is not a mesosc manifest");
+  } catch (error) {
+    if (!(error instanceof JsonError)) throw error;
+    // If the file ends early, the damage is in its last line.
+    const offset = Math.max(0, Math.min(error.offset, text.trimEnd().length - 1));
+    const [line = ""] = text.slice(text.lastIndexOf("\n", offset) + 1).split("\n", 1);
+    return at(offset, describeUnparsable(line));
+  }
+}
+
+const maxDepth = 32;
 
 /** The whole manifest. */
 export function readManifest(root: string, shown: string): Manifest | OutputProblem | undefined {
@@ -177,7 +213,7 @@ export function readManifest(root: string, shown: string): Manifest | OutputProb
   if (opened === undefined || "code" in opened) return opened;
   const entries = new Map<string, string>();
   for (const line of opened.lines()) {
-    if (line === undefined) return notOurs(`${shown}/${MANIFEST}`);
+    if (line === undefined) return manifestDamage(root, shown);
     entries.set(...line);
   }
   return { ...opened, entries };

@@ -1,5 +1,6 @@
 // Every problem with the output directory. Unlike diagnostics, they have no place in a cluster file.
 import type { OutputCode } from "./problem.ts";
+import { systemReason } from "./system.ts";
 
 export const busy: OutputCode<{ directory: string; pid: number; lock: string }> = {
   code: "output-busy",
@@ -11,15 +12,16 @@ The lock file contains the ID of the process that holds it. mesosc automatically
   help: ({ pid, lock }) => `wait for it to finish and try again; if process ${pid} is not mesosc, remove ${lock}`,
 };
 
-export const damaged: OutputCode<{ path: string; what: string }> = {
+export const damaged: OutputCode<{ path: string; line?: number; what: string }> = {
   code: "output-damaged",
   title: "unreadable manifest",
   why: `The manifest, mesosc.json, lists the files that mesosc wrote to the output directory, with a digest of each. Without it, mesosc cannot tell its own files from yours and does not know what it may overwrite or delete.
 
 If the directory is in a Git repository, the usual cause is a merge conflict that left conflict markers in mesosc.json.`,
-  message: ({ path, what }) => `${path} is damaged: ${what}`,
+  message: ({ path, line, what }) =>
+    line === undefined ? `${path} is damaged: ${what}` : `${path}:${line}: the manifest is damaged: ${what}`,
   help: ({ path }) =>
-    `restore ${path}, or use --force to overwrite conflicting files, including those that mesosc did not create`,
+    `restore ${path}, or compile with --force to overwrite conflicting files, including those that mesosc did not create`,
 };
 
 export const edited: OutputCode<{ path: string; fate: "overwritten" | "deleted" }> = {
@@ -106,6 +108,46 @@ export const settings: OutputCode<{ path: string }> = {
   help: () => "use a separate output directory: -o out/",
 };
 
+export const stateDamaged: OutputCode<{ path: string; line: number; reason: string }> = {
+  code: "state-damaged",
+  title: "damaged state file",
+  why: `The state file, such as out.deployed, records which services are deployed on each host, with one line of JSON for each service. A plan made from part of the file would treat running servers as new, or miss servers that have to be stopped. mesosc therefore rejects the whole file, even with --force.
+
+The usual cause is a merge conflict. Keep the side of the more recent rollout; a mixture of both sides describes a cluster that never existed.
+
+If there is no intact version, delete the file, compile with --format ansible, and run the playbook with --check, which writes the file again from the hosts. Hosts that are no longer in the cluster file may be missing from the new file.`,
+  message: ({ path, line, reason }) => `${path}:${line}: the state file is damaged: ${reason}`,
+  help: ({ path }) =>
+    `restore the version of ${path} that the last rollout wrote; \`mesosc explain state-damaged\` describes how to rebuild it`,
+};
+
+export const stateNewer: OutputCode<{ path: string; line: number }> = {
+  code: "state-newer",
+  title: "state file of a newer mesosc",
+  why: `A line of the state file, such as out.deployed, has a format that this version of mesosc can't read. Without that line, a plan would treat a running service as new. This happens when the members of a team, or a pipeline, use different versions of mesosc.`,
+  message: ({ path, line }) => `${path}:${line}: the line was written by a newer mesosc`,
+  help: () => "update mesosc",
+};
+
+export const stateOtherCluster: OutputCode<{ path: string; line: number; found: string; cluster: string }> = {
+  code: "state-other-cluster",
+  title: "state file of another cluster",
+  why: `Each line of the state file, such as out.deployed, names the cluster that the service belongs to. A plan made from the state of a different cluster would stop that cluster's services. Ignoring the file is not safe either: if the cluster was renamed, its running servers would be treated as new.
+
+Give each cluster its own output directory; the state file is named after that directory. After renaming a cluster, compile with --force, which uses the state file despite the name, and run the playbook with -e adopt=all, which updates the name.`,
+  message: ({ path, line, found, cluster }) => `${path}:${line}: the state belongs to cluster ${found}, not ${cluster}`,
+  help: () =>
+    "use a separate output directory for each cluster; if you renamed the cluster, compile with --force and roll out with -e adopt=all",
+};
+
+export const stateUnreadable: OutputCode<{ path: string; reason: string }> = {
+  code: "state-unreadable",
+  title: "unreadable state file",
+  why: `The state file, such as out.deployed, exists but can't be read. Without it, a plan would treat running servers as new, so mesosc stops. A common cause is a playbook run by a different user.`,
+  message: ({ path, reason }) => `cannot read the state file ${path}: ${reason}`,
+  help: ({ path }) => `make ${path} a file that you can read`,
+};
+
 export const stray: OutputCode<{ path: string }> = {
   code: "output-stray",
   title: "unexpected file in options directory",
@@ -114,30 +156,12 @@ export const stray: OutputCode<{ path: string }> = {
   help: () => "move it, or use --force to delete it; set options in the .mesos file instead",
 };
 
-const REASONS: Readonly<Record<string, string>> = {
-  EACCES: "permission denied",
-  EBUSY: "it is in use, for example as a mount point",
-  EDQUOT: "the disk quota is exceeded",
-  EIO: "input/output error",
-  EISDIR: "it is a directory",
-  ELOOP: "it contains a symbolic link",
-  EMFILE: "too many open files",
-  ENAMETOOLONG: "the name is too long for this file system",
-  ENOENT: "it no longer exists",
-  ENOSPC: "the disk is full",
-  ENOTDIR: "part of the path is not a directory",
-  EPERM: "operation not permitted",
-  EROFS: "the file system is read-only",
-  ESTALE: "another process replaced it in the meantime",
-  EXDEV: "it is on another file system",
-};
-
 export const unwritable: OutputCode<{ path: string; directory: string; errno: string }> = {
   code: "output-unwritable",
   title: "cannot write output",
   why: `The disk may be full, the file system read-only, a permission missing or a name too long. mesosc creates the new files next to the old ones and replaces the old ones only when everything is complete. The previous output is therefore unchanged, and the partial new files have been removed.
 
 This needs disk space only for the files that change.`,
-  message: ({ path, errno }) => `cannot write ${path}: ${REASONS[errno] ?? "system error"} (${errno})`,
+  message: ({ path, errno }) => `cannot write ${path}: ${systemReason(errno)}`,
   help: ({ directory }) => `${directory} is unchanged; fix the problem and try again`,
 };

@@ -1,4 +1,6 @@
 // Problems with the output directory. Unlike diagnostics, they have no place in a cluster file.
+import type { Palette } from "../diagnostics/palette.ts";
+import { visible } from "../diagnostics/visible.ts";
 
 /** The declaration of a problem. */
 export interface OutputCode<Data> {
@@ -23,4 +25,28 @@ export interface OutputProblem {
 /** Creates a problem from its code and data. */
 export function outputProblem<Data>(code: OutputCode<Data>, data: Data): OutputProblem {
   return { code: code.code, message: code.message(data), help: code.help?.(data) };
+}
+
+/** Ends a command that can't use the manifest or the state file. */
+export class OutputError extends Error {
+  readonly problem: OutputProblem;
+
+  constructor(problem: OutputProblem) {
+    super(`${problem.code}: ${problem.message}`);
+    this.problem = problem;
+  }
+}
+
+/** Prints problems with the output folder like diagnostics. */
+export function printProblems(problems: readonly OutputProblem[], palette: Palette): string {
+  return problems
+    .map(({ code, message, help }) => {
+      const head = `${palette.error(`error[${code}]`)}${palette.strong(`: ${visible(message)}`)}\n`;
+      const lines =
+        help === undefined
+          ? []
+          : help.split("\n").map((line, index) => `${index === 0 ? " = help:" : "        "} ${visible(line)}\n`);
+      return head + lines.join("");
+    })
+    .join("\n");
 }

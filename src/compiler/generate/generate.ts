@@ -125,5 +125,6 @@ function write(draft: Draft): TreeFile {
   if (!quoter.hasSecret) return file;
   // Only the program may read a secret: 0644 becomes 0600, and 0755 becomes 0700.
   const readers = secretOwner === undefined ? {} : { owner: secretOwner, group: secretOwner };
-  return { ...file, ...readers, mode: mode & 0o700, content: new Secret(content) };
+  const redacted = draft.write(new Quoter(reader, "redacted"));
+  return { ...file, ...readers, mode: mode & 0o700, content: new Secret(content), redacted };
 }

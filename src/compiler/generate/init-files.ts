@@ -5,6 +5,7 @@ import { isOnCommandLine } from "../model/secret-settings.ts";
 import type { FileFacts } from "../targets/target.ts";
 import { render } from "../targets/render.ts";
 import { draftWithout, type Draft } from "./program-files.ts";
+import { redact } from "./quoter.ts";
 import { orderDigits, serviceView } from "./service-view.ts";
 import type { Service } from "./tree.ts";
 
@@ -31,9 +32,9 @@ export function initFiles(member: Member, service: Service, part: "files" | "swi
           if (layout !== undefined && isOnCommandLine({ member, layout }, setting)) quoter.addOrigin(setting.origin);
         // A template without a reader contains no values.
         if (service.secret && reader !== undefined) quoter.addUnmarkedSecret();
-        return template === undefined
-          ? ""
-          : render(template, serviceView(service, platform, reader ?? "plain", position));
+        if (template === undefined) return "";
+        const shown = quoter.isRedacting ? withoutSecrets(service) : service;
+        return render(template, serviceView(shown, platform, reader ?? "plain", position));
       },
       ...draftWithout(facts, member, service.name, fill),
     };
@@ -43,4 +44,9 @@ export function initFiles(member: Member, service: Service, part: "files" | "swi
   return (init.flavours[initFlavour]?.[part] ?? [])
     .filter(({ when }) => when === undefined || Object.hasOwn(platform.inits, when))
     .map(draft);
+}
+
+function withoutSecrets(service: Service): Service {
+  const environment = service.environment.map(({ name, value }) => ({ name, value: redact(value) }));
+  return { ...service, command: service.command.map(redact), environment };
 }

@@ -20,16 +20,21 @@ export class Quoter {
   hasUnmarkedSecret = false;
   readonly #reader: Reader;
   readonly #isMarking: boolean;
+  readonly isRedacting: boolean;
 
-  /** With "marked", each value is enclosed in characters that `readMarks` finds its origin by, and secrets are hidden. */
-  constructor(reader: Reader, marking: "marked" | "unmarked") {
+  /**
+   * With "marked", each value is enclosed in characters that `readMarks` finds its origin by, and secrets are hidden. With
+   * "redacted", the result doesn't depend on secrets at all, not even on their length.
+   */
+  constructor(reader: Reader, marking: "marked" | "unmarked" | "redacted") {
     this.#reader = reader;
     this.#isMarking = marking === "marked";
+    this.isRedacting = marking === "redacted";
   }
 
   quote({ text = "", origin, kind }: Quotable): string {
     if (text instanceof Secret) this.hasSecret = true;
-    const bare = revealOutline(text);
+    const bare = this.isRedacting ? redact(text) : revealOutline(text);
     const quoted = this.#reader === "json" && isJson(kind, bare) ? bare : quote(this.#reader, bare);
     // A secret keeps its number of lines, so that the others keep their numbers.
     const shown = this.#isMarking && text instanceof Secret ? quoted.replaceAll(/[^\n]+/g, "(secret)") : quoted;
@@ -48,6 +53,10 @@ export class Quoter {
     const index = this.origins.indexOf(origin);
     return index < 0 ? this.origins.push(origin) - 1 : index;
   }
+}
+
+export function redact(text: Text): string {
+  return text instanceof Secret ? "(secret)" : text;
 }
 
 /** Sizes and durations may have a unit (`30secs`). */

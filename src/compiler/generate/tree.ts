@@ -14,6 +14,8 @@ export interface TreeFile {
   readonly group: string;
   /** The text of a file, or the target of a link. It is a `Secret` if it contains one; only the owner can read the file then. */
   readonly content: Text;
+  /** If `content` is a `Secret`: the same text with a placeholder for each value that contains a secret. */
+  readonly redacted?: string;
   /** The services that need the file. */
   readonly services: readonly string[];
   /** Where the values in the file came from, in order of appearance without duplicates. Each is a single line. */

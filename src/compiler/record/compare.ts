@@ -23,6 +23,11 @@ export interface ServiceChange {
   readonly target: ProgramTarget;
   /** Empty for a service that is added or removed. */
   readonly changes: readonly Change[];
+  /**
+   * A reason for a restart other than `changes`: mesosc generates different files for the same settings, the files were edited on the
+   * host, or the deployed files weren't recorded.
+   */
+  readonly files?: "changed" | "drifted" | "unknown" | undefined;
   /** Its node: one that ran nothing before, one that runs nothing any more, or one that left and couldn't be reached. */
   readonly machine: "added" | "removed" | "unreached" | "kept";
 }
@@ -45,8 +50,18 @@ export interface Comparison {
 /** Gives all names and addresses of a machine the same name. */
 export type HostName = (host: string) => string;
 
-/** Leaves out programs that have no target. */
-export function compare(former: ClusterRecord, { nodes }: ClusterRecord, { programs }: Targets): Comparison {
+/** A service that is in both records. */
+export interface ServicePairing extends Pick<ServiceChange, "node" | "service" | "changes"> {
+  readonly former: ServiceRecord;
+}
+
+/** Leaves out programs that have no target. Without `compareFiles`, only settings are compared. */
+export function compare(
+  former: ClusterRecord,
+  { nodes }: ClusterRecord,
+  { programs }: Targets,
+  compareFiles?: (pairing: ServicePairing) => ServiceChange["files"],
+): Comparison {
   const formerNodes = withNewNames(former.nodes, nodes);
   // By address: a node that keeps its name can move to another one.
   const hosts = new Map([...formerNodes, ...nodes].map(({ name, address }) => [name, address ?? name]));
@@ -63,7 +78,9 @@ export function compare(former: ClusterRecord, { nodes }: ClusterRecord, { progr
         continue;
       }
       const { changes, unknown } = compareServices(formerService, service, target, hostName);
-      if (changes.length > 0) services.push({ node, kind, service, former: formerService, target, changes, machine });
+      const pairing = { node, service, former: formerService, changes };
+      const files = compareFiles?.(pairing);
+      if (changes.length > 0 || files !== undefined) services.push({ ...pairing, kind, target, files, machine });
       for (const { missing, ...setting } of unknown)
         notCompared.push({ node, service: service.name, name: printSettingName(setting, target), missing });
     }

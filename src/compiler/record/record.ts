@@ -45,7 +45,15 @@ export interface ServiceRecord {
   readonly environment: Readonly<Record<string, RecordText>>;
   /** The arguments of the JVM. */
   readonly jvm: readonly RecordText[];
+  /** A digest of its generated files without their secrets, or `driftedFiles`. Imported and earlier records lack it. */
+  readonly files?: string | undefined;
 }
+
+/** The playbook stores this instead of a digest if files were edited on the host. */
+export const driftedFiles = "drifted";
+
+/** The `files` of each service of a node, by the name of the service. */
+export type FileDigests = ReadonlyMap<string, string>;
 
 export type RecordText = Text | SecretDigest;
 

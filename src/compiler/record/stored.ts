@@ -1,6 +1,16 @@
 // Records as text: JSON in which a secret is a digest.
-import { isObject, parseJson } from "../../support/json.ts";
+import { isObject } from "../../support/json.ts";
 import { Secret, SecretDigest } from "../../support/secret.ts";
+import {
+  malformed,
+  optionalInteger,
+  optionalString,
+  readList,
+  readMap,
+  readString,
+  requiredObject,
+  requiredString,
+} from "./fields.ts";
 import type { ClusterRecord, NodeRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
 import { isList } from "./value.ts";
 
@@ -13,7 +23,7 @@ export const recordFormat = 2;
 /** What a machine keeps for one of its services: a line of JSON that starts with `{"node":"NAME",`. */
 export function serviceLine(
   cluster: string | undefined,
-  { name, address, os, unreached }: NodeRecord,
+  { name, address, os, unreached }: Omit<NodeRecord, "services">,
   service: ServiceRecord,
   digestOf: DigestOf,
 ): string {
@@ -26,28 +36,6 @@ export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: Digest
   return nodes
     .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))
     .join("");
-}
-
-/** The machines in a text of such lines. Damaged lines are left out; undefined if there are no others. */
-export function readServiceLines(text: string, digestOf?: DigestOf): ClusterRecord | undefined {
-  const nodes = new Map<string, NodeRecord & { readonly services: ServiceRecord[] }>();
-  let cluster: string | undefined;
-  for (const line of text.split("\n")) {
-    const value = parseJson(line);
-    if (!isObject(value) || Number(value["format"]) > recordFormat) continue;
-    const name = textIn(value, "node");
-    const service = readService(value["service"], digestOf);
-    if (name === undefined || service === undefined) continue;
-    const address = textIn(value, "address");
-    // Another machine can have taken the name of one that couldn't be reached.
-    const key = `${name} ${address ?? ""}`;
-    const unreached = textIn(value, "unreached");
-    const node = nodes.get(key) ?? { name, address, os: textIn(value, "os"), unreached, services: [] };
-    nodes.set(key, node);
-    node.services.push(service);
-    cluster ??= textIn(value, "cluster");
-  }
-  return nodes.size === 0 ? undefined : { cluster, nodes: [...nodes.values()] };
 }
 
 /** The service as plain JSON. */
@@ -80,68 +68,52 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     options: all(service.options),
     environment: all(service.environment),
     jvm: service.jvm.map(stored),
+    files: service.files,
   };
 }
 
-/** Undefined if it is none. Without `digestOf`, nobody can know whether a secret has changed. */
-export function readService(value: unknown, digestOf?: DigestOf): ServiceRecord | undefined {
-  if (!isObject(value)) return undefined;
-  const name = textIn(value, "name");
-  const program = textIn(value, "program");
-  if (name === undefined || program === undefined) return undefined;
-  const { id, limits, options, environment, jvm } = value;
+/** Throws `MalformedRecord`, and ignores unknown fields. Without `digestOf`, its secrets can't be compared. */
+export function readService(value: unknown, digestOf?: DigestOf): ServiceRecord {
+  const fields = requiredObject(value, "service");
+  const optional = (name: string): string | undefined => optionalString(fields[name], `service.${name}`);
+  const text = (each: unknown, field: string): RecordText => readText(each, field, digestOf);
+  const { name, program, id, limits = {}, options = {}, environment = {}, jvm = [] } = fields;
   return {
-    name,
-    program,
-    role: textIn(value, "role"),
-    instance: textIn(value, "instance"),
-    release: textIn(value, "release"),
-    packaging: textIn(value, "packaging"),
-    init: textIn(value, "init"),
-    user: textIn(value, "user"),
-    id: typeof id === "number" ? id : undefined,
-    switchedOff: textIn(value, "switchedOff"),
-    limits: readAll(limits, optionalText),
-    options: readAll(options, (each) => readValue(each, digestOf)),
-    environment: readAll(environment, (each) => readText(each, digestOf)),
-    jvm: Array.isArray(jvm) ? jvm.flatMap((word) => readText(word, digestOf) ?? []) : [],
+    name: requiredString(name, "service.name"),
+    program: requiredString(program, "service.program"),
+    role: optional("role"),
+    instance: optional("instance"),
+    release: optional("release"),
+    packaging: optional("packaging"),
+    init: optional("init"),
+    user: optional("user"),
+    id: optionalInteger(id, "service.id"),
+    switchedOff: optional("switchedOff"),
+    limits: readMap(limits, "service.limits", readString),
+    options: readMap(options, "service.options", (each, field) => readValue(each, field, digestOf)),
+    environment: readMap(environment, "service.environment", text),
+    jvm: readList(jvm, "service.jvm", text),
+    files: optional("files"),
   };
 }
 
-function readValue(value: unknown, digestOf: DigestOf | undefined): RecordValue | undefined {
-  if (!isObject(value) || "secret" in value) return readText(value, digestOf);
+function readValue(value: unknown, field: string, digestOf: DigestOf | undefined): RecordValue {
+  if (Array.isArray(value)) return readList(value, field, (item, name) => readText(item, name, digestOf));
+  if (!isObject(value) || "secret" in value) return readText(value, field, digestOf);
   const { host, ports, parts, servers, path, login } = value;
-  if (typeof host === "string" && typeof ports === "string") return { host, ports };
-  if (isObject(parts)) return { parts: readAll(parts, optionalText) };
-  if (!Array.isArray(servers)) return undefined;
+  if (host !== undefined)
+    return { host: readString(host, `${field}.host`), ports: readString(ports, `${field}.ports`) };
+  if (parts !== undefined) return { parts: readMap(parts, `${field}.parts`, readString) };
+  if (servers === undefined) throw malformed(value, field, "a string, a secret, or have `host`, `parts` or `servers`");
   return {
-    servers: servers.filter((server) => typeof server === "string"),
-    path: optionalText(path),
-    login: readText(login, digestOf),
+    servers: readList(servers, `${field}.servers`, readString),
+    path: optionalString(path, `${field}.path`),
+    login: login === undefined ? undefined : readText(login, `${field}.login`, digestOf),
   };
 }
 
-function readText(value: unknown, digestOf: DigestOf | undefined): RecordText | undefined {
+function readText(value: unknown, field: string, digestOf: DigestOf | undefined): RecordText {
   if (typeof value === "string") return value;
-  const digest = isObject(value) ? textIn(value, "secret") : undefined;
-  return digest === undefined ? undefined : new SecretDigest(digest, digestOf);
-}
-
-export function optionalText(value: unknown): string | undefined {
-  return typeof value === "string" ? value : undefined;
-}
-
-function textIn(value: Readonly<Record<string, unknown>>, key: string): string | undefined {
-  return optionalText(value[key]);
-}
-
-/** Leaves out what `read` does not accept. */
-export function readAll<Value>(value: unknown, read: (each: unknown) => Value | undefined): Record<string, Value> {
-  const known: Record<string, unknown> = isObject(value) ? { ...value } : {};
-  for (const key of Object.keys(known)) {
-    const found = read(known[key]);
-    if (found === undefined) Reflect.deleteProperty(known, key);
-    else known[key] = found;
-  }
-  return known as Record<string, Value>;
+  if (isObject(value)) return new SecretDigest(requiredString(value["secret"], `${field}.secret`), digestOf);
+  throw malformed(value, field, "a string or a secret");
 }

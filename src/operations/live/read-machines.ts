@@ -13,8 +13,9 @@ import { winningFiles, type WinningFile } from "../import/overriding-files.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { ClusterRecord, FileDigests } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
+import { collectedDigests } from "./compare-files.ts";
 
 /** A machine, and what its record doesn't have. */
 export interface Machine {
@@ -24,6 +25,8 @@ export interface Machine {
   readonly outdated: readonly { readonly service: string; readonly path: string }[];
   /** Files that win over those that mesosc writes for a service. */
   readonly winning: readonly (WinningFile & { readonly service: string })[];
+  /** See `collectedDigests`. */
+  readonly files: FileDigests;
 }
 
 export interface Machines {
@@ -62,10 +65,13 @@ export async function readMachines(
     const hasProcesses = runningProcesses(files).length > 0;
     const next = hasProcesses ? readNode({ ...source, files: withoutProcesses(source.files) }, targets) : machine;
     found.push({ now: { ...machine, name, address }, next: { ...next, name, address } });
+    const winning = node === undefined ? [] : winningFilesOn(node, cluster, files);
+    const overridden = winning.map(({ service }) => service);
     machines.set(name, {
       stopped: stoppedPrograms(machine, files),
       outdated: outdatedFiles(machine),
-      winning: node === undefined ? [] : winningFilesOn(node, cluster, files),
+      winning,
+      files: node === undefined ? new Map() : collectedDigests(cluster, node, files, overridden),
     });
   }
   if (unclear.length > 0) return { unclear };

@@ -1,35 +1,38 @@
-// Adds what the running programs told to the local copy of what the machines have.
-import { isObject, parseJson } from "../../support/json.ts";
-import { readServiceLines, serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
+// Adds what the running services report to the state file.
+import { groupBy } from "../../support/group-by.ts";
+import { isSameService } from "../../compiler/record/compare.ts";
+import type { StateLine } from "../../compiler/record/state-file.ts";
+import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
 
-/** The new text of the copy, in which each service has a line. What no program told stays as it is. */
-export function withStatus(copy: string, { cluster, services }: ClusterStatus, digestOf: DigestOf): string {
-  const stored = readServiceLines(copy, digestOf)?.nodes ?? [];
-  const lines = new Map<string, string>();
-  for (const line of copy.split("\n")) if (line !== "") lines.set(keyOf(line), line);
-  for (const status of services.filter(({ told }) => told.state === "working" && told.options.length > 0)) {
+/** The new text of the state file. Lines of services that reported nothing stay as they are. */
+export function withStatus(
+  state: readonly StateLine[],
+  { cluster, services }: ClusterStatus,
+  digestOf: DigestOf,
+): string {
+  const remaining = new Set(state);
+  // A renamed node keeps its address.
+  const byHost = groupBy(state, ({ node }) => node.address ?? node.name);
+  const texts: string[] = [];
+  for (const status of services) {
     const { node, written, member } = status.service;
-    const former = stored.find(({ name }) => name === node.name)?.services.find(({ name }) => name === written.name);
-    const machine = { name: node.name, address: node.address?.text, os: member.node.platform.name, services: [] };
-    lines.set(`${node.name} ${written.name}`, serviceLine(cluster.name, machine, merged(status, former), digestOf));
+    const host = { name: node.name, address: node.address?.text, os: member.node.platform.name };
+    const candidates = [host.name, host.address ?? host.name].flatMap((key) => byHost.get(key) ?? []);
+    const own = candidates.filter((line) => remaining.has(line) && isAbout(line, written));
+    const former = own.find((line) => line.node.name === host.name) ?? own[0];
+    if (former !== undefined) remaining.delete(former);
+    if (status.told.state === "working" && status.told.options.length > 0)
+      texts.push(serviceLine(cluster.name, host, merged(status, former?.service), digestOf));
+    else if (former !== undefined) texts.push(former.text);
   }
-  // In the order of the services that were asked; other lines follow.
-  const keys = new Set([
-    ...services.map(({ service }) => `${service.node.name} ${service.written.name}`),
-    ...lines.keys(),
-  ]);
-  const sorted = [...keys].flatMap((key) => lines.get(key) ?? []);
-  return sorted.map((line) => `${line}\n`).join("");
+  // The services of the cluster file come first.
+  return [...texts, ...[...remaining].map(({ text }) => text)].map((text) => `${text}\n`).join("");
 }
 
-/** `NODE SERVICE`. A damaged line is its own key. */
-function keyOf(line: string): string {
-  const value = parseJson(line);
-  if (!isObject(value) || !isObject(value["service"])) return line;
-  const { name } = value["service"];
-  return typeof name === "string" ? `${String(value["node"])} ${name}` : line;
+function isAbout({ service, serviceName }: StateLine, written: ServiceRecord): boolean {
+  return service === undefined ? serviceName === written.name : isSameService(service, written);
 }
 
 /** What isn't known comes from the last rollout, or else from the cluster file. */

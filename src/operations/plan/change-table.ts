@@ -31,7 +31,7 @@ export function changeTable(changes: readonly PlannedChange[]): readonly Row[] {
 /** The same for changes that only differ in their values. */
 function similarityKey(change: PlannedChange): string {
   const names = change.changes.map((each) => printSettingName(each, change.target));
-  return [change.service.name, effectOf(change), ...names].join("\0");
+  return [change.service.name, effectOf(change), change.files, ...names].join("\0");
 }
 
 function rowOf(changes: Group<PlannedChange>): Row {
@@ -52,7 +52,14 @@ function rowWithExample(changes: Group<PlannedChange>): Row {
   return { ...row, lines: row.lines.map((line) => (isShared(line) ? line : `${line}, …`)) };
 }
 
+const fileReasons: Readonly<Record<NonNullable<PlannedChange["files"]>, string>> = {
+  changed: "same settings, different files",
+  drifted: "files edited on the host (drift)",
+  unknown: "same settings, deployed files unknown",
+};
+
 function linesOf(change: PlannedChange): readonly string[] {
+  if (change.files !== undefined) return [...describeChanges(change), fileReasons[change.files]];
   if (change.changes.length > 0) return describeChanges(change);
   return [change.kind === "added" ? "new" : "removed"];
 }

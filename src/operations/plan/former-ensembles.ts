@@ -32,5 +32,6 @@ function listedServers({ node, former, target }: PlannedChange): readonly string
   if (isUnknown) return [];
   const hosts: string[] = [];
   for (const [name, value] of options) if (name.startsWith("server.") && isAddress(value)) hosts.push(value.host);
-  return hosts.length === 0 ? [node] : hosts;
+  // Imported records list node names, and generated ones list addresses.
+  return [node, ...hosts];
 }

@@ -33,6 +33,11 @@ interface ChangeJson extends Pick<PlannedChange, "node" | "kind"> {
     /** The default if the cluster file does not set it; missing if there is none. */
     readonly after?: string | undefined;
   }[];
+  /**
+   * A reason for the restart other than `differences`. `changed`: the settings are the same, but the generated files differ.
+   * `drifted`: files were edited on the host. `unknown`: the settings are the same, and the deployed files weren't recorded.
+   */
+  readonly files?: PlannedChange["files"];
 }
 
 /** All that somebody needs to know who does it by hand. */
@@ -65,13 +70,13 @@ export function planJson({ nodes, changes, steps, outside, decisions, notCompare
   };
 }
 
-function changeJson({ node, kind, service, target, changes }: PlannedChange): ChangeJson {
+function changeJson({ node, kind, service, target, changes, files }: PlannedChange): ChangeJson {
   const differences = changes.map(({ before, after, ...setting }) => ({
     name: printSettingName(setting, target),
     before: before === undefined ? undefined : printRecordValue(before),
     after: after === undefined ? undefined : printRecordValue(after),
   }));
-  return { node, service: service.name, kind, differences };
+  return { node, service: service.name, kind, differences, ...(files !== undefined && { files }) };
 }
 
 function stepJson(step: Step): StepJson {

@@ -13,6 +13,7 @@ import { unreachedMachines, type UnreachedMachine } from "../../compiler/record/
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { classifyChanges } from "./classify.ts";
+import { fileComparer, type DigestFiles } from "./file-changes.ts";
 import { findInterruptions } from "./interruptions.ts";
 import { groupOf } from "./groups.ts";
 import { stopsFirst, withMovedServers } from "./moved-servers.ts";
@@ -45,14 +46,16 @@ export interface Plan {
   readonly notCompared: readonly NotCompared[];
 }
 
-/** The analysis compares the cluster with the former one. */
+/** The analysis compares the cluster with the former one. Without `digestFiles`, only settings are compared. */
 export function planChange(
   former: ClusterRecord,
   cluster: CheckedCluster,
   analysis: Pick<Analysis, "targets" | "files" | "diagnostics" | "allowed">,
+  digestFiles?: DigestFiles,
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
-  const { services, notCompared } = compare(former, recordOf(cluster), analysis.targets);
+  const compareFiles = digestFiles && fileComparer(cluster, digestFiles);
+  const { services, notCompared } = compare(former, recordOf(cluster), analysis.targets, compareFiles);
   const all = classifyChanges(services, cluster, diagnostics);
   const changes = withMovedServers(all.filter(({ machine }) => machine !== "unreached"));
   const groups = groupChanges(changes, cluster);

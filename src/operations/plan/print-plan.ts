@@ -28,7 +28,7 @@ function printText(plan: Plan): string {
     textTable(changeTable(plan.changes)),
     section(["Steps"], steps),
     section(["Outside the cluster file"], outside),
-    [totals(plan), ...describeNotCompared(plan.notCompared)],
+    [totals(plan), ...notes(plan)],
   ]);
 }
 
@@ -54,7 +54,7 @@ function printMarkdown(plan: Plan): string {
     section(["### Steps", ""], steps),
     section(["### Outside the cluster file", ""], outside),
     [totals(plan)],
-    ...describeNotCompared(plan.notCompared).map((line) => [line]),
+    ...notes(plan).map((line) => [line]),
   ]);
 }
 
@@ -84,6 +84,15 @@ function section(heading: Lines, content: Lines): Lines {
 function paragraphs(all: readonly Lines[]): string {
   const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
   return texts.join("\n");
+}
+
+function notes({ changes, notCompared }: Plan): Lines {
+  const unknownFiles =
+    "Where the deployed files are unknown, no setting changes: the playbook restarts the service unless it has already deployed the same files.";
+  return [
+    ...(changes.some(({ files }) => files === "unknown") ? [unknownFiles] : []),
+    ...describeNotCompared(notCompared),
+  ];
 }
 
 function totals(plan: Plan): string {

@@ -6,6 +6,7 @@ import { accountsFor } from "../../compiler/model/task-accounts.ts";
 import { joinTexts, mapText } from "../../support/secret.ts";
 import type { AnsibleParts, ServiceScript } from "../../compiler/emit/ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
+import { withFileDigests } from "../../compiler/emit/service-files.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
 import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import type { NodeRecord } from "../../compiler/record/record.ts";
@@ -15,11 +16,11 @@ import { factsOf } from "./service-facts.ts";
 /** The scripts of a node's services, by service. `common` is the same in all of them. */
 export function serviceScripts(cluster: CheckedCluster, common: string): AnsibleParts["scripts"] {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
-  return (name, digestOf) => {
+  return (name, digestOf, files = new Map()) => {
     const node = nodes.get(name);
     if (node === undefined) return new Map();
     const running = runningOn(cluster, node);
-    const record = nodeRecord(cluster, node);
+    const record = withFileDigests(nodeRecord(cluster, node), files);
     return new Map(
       running.map((own) => [own.service.name, scriptOf(own, { cluster, record, running, common, digestOf })]),
     );

@@ -1,66 +1,86 @@
-// What the machines have: their own records or, as long as there are none, what the last compile wrote for them.
-import { readFileSync, statSync } from "node:fs";
+// The deployed state: the state file or, as long as there is none, the manifest of the last compile.
+import { statSync } from "node:fs";
 import { createNodeFiles, type FileStore } from "../arguments/node-files.ts";
 import { programRecord } from "../arguments/program-record.ts";
 import { readPrograms } from "../arguments/read-programs.ts";
 import { isObject } from "../../support/json.ts";
+import { MalformedRecord, optionalString, readList, readMap, readString } from "../../compiler/record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
-import { readAll, readService, readServiceLines, optionalText, type DigestOf } from "../../compiler/record/stored.ts";
+import { deployedRecord, type StateLine } from "../../compiler/record/state-file.ts";
+import { readService, type DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
+import { readState, type OutputLocation } from "../../compiler/emit/deployed.ts";
 import { digestWith, readKey, secretDigests } from "../../compiler/emit/digest.ts";
 import { folderStore } from "./folder-store.ts";
-import { entryOf, openManifest, type OpenManifest } from "../../compiler/emit/manifest.ts";
-import { DEPLOYED } from "../../compiler/emit/output.ts";
+import { entryOf, manifestDamage, openManifest, type OpenManifest } from "../../compiler/emit/manifest.ts";
+import { damaged, newer } from "../../compiler/emit/output-codes.ts";
+import { MANIFEST } from "../../compiler/emit/output.ts";
 import { locate } from "../../compiler/emit/output-folder.ts";
+import { withManifestDigests } from "./manifest-digests.ts";
 import { readArchive } from "./read-archive.ts";
-import type { OutputProblem } from "../../compiler/emit/problem.ts";
-import { attempt, errnoOf } from "../../compiler/emit/system.ts";
+import { OutputError, outputProblem, type OutputProblem } from "../../compiler/emit/problem.ts";
+import { attempt, errnoOf, systemReason } from "../../compiler/emit/system.ts";
 
 /** The node whose files are needed and not there: its manifest is from an earlier release. */
 interface FilesGone {
   readonly gone: string;
 }
 
-export interface OpenedOutput {
-  readonly root: string;
+export interface OpenedOutput extends OutputLocation {
   readonly manifest: OpenManifest | undefined;
   /** Why there is no manifest, unless nothing was compiled. */
   readonly problem?: OutputProblem;
   readonly digestOf: DigestOf | undefined;
 }
 
-/** Undefined if nothing was deployed or compiled. */
+/** Undefined if nothing was deployed or compiled. Throws `OutputError` if the state file or the manifest is damaged. */
 export async function formerCluster(
   directory: string,
   targets: Targets,
   output: OpenedOutput = openOutput(directory),
+  state: readonly StateLine[] = readState(output, output.digestOf),
 ): Promise<ClusterRecord | FilesGone | undefined> {
-  return deployedCluster(output) ?? (await compiledCluster(output, targets));
+  const problem = manifestProblem(output);
+  if (problem !== undefined) throw new OutputError(problem);
+  return deployedRecord(state) ?? (await compiledCluster(output, targets));
 }
 
-/** The copy beside the output directory. Undefined if there is none, or only that of another cluster. */
-export function deployedCluster({ root, manifest, digestOf }: OpenedOutput): ClusterRecord | undefined {
-  const text = attempt(() => readFileSync(root + DEPLOYED, "utf8"), "ENOENT", "ENOTDIR", "EISDIR", "EACCES");
-  const deployed = typeof text === "string" ? readServiceLines(text, digestOf) : undefined;
-  const isOther = manifest !== undefined && deployed?.cluster !== undefined && deployed.cluster !== manifest.cluster;
-  return isOther ? undefined : deployed;
+/** Why an existing manifest can't be used. */
+function manifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
+  return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
 }
 
 /** What the last compile wrote. */
-async function compiledCluster(
-  { root, manifest, digestOf }: OpenedOutput,
-  targets: Targets,
-): Promise<ClusterRecord | FilesGone | undefined> {
+async function compiledCluster(output: OpenedOutput, targets: Targets): Promise<ClusterRecord | FilesGone | undefined> {
+  const { root, manifest, digestOf } = output;
   if (manifest === undefined) return undefined;
   const nodes: NodeRecord[] = [];
-  for (const line of manifest.lines()) {
-    if (line === undefined) return undefined;
-    const [name, entry] = line;
-    const node = readNode(name, entry, digestOf) ?? (await readFiles(name, entry, root, targets));
+  for (const [name, entry] of manifestLines(output)) {
+    const node =
+      validated(output, name, () => readNode(name, entry, digestOf)) ?? (await readFiles(name, entry, root, targets));
     if ("gone" in node) return node;
-    nodes.push(node);
+    const hasDigests = node.services.every(({ files }) => files !== undefined);
+    const addDigests = (): NodeRecord => withManifestDigests(node, entryOf(name, entry)?.["files"], targets);
+    nodes.push(hasDigests ? node : validated(output, name, addDigests));
   }
   return { cluster: manifest.cluster, nodes };
+}
+
+function* manifestLines({ root, shown, manifest }: OpenedOutput): Iterable<readonly [node: string, entry: string]> {
+  for (const line of manifest?.lines() ?? []) {
+    if (line === undefined) throw new OutputError(manifestDamage(root, shown));
+    yield line;
+  }
+}
+
+/** Adds the file and the line to an error in a node's entry. */
+function validated<Result>({ root, shown }: OpenedOutput, node: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof MalformedRecord)) throw error;
+    throw new OutputError(manifestDamage(root, shown, { node, what: `in the entry for ${node}, ${error.message}` }));
+  }
 }
 
 /** What the manifest says of a node besides its services. */
@@ -72,30 +92,51 @@ export interface NodeFacts {
   readonly releases: Readonly<Record<string, string>>;
 }
 
-export function nodeFacts(directory: string): (node: string) => NodeFacts | undefined {
+/** Throws `OutputError` if the directory has a damaged manifest. */
+export function nodeFacts(directory: string, shown: string): (node: string) => NodeFacts | undefined {
+  const output = openOutput(directory, shown);
+  const problem = manifestProblem(output);
+  if (problem !== undefined) throw new OutputError(problem);
   const facts = new Map<string, NodeFacts>();
-  for (const line of openOutput(directory).manifest?.lines() ?? []) {
-    if (line === undefined) continue;
-    const [node, entry] = line;
-    facts.set(node, factsIn(beginning(node, entry, /,"(?:fixed":\{|files":\[)/)));
+  for (const [node, entry] of manifestLines(output)) {
+    const read = (): NodeFacts => factsIn(beginning(node, entry, /,"(?:fixed":\{|files":\[)/));
+    facts.set(node, validated(output, node, read));
   }
   return (node) => facts.get(node);
 }
 
-export function openOutput(directory: string): OpenedOutput {
+/** `name` is the directory's name in messages. */
+export function openOutput(directory: string, name = directory): OpenedOutput {
+  const shown = name.replace(/(?<=.)\/+$/, "");
+  let root = directory;
   try {
     const folder = locate(directory);
-    if ("code" in folder) return { root: directory, manifest: undefined, problem: folder, digestOf: undefined };
-    const manifest = openManifest(folder.root, directory);
-    const key = readKey(folder.root);
-    const digestOf = key === undefined ? undefined : secretDigests(digestWith(key));
+    if ("code" in folder) return { root, shown, manifest: undefined, problem: folder, digestOf: undefined };
+    root = folder.root;
+    // Only its owner can read the key. For other users, secrets are reported as not compared.
+    const key = attempt(() => readKey(folder.root), "EACCES");
+    const digestOf = typeof key === "string" ? secretDigests(digestWith(key)) : undefined;
+    const manifest = intactManifest(root, shown);
     if (manifest !== undefined && "code" in manifest)
-      return { root: folder.root, manifest: undefined, problem: manifest, digestOf };
-    return { root: folder.root, manifest, digestOf };
+      return { root, shown, manifest: undefined, problem: manifest, digestOf };
+    return { root, shown, manifest, digestOf };
   } catch (error) {
     if (errnoOf(error) === undefined) throw error;
-    return { root: directory, manifest: undefined, digestOf: undefined };
+    // The command that writes to the directory reports the system error.
+    return { root, shown, manifest: undefined, digestOf: undefined };
   }
+}
+
+/** Checks all lines, also where the state file makes the records in them unnecessary. */
+function intactManifest(root: string, shown: string): OpenManifest | OutputProblem | undefined {
+  const manifest = attempt(() => openManifest(root, shown), "EACCES", "EIO");
+  if (manifest === undefined || "code" in manifest) return manifest;
+  if ("errno" in manifest) {
+    const what = `it can't be read: ${systemReason(manifest.errno)}`;
+    return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, what });
+  }
+  for (const line of manifest.lines()) if (line === undefined) return manifestDamage(root, shown);
+  return manifest;
 }
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -103,20 +144,27 @@ type Entry = Readonly<Record<string, unknown>>;
 /** The files at the end of a node's line are most of it, so only what is before `rest` is parsed. */
 function beginning(node: string, entry: string, rest = /,"files":\[/): Entry {
   const end = entry.search(rest);
-  return entryOf(node, end < 0 ? entry : `${entry.slice(0, end)}}`) ?? {};
+  // `rest` can also match an option of the same name.
+  const parsed = (end < 0 ? undefined : entryOf(node, `${entry.slice(0, end)}}`)) ?? entryOf(node, entry);
+  if (parsed === undefined) throw new MalformedRecord("the JSON is invalid");
+  return parsed;
 }
 
-function factsIn({ address, os, releases }: Entry): NodeFacts {
-  return { address: optionalText(address), os: optionalText(os), releases: readAll(releases, optionalText) };
+function factsIn({ address, os, releases = {} }: Entry): NodeFacts {
+  return {
+    address: optionalString(address, "address"),
+    os: optionalString(os, "os"),
+    releases: readMap(releases, "releases", readString),
+  };
 }
 
 /** Undefined if the manifest has no records: it was written by the first release. */
 function readNode(name: string, line: string, digestOf: DigestOf | undefined): NodeRecord | undefined {
   const entry = beginning(name, line);
   const { address, os } = factsIn(entry);
-  const { programs } = entry;
-  if (!Array.isArray(programs)) return undefined;
-  return { name, address, os, services: programs.flatMap((each) => readService(each, digestOf) ?? []) };
+  if (entry["programs"] === undefined) return undefined;
+  const services = readList(entry["programs"], "programs", (each) => readService(each, digestOf));
+  return { name, address, os, services };
 }
 
 /** Reads the node's files as import does. */

@@ -2,9 +2,10 @@
 import type { Release } from "../../compiler/catalog/release.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import { changeDeployed } from "../../compiler/emit/deployed.ts";
+import { changeDeployed, type OutputLocation } from "../../compiler/emit/deployed.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
-import { readServiceLines, serviceLines, type DigestOf } from "../../compiler/record/stored.ts";
+import type { StateLine } from "../../compiler/record/state-file.ts";
+import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { UsageError } from "./shell.ts";
 
@@ -42,14 +43,13 @@ export function withInstalled(record: ClusterRecord, installed: Installed): Clus
   return { ...record, nodes: record.nodes.map((node) => ({ ...node, services: node.services.map(complete) })) };
 }
 
-/** Adds them to the copy of what the machines have, beside the output directory. */
-export function saveInstalled(directory: string, installed: Installed): void {
-  const completeLine = (line: string, digestOf: DigestOf): string => {
-    const record = readServiceLines(line, digestOf);
-    if (record === undefined || !lackingRelease(record).some(({ program }) => installed.has(program))) return line;
-    return serviceLines(withInstalled(record, installed), digestOf).trimEnd();
+/** Adds them to the state file. */
+export function saveInstalled(output: OutputLocation, installed: Installed): void {
+  const complete = ({ text, cluster, node, service }: StateLine, digestOf: DigestOf): string => {
+    if (service === undefined || service.release !== undefined || !installed.has(service.program)) return text;
+    return serviceLine(cluster, node, { ...service, release: installed.get(service.program) }, digestOf);
   };
-  changeDeployed(directory, (text, digestOf) => text.replaceAll(/[^\n]+/g, (line) => completeLine(line, digestOf)));
+  changeDeployed(output, (lines, digestOf) => lines.map((line) => `${complete(line, digestOf)}\n`).join(""));
 }
 
 /** A warning, or "" if all releases are known. `plan` is the command that compares with this record. */

@@ -3,6 +3,7 @@ import { CommanderError } from "commander";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { didYouMean } from "../../compiler/diagnostics/wording.ts";
+import { OutputError, printProblems } from "../../compiler/emit/problem.ts";
 import { errnoOf, pathOf } from "../../compiler/emit/system.ts";
 import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
@@ -70,6 +71,10 @@ function report(error: unknown, { messages, environment }: Shell): ExitCode {
     messages.write(
       `mesosc: ${error.message}\n${error.help === undefined ? "" : `  ${error.help.replaceAll("\n", "\n  ")}\n`}`,
     );
+    return 2;
+  }
+  if (error instanceof OutputError) {
+    messages.write(printProblems([error.problem], messages.palette));
     return 2;
   }
   if (errnoOf(error) !== undefined) {

@@ -28,7 +28,7 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
     if (status === undefined) throw new UsageError(`${visible(shown)} does not exist`);
     if (status.isFile() && !archiveName.test(path)) throw notAnArchive(shown);
     const isNode = status.isFile() || isTree(folderStore(path));
-    const factsOf = nodeFacts(path);
+    const factsOf = nodeFacts(path, shown);
     let count = 0;
     const names = isNode ? [""] : readdirSync(path).sort();
     if (names.length > maxNodes)

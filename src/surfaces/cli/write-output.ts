@@ -3,12 +3,13 @@ import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { compareOutput as compare } from "../../compiler/emit/compare.ts";
 import type { ClusterOutput } from "../../compiler/emit/output.ts";
+import { printProblems } from "../../compiler/emit/problem.ts";
 import { writeOutput as write } from "../../compiler/emit/write.ts";
 import { version } from "../../support/version.ts";
 import { progressLine } from "./progress-line.ts";
 import type { ExitCode, Shell } from "./shell.ts";
 import { unignoredSecretsNote } from "./unignored-secrets.ts";
-import { printProblems, printWriteSummary } from "./write-summary.ts";
+import { printWriteSummary } from "./write-summary.ts";
 
 export interface OutputRequest {
   readonly cluster: ClusterOutput;

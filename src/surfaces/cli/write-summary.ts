@@ -1,8 +1,6 @@
-// Prints what `compile` wrote, or why it wrote nothing.
+// Prints what `compile` wrote.
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
-import type { OutputProblem } from "../../compiler/emit/problem.ts";
 import type { Counts, WriteResult } from "../../compiler/emit/write.ts";
 import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
 
@@ -60,18 +58,4 @@ function changes({ written, unchanged, removed }: Counts): string {
     ...(removed > 0 ? [`${removed} removed`] : []),
   ];
   return `(${parts.length === 0 ? "nothing to write" : parts.join(", ")})`;
-}
-
-/** Prints problems with the output folder like diagnostics. */
-export function printProblems(problems: readonly OutputProblem[], palette: Palette): string {
-  return problems
-    .map(({ code, message, help }) => {
-      const head = `${palette.error(`error[${code}]`)}${palette.strong(`: ${visible(message)}`)}\n`;
-      const lines =
-        help === undefined
-          ? []
-          : help.split("\n").map((line, index) => `${index === 0 ? " = help:" : "        "} ${visible(line)}\n`);
-      return head + lines.join("");
-    })
-    .join("\n");
 }

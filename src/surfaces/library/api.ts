@@ -1,6 +1,8 @@
 // The public surface: `import { check, compile, format } from "mesosc"`.
 import { resolve } from "node:path";
 import { formerCluster } from "../../operations/stores/former.ts";
+import { OutputError } from "../../compiler/emit/problem.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { writeTars } from "../../compiler/emit/tar.ts";
 import { writeTree } from "../../compiler/emit/tree.ts";
 import type { Counts } from "../../compiler/emit/write.ts";
@@ -65,14 +67,13 @@ export async function check(input: Input): Promise<CheckResult> {
 
 /**
  * Compiles a cluster file. If `output` is the directory of an earlier compile, also reports changes that running
- * services do not survive, like the command line. Rejects only if the file cannot be read.
+ * services do not survive, like the command line. Rejects if the file cannot be read, and with a `WriteError` if the manifest
+ * or the state file of `output` is damaged.
  */
 export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult> {
   const complete = withDefaults(input);
   const { folder } = complete;
-  const former =
-    input.output === undefined ? undefined : await formerCluster(resolve(folder, input.output), ownTargets());
-  const previous = former === undefined || "gone" in former ? undefined : former;
+  const previous = input.output === undefined ? undefined : await previousIn(resolve(folder, input.output));
   const { result, trees } = compileResult(await analyseInput(complete, realDisk, { previous, needsSecrets: true }));
   return {
     ...result,
@@ -91,6 +92,15 @@ export async function compile(input: Input & { readonly output?: string }): Prom
       return { written, unchanged, removed };
     },
   };
+}
+
+async function previousIn(output: string): Promise<ClusterRecord | undefined> {
+  try {
+    const former = await formerCluster(output, ownTargets());
+    return former === undefined || "gone" in former ? undefined : former;
+  } catch (error) {
+    throw error instanceof OutputError ? new WriteError([error.problem]) : error;
+  }
 }
 
 /** With `secret`, for programs that were written for the first release of the library. */

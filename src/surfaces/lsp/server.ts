@@ -14,7 +14,7 @@ import {
 } from "vscode-languageserver";
 import type { Disk } from "../../support/disk.ts";
 import type { TemporaryFiles } from "../../compiler/emit/temporary-files.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { ReadBaseline } from "./baseline.ts";
 import { version } from "../../support/version.ts";
 import { clientOf, type Client } from "./client.ts";
 import { createPublisher } from "./diagnostics.ts";
@@ -36,7 +36,7 @@ export interface ServerOptions {
   readonly folder: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** What the last compile to a directory wrote; undefined if there was none. */
-  readonly lastCompile: (directory: string) => Promise<ClusterRecord | undefined>;
+  readonly lastCompile: ReadBaseline;
 }
 
 /** Milliseconds between the last edit and its diagnostics. Tests and benchmarks set `MESOSC_LSP_DEBOUNCE`. */

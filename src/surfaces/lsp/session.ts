@@ -2,7 +2,7 @@
 import type { Location, MarkupContent, Position } from "vscode-languageserver";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Disk } from "../../support/disk.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { ReadBaseline } from "./baseline.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import type { Source, Span } from "../../compiler/text/source.ts";
@@ -39,7 +39,7 @@ interface SessionContext {
   /** Opens a virtual document in the editor, if it can. */
   readonly open: (uri: string, text: string) => Promise<void>;
   /** What the machines have, according to an output directory; undefined if nobody knows. */
-  readonly lastCompile: (directory: string) => Promise<ClusterRecord | undefined>;
+  readonly lastCompile: ReadBaseline;
 }
 
 export function createSession({ files, disk, folder, ...given }: SessionContext) {

@@ -1,11 +1,15 @@
 // `mesosc compile`: writes every node's files, or prints a diff to the existing ones.
-import { existsSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { Option } from "commander";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { ansibleOutput } from "../../../compiler/emit/ansible.ts";
-import { changeDeployed } from "../../../compiler/emit/deployed.ts";
-import { formerCluster, openOutput } from "../../../operations/stores/former.ts";
+import { changeDeployed, readState, requireCluster } from "../../../compiler/emit/deployed.ts";
+import { OutputError } from "../../../compiler/emit/problem.ts";
+import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
+import type { ClusterRecord } from "../../../compiler/record/record.ts";
+import { deployedRecord, type StateLine } from "../../../compiler/record/state-file.ts";
+import { formerCluster, openOutput, type OpenedOutput } from "../../../operations/stores/former.ts";
 import { DEPLOYED, topOf, type ClusterOutput } from "../../../compiler/emit/output.ts";
 import { tarOutput } from "../../../compiler/emit/tar.ts";
 import { treeOutput } from "../../../compiler/emit/tree.ts";
@@ -65,9 +69,9 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     throw new UsageError("--node: the playbook needs the files of all nodes", "use ansible-playbook --limit instead");
   }
   const compiled = openOutput(directory);
-  const former = await formerCluster(directory, ownTargets(), compiled);
-  // Without all files of an old compile, nobody knows what the machines have.
-  const known = former === undefined || "gone" in former ? undefined : former;
+  const force = call.switches["force"] === true;
+  const state = readState(compiled, compiled.digestOf);
+  const known = await deployedOrCompiled(compiled, state, force);
   const analysis = await analyseFile(shell, given ?? onlyClusterFile(shell.folder), call.switches, {
     previous: known,
     needsSecrets: true,
@@ -77,14 +81,16 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     shell.messages.write("nothing was written\n");
     return 1;
   }
+  // The writer reports a manifest of a different cluster.
+  if (!force && (compiled.manifest?.cluster ?? analysis.checked.name) === analysis.checked.name)
+    requireCluster(state, compiled.shown, analysis.checked.name);
   const trees = generate(analysis.checked);
   // The playbook of the first releases left no copy of what the machines have, but brought them the files in the directory.
-  const copy = statSync(compiled.root + DEPLOYED, { throwIfNoEntry: false });
-  const isDeployed = (copy !== undefined && copy.size > 0) || compiled.manifest?.format === 1;
+  const isDeployed = state.length > 0 || compiled.manifest?.format === 1;
   // Without what the machines have, each compile would find another way to the new files.
   const plan =
     format === "ansible" && known !== undefined && isDeployed
-      ? planChange(known, analysis.checked, analysis)
+      ? planChange(known, analysis.checked, analysis, fileDigestsOf)
       : undefined;
   if (plan !== undefined) shell.messages.write(printText(plan.unsafe, shell.messages.palette));
   if (known !== undefined && plan !== undefined)
@@ -95,9 +101,9 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     nodes: selectedNodes(repeated(call.switches, "node"), analysis),
   };
   if (call.switches["check"] === true) return compareOutput(shell, output);
-  const exitCode = await writeOutput(shell, output, call.switches["force"] === true ? "force" : "careful");
+  const exitCode = await writeOutput(shell, output, force ? "force" : "careful");
   if (exitCode === 0 && known !== undefined && plan !== undefined && !existsSync(compiled.root + DEPLOYED))
-    changeDeployed(compiled.root, (_, digestOf) => serviceLines(known, digestOf));
+    changeDeployed(compiled, (_, digestOf) => serviceLines(known, digestOf));
   const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
   if (exitCode === 0 && hadPlaybook && format !== "ansible") {
     const removed = output.nodes === undefined ? "the playbook" : "the playbook's files of these nodes";
@@ -106,6 +112,23 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     );
   }
   return exitCode;
+}
+
+/** Undefined if there is nothing to compare with. */
+async function deployedOrCompiled(
+  output: OpenedOutput,
+  state: readonly StateLine[],
+  force: boolean,
+): Promise<ClusterRecord | undefined> {
+  try {
+    const former = await formerCluster(output.root, ownTargets(), output, state);
+    // A manifest without records is useless once the files of its nodes are gone.
+    return former === undefined || "gone" in former ? undefined : former;
+  } catch (error) {
+    // --force replaces a damaged manifest.
+    if (force && error instanceof OutputError) return deployedRecord(state);
+    throw error;
+  }
 }
 
 function outputIn(

@@ -1,14 +1,15 @@
 // `mesosc import`: writes a cluster file for a cluster that runs already, from the files of its nodes.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { commandText } from "../../../compiler/workspace/builtin-targets.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
-import { changeDeployed } from "../../../compiler/emit/deployed.ts";
+import { changeDeployed, readState } from "../../../compiler/emit/deployed.ts";
 import { createFiles } from "../../../compiler/emit/whole-file.ts";
 import { DEPLOYED, MANIFEST } from "../../../compiler/emit/output.ts";
 import { importCluster, type Imported } from "../../../operations/import/import-cluster.ts";
-import { readServiceLines, serviceLines } from "../../../compiler/record/stored.ts";
+import { deployedRecord } from "../../../compiler/record/state-file.ts";
+import { serviceLines } from "../../../compiler/record/stored.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { usualOutput } from "../../../compiler/workspace/workspace.ts";
 import { withExamples, type CliCommand } from "../command.ts";
@@ -90,8 +91,7 @@ function saveMachines({ folder }: Shell, { machines }: Imported, file: string): 
   if (machines === undefined) return undefined;
   const addresses = new Map(machines.nodes.map(({ name, address }) => [name, address]));
   const isFree = (output: string): boolean => {
-    const copy = resolve(folder, output) + DEPLOYED;
-    const known = existsSync(copy) ? readServiceLines(readFileSync(copy, "utf8")) : undefined;
+    const known = deployedRecord(readState({ root: resolve(folder, output), shown: output }));
     // Two clusters can have nodes of the same names.
     return (
       known === undefined ||
@@ -103,7 +103,7 @@ function saveMachines({ folder }: Shell, { machines }: Imported, file: string): 
   const own = join(dirname(file), basename(file, ".mesos"));
   const output = [usual, own].find(isFree);
   if (output === undefined || existsSync(resolve(folder, output, MANIFEST))) return undefined;
-  changeDeployed(resolve(folder, output), (_, digestOf) => serviceLines(machines, digestOf));
+  changeDeployed({ root: resolve(folder, output), shown: output }, (_, digestOf) => serviceLines(machines, digestOf));
   return { path: visible(output + DEPLOYED), plan: output === usual ? "plan" : `plan --from ${visible(output)}` };
 }
 

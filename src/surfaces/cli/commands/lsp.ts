@@ -1,8 +1,13 @@
 // `mesosc lsp`: starts the language server.
+import { basename } from "node:path";
 import { Option } from "commander";
 import { commandText } from "../../../compiler/workspace/builtin-targets.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
-import { formerCluster } from "../../../operations/stores/former.ts";
+import { readState, requireCluster } from "../../../compiler/emit/deployed.ts";
+import { OutputError } from "../../../compiler/emit/problem.ts";
+import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
+import type { ReadBaseline } from "../../lsp/baseline.ts";
+import { formerCluster, openOutput } from "../../../operations/stores/former.ts";
 import { ownTargets } from "../../../compiler/workspace/workspace.ts";
 import { UsageError } from "../shell.ts";
 
@@ -29,14 +34,21 @@ export const lsp: CliCommand = {
     if (switches["stdio"] !== true) throw new UsageError("lsp: missing --stdio", "use `mesosc lsp --stdio`");
     const { serveStandardStreams } = await import("../../lsp/stdio.ts");
     const { folder, environment } = shell;
-    return serveStandardStreams({
-      folder,
-      environment,
-      // Without the files of the last compile, an editor has nothing to show.
-      async lastCompile(directory) {
-        const former = await formerCluster(directory, ownTargets());
-        return former === undefined || "gone" in former ? undefined : former;
-      },
-    });
+    return serveStandardStreams({ folder, environment, lastCompile: readBaseline });
   },
+};
+
+const readBaseline: ReadBaseline = async (directory, cluster) => {
+  try {
+    const output = openOutput(directory, basename(directory));
+    const state = readState(output, output.digestOf);
+    const former = await formerCluster(directory, ownTargets(), output, state);
+    // Several cluster files in one directory have the same default output directory.
+    if ((output.manifest?.cluster ?? cluster) !== cluster) return undefined;
+    requireCluster(state, output.shown, cluster);
+    return former === undefined || "gone" in former ? undefined : { record: former, digestFiles: fileDigestsOf };
+  } catch (error) {
+    if (error instanceof OutputError) return error.problem;
+    throw error;
+  }
 };

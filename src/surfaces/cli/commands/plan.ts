@@ -2,7 +2,10 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
-import { deployedCluster, formerCluster, openOutput } from "../../../operations/stores/former.ts";
+import { formerCluster, openOutput } from "../../../operations/stores/former.ts";
+import { readState, requireCluster, type OutputLocation } from "../../../compiler/emit/deployed.ts";
+import { fileDigestsOf, withFileDigests } from "../../../compiler/emit/service-files.ts";
+import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { DEPLOYED } from "../../../compiler/emit/output.ts";
 import { planChange } from "../../../operations/plan/plan.ts";
 import { planFormats, printPlan } from "../../../operations/plan/print-plan.ts";
@@ -15,7 +18,7 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { joinNames } from "../../../compiler/link/names/join-names.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { compare } from "../../../compiler/record/compare.ts";
-import { recordOf } from "../../../compiler/record/record-of.ts";
+import { nodeRecord, recordOf } from "../../../compiler/record/record-of.ts";
 import { printUnreached } from "../../../compiler/record/unreached.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
@@ -31,8 +34,8 @@ interface Baseline {
   readonly record: ClusterRecord;
   /** Follows "comparing with". */
   readonly description: string;
-  /** The output directory, if the record is the copy beside it. */
-  readonly deployed?: string;
+  /** The state file, if the record comes from one. */
+  readonly state?: { readonly output: OutputLocation; readonly lines: readonly StateLine[] };
 }
 
 export const plan: CliCommand = {
@@ -64,16 +67,18 @@ export const plan: CliCommand = {
     const former = withInstalled(baseline.record, installed);
     const analysis = await analyseFile(shell, file, switches, { previous: former });
     const { checked } = analysis;
-    const change = checked && planChange(former, checked, analysis);
+    const { state } = baseline;
+    if (state !== undefined && checked !== undefined) requireCluster(state.lines, state.output.shown, checked.name);
     if (since === undefined && checked !== undefined) refuseOtherCluster(from, former, checked.name);
+    const change = checked && planChange(former, checked, analysis, fileDigestsOf);
     printFindings(shell, analysis, change?.unsafe);
     if (change === undefined) return 1;
     shell.messages.write(`comparing with ${visible(baseline.description)}\n`);
     const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
     shell.messages.write(printUnknownReleases(former, analysis.targets, command));
-    if (baseline.deployed !== undefined && installed.size > 0) {
-      saveInstalled(resolve(shell.folder, baseline.deployed), installed);
-      shell.messages.write(`saved the installed releases in ${visible(baseline.deployed)}${DEPLOYED}\n`);
+    if (state !== undefined && installed.size > 0) {
+      saveInstalled(state.output, installed);
+      shell.messages.write(`saved the installed releases in ${visible(state.output.shown)}${DEPLOYED}\n`);
     }
     shell.messages.write(printUnreached(change.unreached, shell.messages.palette));
     const format = planFormats.find((each) => each === switches["format"]) ?? "text";
@@ -107,14 +112,10 @@ async function inOutput(
   switches: Switches,
 ): Promise<Baseline | undefined> {
   const directory = from?.replace(/\.deployed$/, "") ?? join(dirname(file), usualOutput);
-  const compiled = openOutput(resolve(shell.folder, directory));
-  const name = directory.replace(/\/+$/, "");
-  const deployed = deployedCluster(compiled);
-  if (deployed !== undefined) {
-    const description = `${name}${DEPLOYED}: what the machines had when mesosc last saw them`;
-    return { record: deployed, description, deployed: name };
-  }
-  const former = await formerCluster(compiled.root, await loadTargets(switches, shell), compiled);
+  const compiled = openOutput(resolve(shell.folder, directory), directory);
+  const name = compiled.shown;
+  const lines = readState(compiled, compiled.digestOf);
+  const former = await formerCluster(compiled.root, await loadTargets(switches, shell), compiled, lines);
   if (former === undefined) {
     if (compiled.problem !== undefined) {
       throw new UsageError(visible(compiled.problem.message), "use --since to compare with a git revision instead");
@@ -131,6 +132,10 @@ async function inOutput(
       "restore them, or compare with a git revision (--since)",
     );
   }
+  if (lines.length > 0) {
+    const description = `${name}${DEPLOYED}: what the machines had when mesosc last saw them`;
+    return { record: former, description, state: { output: compiled, lines } };
+  }
   return { record: former, description: `${name}/: the last compile, whether or not the machines have it` };
 }
 
@@ -144,7 +149,9 @@ async function onMachines(shell: Shell, from: string, checked: CheckedCluster, t
   // A program can run as written while its files say something else by now.
   const changed = new Set(compare(record, recordOf(checked), targets).services.map(({ node }) => node));
   const later = new Map(next.nodes.map((node) => [node.name, node]));
-  const nodes = record.nodes.map((node) => (changed.has(node.name) ? node : (later.get(node.name) ?? node)));
+  const nodes = record.nodes
+    .map((node) => (changed.has(node.name) ? node : (later.get(node.name) ?? node)))
+    .map((node) => withFileDigests(node, machines.get(node.name)?.files ?? new Map()));
   return { record: { ...record, nodes }, description: `${from}: the files of the machines` };
 }
 
@@ -170,6 +177,13 @@ function atRevisionOf(shell: Shell, file: string, revision: string, switches: Sw
         "use a revision without syntax errors",
       );
     }
-    return { record: recordOf(analysis.cluster), description: `${file} at git revision ${revision}` };
+    const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
+    return { record, description: `${file} at git revision ${revision}` };
   });
+}
+
+/** With the files that this version of mesosc generates for the cluster. */
+function recordWithFiles(cluster: CheckedCluster): ClusterRecord {
+  const nodes = cluster.nodes.map((node) => withFileDigests(nodeRecord(cluster, node), fileDigestsOf(cluster, node)));
+  return { cluster: cluster.name, nodes };
 }

@@ -1,5 +1,5 @@
 // `mesosc status`: asks the running services whether they are as the cluster file says.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Option } from "commander";
@@ -7,7 +7,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { changeDeployed } from "../../../compiler/emit/deployed.ts";
+import { changeDeployed, readState, requireCluster, type OutputLocation } from "../../../compiler/emit/deployed.ts";
 import { DEPLOYED, MANIFEST } from "../../../compiler/emit/output.ts";
 import { acceptProblems, type AcceptedStatus } from "../../../operations/live/accept.ts";
 import { askCluster } from "../../../operations/live/ask-cluster.ts";
@@ -18,7 +18,7 @@ import { withStatus } from "../../../operations/live/save-status.ts";
 import { statusJson } from "../../../operations/live/status-json.ts";
 import { openProblems, type ClusterStatus } from "../../../operations/live/status.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
-import { readServiceLines } from "../../../compiler/record/stored.ts";
+import { deployedRecord, lineOfOtherCluster } from "../../../compiler/record/state-file.ts";
 import { printUnreached, unreachedMachines } from "../../../compiler/record/unreached.ts";
 import { TextUnknown } from "../../../support/secret.ts";
 import { usualOutput } from "../../../compiler/workspace/workspace.ts";
@@ -123,7 +123,9 @@ function report(
     results.write(details + printStatus(found, results.palette));
   }
   const output = single(switches, "save");
-  messages.write(printUnreached(unreachedMachines(knownMachines(shell, file, output)), messages.palette));
+  // After the results: a damaged state file is an error, but must not hide the health of the cluster.
+  const known = knownMachines(shell, output ?? join(dirname(file), usualOutput), found.cluster.name);
+  messages.write(printUnreached(unreachedMachines(known), messages.palette));
   if (output !== undefined) save(shell, output, found);
   return openProblems(found).length > 0 ? 1 : 0;
 }
@@ -134,23 +136,31 @@ function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analys
   messages.write(`status needs ${needed.length === 1 ? "this secret" : "these secrets"} to log in\n`);
 }
 
-/** What the last rollout found, if that is beside the output directory or the usual one. */
-function knownMachines(shell: Shell, file: string, output: string | undefined): ClusterRecord {
-  const path = resolve(shell.folder, output ?? join(dirname(file), usualOutput)) + DEPLOYED;
-  const text = existsSync(path) ? readFileSync(path, "utf8") : "";
-  return readServiceLines(text) ?? { cluster: undefined, nodes: [] };
+/** The state file beside the output directory. Without --save, it can belong to another cluster file in the same directory. */
+function knownMachines(shell: Shell, output: string, cluster: string): ClusterRecord {
+  const lines = readState(locationOf(shell, output));
+  const own = lineOfOtherCluster(lines, cluster) === undefined ? deployedRecord(lines) : undefined;
+  return own ?? { cluster: undefined, nodes: [] };
 }
 
-/** The copy is next to the output directory, whose key makes the digests of secrets. */
+function locationOf({ folder }: Shell, output: string): OutputLocation {
+  return { root: resolve(folder, output), shown: output.replace(/(?<=.)\/+$/, "") };
+}
+
+/** The state file is next to the output directory, whose key makes the digests of secrets. */
 function save(shell: Shell, output: string, found: ClusterStatus): void {
-  const directory = resolve(shell.folder, output);
+  const location = locationOf(shell, output);
+  const directory = location.root;
   if (!existsSync(`${directory}/${MANIFEST}`) && !existsSync(directory + DEPLOYED)) {
     throw new UsageError(
       `--save ${visible(output)}: not an output directory`,
       "use the directory that `mesosc compile -o` wrote",
     );
   }
-  changeDeployed(directory, (text, digestOf) => withStatus(text, found, digestOf));
+  changeDeployed(location, (lines, digestOf) => {
+    requireCluster(lines, location.shown, found.cluster.name);
+    return withStatus(lines, found, digestOf);
+  });
 }
 
 const pause = 5000;

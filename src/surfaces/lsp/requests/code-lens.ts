@@ -77,6 +77,9 @@ async function planLens(program: string, session: Session): Promise<Command | un
   if (found === undefined) return undefined;
   const { nodes = [] } = found.analysis.cluster ?? {};
   const plan = nodes.length > maxCounted ? undefined : await planOf(found, session);
-  const title = plan === undefined ? "Show the plan" : `${summariseChanges(plan)} since the last compile`;
+  let title = "Show the plan";
+  if (plan !== undefined)
+    title =
+      "code" in plan ? `error[${plan.code}]: ${plan.message}` : `${summariseChanges(plan)} since the last compile`;
   return { title, command: commandNames.showPlan, arguments: [program] };
 }

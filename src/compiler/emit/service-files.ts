@@ -1,0 +1,68 @@
+// The files of a service, and the digest by which `plan` predicts that the playbook will restart the service.
+import { memoize } from "../../support/memoize.ts";
+import { ifKnown, Secret } from "../../support/secret.ts";
+import { generateNode } from "../generate/generate.ts";
+import type { NodeTree, Service, TreeFile } from "../generate/tree.ts";
+import type { CheckedCluster, Node } from "../model/cluster.ts";
+import type { FileDigests, NodeRecord } from "../record/record.ts";
+import { sha256 } from "./digest.ts";
+
+/** Other services of the package that the node must not run. */
+export function switchedOff({ services }: NodeTree, service: Service): readonly string[] {
+  return service.switchedOff.filter((name) => services.every((running) => running.name !== name));
+}
+
+/** Includes the files that disable other services of its package. */
+export function serviceFiles(tree: NodeTree, service: Service): readonly TreeFile[] {
+  const needed = [service.name, ...switchedOff(tree, service)];
+  return tree.files.filter(({ services }) => services.some((each) => needed.includes(each)));
+}
+
+/** The SHA-256 of a file, with a placeholder for each secret. Nodes share most of their files. */
+export const contentDigest = memoize(({ content, redacted = "" }: TreeFile): string =>
+  sha256(content instanceof Secret ? redacted : content),
+);
+
+/** A file as the manifest describes it. */
+export interface FileSummary {
+  readonly path: string;
+  /** In octal. Empty for a link. */
+  readonly mode: string;
+  readonly owner: string;
+  readonly group: string;
+  /** The digest of a file, or the target of a link. */
+  readonly content: string;
+}
+
+export function octalMode(mode: number): string {
+  return mode.toString(8).padStart(4, "0");
+}
+
+/** The value of `files` in a service's record. The files are sorted by path. */
+export function digestOfFiles(files: readonly FileSummary[]): string {
+  let text = "";
+  for (const { path, mode, owner, group, content } of files)
+    text += `${path}\0${mode}\0${owner}\0${group}\0${content}\0`;
+  return sha256(text).slice(0, 32);
+}
+
+function summaryOf(file: TreeFile): FileSummary {
+  const { kind, path, mode, owner, group, content } = file;
+  if (kind === "link") return { path, mode: "", owner, group, content: String(content) };
+  return { path, mode: octalMode(mode), owner, group, content: contentDigest(file) };
+}
+
+/** Secrets don't affect the digests: records have keyed digests of their own for those. */
+export const fileDigests = memoize(
+  (tree: NodeTree): FileDigests =>
+    new Map(tree.services.map((service) => [service.name, digestOfFiles(serviceFiles(tree, service).map(summaryOf))])),
+);
+
+/** Generates the node's files. Empty if that requires a secret that is missing. */
+export function fileDigestsOf(cluster: CheckedCluster, node: Node): FileDigests {
+  return ifKnown(() => fileDigests(generateNode(cluster, node))) ?? new Map<string, string>();
+}
+
+export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {
+  return { ...node, services: node.services.map((service) => ({ ...service, files: digests.get(service.name) })) };
+}

@@ -1,0 +1,124 @@
+// Parses the state file (`out.deployed`), which has one line of JSON for each service.
+// The playbook has a reader of its own; both are tested with the files in fixtures/state-files.
+import { isObject, parseJson } from "../../support/json.ts";
+import { withoutMark } from "../text/decode.ts";
+import type { ClusterRecord, NodeRecord, ServiceRecord } from "./record.ts";
+import { MalformedRecord, optionalString, requiredObject, requiredString } from "./fields.ts";
+import { readService, recordFormat, type DigestOf } from "./stored.ts";
+
+export interface StateLine {
+  /** Starts at 1. */
+  readonly number: number;
+  /** As it is in the file, including any fields that this version doesn't read. */
+  readonly text: string;
+  readonly cluster: string | undefined;
+  readonly node: Omit<NodeRecord, "services">;
+  readonly serviceName: string;
+  /** Imported containers of one program can have the same service name. */
+  readonly instance: string | undefined;
+  /** Undefined if the line has `ended`: the service was seen removed from its host. */
+  readonly service: ServiceRecord | undefined;
+}
+
+/** The first line that can't be used. The reason never quotes the line. */
+export type StateDamage =
+  | { readonly kind: "damaged"; readonly line: number; readonly reason: string }
+  | { readonly kind: "newer"; readonly line: number };
+
+/** Skips blank lines and exact repetitions. Without `digestOf`, the secrets in the records can't be compared. */
+export function parseState(text: string, digestOf?: DigestOf): readonly StateLine[] | StateDamage {
+  const lines = new Map<string, StateLine>();
+  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
+    const number = index + 1;
+    // Concatenated files can have a byte-order mark on any line.
+    const line = withoutMark(raw);
+    if (/^[ \t]*$/.test(line)) continue;
+    try {
+      const parsed = parseLine(line, number, digestOf);
+      if (parsed === "newer") return { kind: "newer", line: number };
+      const key = stateKey(parsed);
+      const earlier = lines.get(key);
+      if (earlier === undefined) lines.set(key, parsed);
+      else if (canonical(earlier.text) !== canonical(line))
+        throw new MalformedRecord(`line ${earlier.number} has a different record for ${serviceOnNode(parsed)}`);
+    } catch (error) {
+      if (!(error instanceof MalformedRecord)) throw error;
+      return { kind: "damaged", line: number, reason: error.message };
+    }
+  }
+  return [...lines.values()];
+}
+
+/** Identifies a line. The address is part of it, because a new host can take the node name of an unreachable one. */
+function stateKey({ node, serviceName, instance }: StateLine): string {
+  return JSON.stringify([node.name, node.address, serviceName, instance]);
+}
+
+/** The services that are deployed. Undefined if there are no lines: an empty file is the same as no file. */
+export function deployedRecord(lines: readonly StateLine[]): ClusterRecord | undefined {
+  if (lines.length === 0) return undefined;
+  const nodes = new Map<string, NodeRecord & { readonly services: ServiceRecord[] }>();
+  for (const { node, service } of lines) {
+    if (service === undefined) continue;
+    const key = JSON.stringify([node.name, node.address]);
+    const known = nodes.get(key) ?? { ...node, services: [] };
+    nodes.set(key, known);
+    known.services.push(service);
+  }
+  return { cluster: lines.find(namesItsCluster)?.cluster, nodes: [...nodes.values()] };
+}
+
+/** The first line that belongs to a different cluster. */
+export function lineOfOtherCluster(lines: readonly StateLine[], cluster: string): StateLine | undefined {
+  return lines.find((line) => namesItsCluster(line) && line.cluster !== cluster);
+}
+
+/** Imported lines have no cluster. Lines of removed services and hosts keep the old name if the cluster is renamed. */
+function namesItsCluster({ cluster, node, service }: StateLine): boolean {
+  return cluster !== undefined && service !== undefined && node.unreached === undefined;
+}
+
+function parseLine(text: string, number: number, digestOf: DigestOf | undefined): StateLine | "newer" {
+  const value = parseJson(text);
+  if (!isObject(value) || text.includes("\uFFFD")) throw new MalformedRecord(describeUnparsable(text));
+  const { format = recordFormat } = value;
+  if (typeof format !== "number" || !Number.isInteger(format) || format < 1)
+    throw new MalformedRecord("`format` must be a positive integer");
+  if (format > recordFormat) return "newer";
+  const node = {
+    name: requiredString(value["node"], "node"),
+    address: optionalString(value["address"], "address"),
+    os: optionalString(value["os"], "os"),
+    unreached: optionalDate(value["unreached"], "unreached"),
+  };
+  const cluster = optionalString(value["cluster"], "cluster");
+  const fields = requiredObject(value["service"], "service");
+  const serviceName = requiredString(fields["name"], "service.name");
+  const instance = optionalString(fields["instance"], "service.instance");
+  const hasEnded = optionalDate(value["ended"], "ended") !== undefined;
+  const service = hasEnded ? undefined : readService(fields, digestOf);
+  return { number, text, cluster, node, serviceName, instance, service };
+}
+
+/** For a line that isn't a JSON object. */
+export function describeUnparsable(line: string): string {
+  if (/^(?:<{7}|={7}|>{7}|\|{7})/.test(line)) return "unresolved merge conflict";
+  if (/[\0\uFFFD]/.test(line)) return "the line is not text in UTF-8, or in UTF-16 with a byte-order mark";
+  return parseJson(line) === undefined ? "the line is truncated or is not JSON" : "the line is not a JSON object";
+}
+
+function optionalDate(value: unknown, field: string): string | undefined {
+  if (value === undefined || (typeof value === "string" && /^\d{4}-\d\d-\d\d$/.test(value))) return value;
+  throw new MalformedRecord(`\`${field}\` must be a date such as "2026-12-21"`);
+}
+
+function serviceOnNode({ node, serviceName }: StateLine): string {
+  return `${serviceName} on ${node.name}`;
+}
+
+/** The same JSON with sorted keys and without white space. */
+function canonical(json: string): string {
+  const sorted = (_key: string, value: unknown): unknown =>
+    isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
+  return JSON.stringify(JSON.parse(json), sorted);
+}

@@ -1,0 +1,51 @@
+// Compares the files that were collected from a host with the files that mesosc generates for its services.
+import { fileDigests, serviceFiles } from "../../compiler/emit/service-files.ts";
+import { generateNode } from "../../compiler/generate/generate.ts";
+import { runningOn } from "../../compiler/generate/node-drafts.ts";
+import { rewrittenFiles } from "../../compiler/generate/service.ts";
+import type { TreeFile } from "../../compiler/generate/tree.ts";
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import type { FileDigests } from "../../compiler/record/record.ts";
+import { asTyped } from "../../compiler/text/decode.ts";
+import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
+import type { NodeFiles } from "../arguments/node-files.ts";
+
+/** Differs from every digest. */
+const otherFiles = "other";
+
+/**
+ * The `files` of each service's record: the digest of the generated files if the host has those. A service is left out, and its
+ * files are unknown, if the collection is incomplete. `overridden` are the services with a foreign file that overrides theirs.
+ */
+export function collectedDigests(
+  cluster: CheckedCluster,
+  node: Node,
+  collected: NodeFiles,
+  overridden: readonly string[],
+): FileDigests {
+  const digests = new Map<string, string>();
+  const tree = ifKnown(() => generateNode(cluster, node));
+  if (tree === undefined) return digests;
+  const rewritten = runningOn(cluster, node).flatMap(rewrittenFiles);
+  for (const service of tree.services) {
+    const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path));
+    const results = files.map((file) => compareFile(file, collected));
+    if (results.includes("different") || overridden.includes(service.name)) digests.set(service.name, otherFiles);
+    else if (!results.includes("missing")) digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
+  }
+  return digests;
+}
+
+function compareFile({ kind, path, content }: TreeFile, collected: NodeFiles): "same" | "different" | "missing" {
+  const slash = path.lastIndexOf("/");
+  if (!collected.list(path.slice(0, slash)).includes(path.slice(slash + 1))) {
+    // The collector leaves private keys on the host, and little outside of /etc is collected.
+    return content instanceof Secret || !path.startsWith("/etc/") ? "same" : "missing";
+  }
+  // The target of a link may not have been collected.
+  if (kind === "link") return "same";
+  const text = collected.read(path);
+  if (text === undefined) return "different";
+  // The plan reports a missing secret separately.
+  return ifKnown(() => isSameText(mapText(content, asTyped), text)) === false ? "different" : "same";
+}

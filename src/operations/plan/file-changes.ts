@@ -1,0 +1,28 @@
+// Finds the services that restart because of their files, whether or not a setting changes.
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import type { ServiceChange, ServicePairing } from "../../compiler/record/compare.ts";
+import { driftedFiles, type FileDigests } from "../../compiler/record/record.ts";
+
+/** Generates the files of a node. It is a parameter because hashing isn't available in browsers. */
+export type DigestFiles = (cluster: CheckedCluster, node: Node) => FileDigests;
+
+/** Returns the `compareFiles` argument of `compare`. */
+export function fileComparer(
+  cluster: CheckedCluster,
+  digestFiles: DigestFiles,
+): (pairing: ServicePairing) => ServiceChange["files"] {
+  const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
+  // The services of a node are compared in a row.
+  let latest: { readonly node: Node; readonly digests: FileDigests } | undefined;
+  return ({ node: name, former, service, changes }) => {
+    if (former.files === driftedFiles) return "drifted";
+    const node = nodes.get(name);
+    // A changed setting is already the reason for a restart, and generating files takes time.
+    if (changes.length > 0 || node === undefined) return undefined;
+    if (former.files === undefined) return "unknown";
+    if (latest?.node !== node) latest = { node, digests: digestFiles(cluster, node) };
+    const digest = latest.digests.get(service.name);
+    if (digest === undefined) return "unknown";
+    return digest === former.files ? undefined : "changed";
+  };
+}
