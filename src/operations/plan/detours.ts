@@ -1,6 +1,7 @@
 // Which detours from a plain restart a change of options needs: the facts that apply to it.
 import { familyOf, type Detour, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { compareReleases, inEra, type Release } from "../../compiler/catalog/release.ts";
+import type { Member } from "../../compiler/model/cluster.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
 import type { RecordValue } from "../../compiler/record/record.ts";
@@ -129,6 +130,14 @@ const withReleases = memoizeByText((detour: Detour, releases): Detour => {
 export function watchedSettings(target: ProgramTarget): readonly string[] {
   const names = detoursOf(target).map(({ watched }) => watched);
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
+}
+
+/**
+ * A server's ID and its own `server.N` line, which has its ports and says whether it is an observer. On the other servers, that
+ * line also changes when the server joins, which needs no state file.
+ */
+export function watchedOwnSettings({ id }: Member): readonly string[] {
+  return id === undefined ? [] : ["id", `server.${String(id)}`];
 }
 
 /** A detour, the option or variable that has it, and the setting whose change it is about. */

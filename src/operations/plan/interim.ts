@@ -5,10 +5,10 @@ import type { CheckedCluster, Ensemble, EnsembleServer, Member, Role } from "../
 import { optionOf } from "../../compiler/model/effective-text.ts";
 import { SecretDigest } from "../../support/secret.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
+import { formerAddress, wasObserver } from "./observers.ts";
 import { changeFinder, type PlannedChange } from "./planned-change.ts";
 import { settingsIn, type InterimSetting } from "./round-settings.ts";
 import type { Round } from "./round.ts";
-import { formerAddress } from "./voter-rounds.ts";
 
 const origin = { kind: "default", how: "what mesosc sets until all services have changed" } as const;
 
@@ -21,28 +21,51 @@ export function interimCluster(
   changes: readonly PlannedChange[],
 ): CheckedCluster {
   const changeOf = changeFinder(changes);
+  const membershipOf = (member: Member): Membership =>
+    membershipIn(rounds.get(groupOfMember(member)), member, changeOf(member));
   const interimMember = (member: Member, role: Role): Member => {
     const round = rounds.get(groupOfMember(member));
     if (round === undefined) return member;
     const change = changeOf(member) ?? { changes: [], target: role.target };
-    return withSettings({ ...member, role }, settingsIn(round, change));
+    const own = membershipOf(member) === "observer" ? asObserver(member) : member;
+    return withSettings({ ...own, role }, settingsIn(round, change));
   };
   const roles = cluster.roles.map((final): Role => {
-    const role = final.kind === "ensemble" ? withInterimServers(final, rounds, changes) : final;
-    const members = role.members.filter((member) => hasJoined(member, rounds));
+    const role = final.kind === "ensemble" ? withInterimServers(final, rounds, changes, membershipOf) : final;
+    const members = role.members.filter((member) => membershipOf(member) !== "absent");
     return { ...role, members: members.map((member) => interimMember(member, role)) };
   });
   return { ...cluster, roles };
 }
 
-function hasJoined(member: Member, rounds: Rounds): boolean {
-  const voters = rounds.get(groupOfMember(member))?.voters;
-  return member.observer || voters === undefined || voters.includes(member.node.name);
+/** `final` is the role in the cluster file. A voter that joins in a later round is still absent, or still an observer. */
+type Membership = "final" | "observer" | "absent";
+
+function membershipIn(round: Round | undefined, member: Member, change: PlannedChange | undefined): Membership {
+  const voters = round?.voters;
+  if (member.observer || voters === undefined || voters.includes(member.node.name)) return "final";
+  return change !== undefined && wasObserver(change) ? "observer" : "absent";
+}
+
+/** An explicit `peerType` has to agree with the server's own line. */
+function asObserver(member: Member): Member {
+  const names = [...member.settings].filter(([, { option }]) => option.facts.managed?.follows === "voting");
+  const settings = names.map(([name]): InterimSetting => ({ kind: "option", name, value: "observer" }));
+  return withOptions({ ...member, observer: true }, settings);
 }
 
 /** Without the servers that join later, and with those that leave later. */
-function withInterimServers(ensemble: Ensemble, rounds: Rounds, changes: readonly PlannedChange[]): Ensemble {
-  const servers = ensemble.servers.filter(({ member }) => member === undefined || hasJoined(member, rounds));
+function withInterimServers(
+  ensemble: Ensemble,
+  rounds: Rounds,
+  changes: readonly PlannedChange[],
+  membershipOf: (member: Member) => Membership,
+): Ensemble {
+  const servers: EnsembleServer[] = [];
+  for (const server of ensemble.servers) {
+    const membership = server.member === undefined ? "final" : membershipOf(server.member);
+    if (membership !== "absent") servers.push(membership === "observer" ? { ...server, observer: true } : server);
+  }
   const groups = new Set(ensemble.members.map(groupOfMember));
   for (const change of changes) {
     const group = groupOf(change.service);

@@ -1,7 +1,7 @@
 // `plan.json` beside the playbook: the steps of `mesosc plan`, and some for machines that have something else than expected.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
-import { watchedSettings } from "./detours.ts";
+import { watchedOwnSettings, watchedSettings } from "./detours.ts";
 import { groupOf } from "./groups.ts";
 import type { Plan } from "./plan.ts";
 import { nodesOf } from "./planned-change.ts";
@@ -64,6 +64,8 @@ interface PlaybookGroup {
   readonly files: readonly string[];
   /** Settings whose change needs more than a restart. */
   readonly watched: readonly string[];
+  /** By node: more such settings, which only count if they differ on that node. */
+  readonly watchedOn: Readonly<Record<string, readonly string[]>>;
   /** By the numbers of new and of leaving nodes, `1 0`, or `any`. Instead of nodes, the steps have parts: `joining`. */
   readonly inAdvance: Readonly<Record<string, readonly PlaybookStep[]>>;
 }
@@ -115,6 +117,7 @@ function playbookGroup(group: ServiceGroup, plan: Plan | undefined): PlaybookGro
     voters: members.filter(({ observer }) => !observer).map(({ node }) => node.name),
     files: plan?.ways.get(id)?.rounds.map((_, index) => roundDirectory(index)) ?? [],
     watched: watchedSettings(target),
+    watchedOn: Object.fromEntries(members.map((member) => [member.node.name, watchedOwnSettings(member)])),
     inAdvance: advanceSteps(group, plan !== undefined),
   };
 }

@@ -8,6 +8,7 @@ import { changesVoters, type Stage } from "./stages.ts";
 import type { Step } from "./step.ts";
 
 type Needs = Step["needs"];
+type Details = Partial<Pick<Step, "needs" | "wait" | "isWhole" | "from" | "becomes">>;
 
 export function stepsIn(stage: Stage): readonly Step[] {
   const { before, after, staying, target } = stage;
@@ -49,9 +50,12 @@ function handOver(stage: Stage): readonly Step[] {
 
 /** Nobody has data, and the new ones need each other to elect a leader. */
 function startFromScratch(stage: Stage): readonly Step[] {
+  const added = newVoters(stage).filter(({ kind }) => kind === "added");
   return [
-    ...stop(stage),
-    ...makeStep("start", newVoters(stage), stage, { wait: "together" }),
+    ...leave(stage),
+    ...promote(stage.promoting, stage, { wait: added.length > 0 ? "later" : "together" }),
+    ...makeStep("start", added, stage, { wait: "together" }),
+    ...makeStep("restart", stage.restarting, stage),
     ...makeStep("start", newObservers(stage), stage),
   ];
 }
@@ -60,9 +64,9 @@ function startFromScratch(stage: Stage): readonly Step[] {
 function growFromOne(stage: Stage): readonly Step[] {
   const joining = newVoters(stage);
   return [
-    ...stop(stage),
+    ...leave(stage),
     ...makeStep("restart", stage.restarting, stage, { wait: "later" }),
-    ...makeStep("start", joining.slice(0, 1), stage),
+    ...enter(joining.slice(0, 1), stage, nobody),
     ...join(joining.slice(1), stage),
   ];
 }
@@ -79,8 +83,8 @@ function restartInTurn(stage: Stage): readonly Step[] {
   const rest = newVoters(stage).filter((change) => !early.includes(change));
   const needs = changesVoters(stage) ? allOthers(stage) : { of: stage.askable, count: majority(stage.before.length) };
   return [
-    ...stop(stage),
-    ...makeStep("start", early, stage, { needs: everybody(stage) }),
+    ...leave(stage),
+    ...enter(early, stage, everybody(stage)),
     ...makeStep("restart", stage.restarting, stage, { needs }),
     ...join(rest, stage),
   ];
@@ -90,7 +94,7 @@ function restartTogether(stage: Stage): readonly Step[] {
   // Some may not work before that: too few are left, or others have restarted already, and have another list of servers.
   const canWork = stage.staying.length >= majority(stage.before.length) && stage.target.role !== "ensemble";
   return [
-    ...stop(stage),
+    ...leave(stage),
     ...makeStep("restart", stage.restarting, stage, { needs: canWork ? allOthers(stage) : nobody, wait: "together" }),
     ...join(newVoters(stage), stage),
   ];
@@ -101,10 +105,12 @@ function restartTogether(stage: Stage): readonly Step[] {
  * could lead together with it, while the others still accept writes.
  */
 function earlyVoters(stage: Stage): readonly PlannedChange[] {
-  const { staying, after, restarting, target } = stage;
+  const { staying, after, restarting, promoting, target } = stage;
   const areEnough = staying.length - 1 >= majority(after.length);
   if (areEnough || target.rollout.added !== "first") return [];
-  const accepted = newVoters(stage).filter((change) => restarting.every((old) => acceptsUnlisted(old, change)));
+  const accepted = newVoters(stage).filter(
+    (change) => promoting.includes(change) || restarting.every((old) => acceptsUnlisted(old, change)),
+  );
   return accepted.slice(0, 1);
 }
 
@@ -117,16 +123,54 @@ function acceptsUnlisted(old: PlannedChange, joining: PlannedChange): boolean {
 
 /** They join when all that stay work: two that are still empty could lead together with one that isn't up to date. */
 function join(voters: readonly PlannedChange[], stage: Stage): readonly Step[] {
-  return makeStep("start", [...voters, ...newObservers(stage)], stage, { needs: everybody(stage) });
+  return enter([...voters, ...newObservers(stage)], stage, everybody(stage));
+}
+
+/** A promoted observer restarts with its data. A new server starts without any. */
+function enter(changes: readonly PlannedChange[], stage: Stage, needs: Needs): readonly Step[] {
+  const promoted = changes.filter((change) => stage.promoting.includes(change));
+  const added = changes.filter((change) => !promoted.includes(change));
+  return [...promote(promoted, stage, { needs }), ...makeStep("start", added, stage, { needs })];
+}
+
+function promote(changes: readonly PlannedChange[], stage: Stage, details: Details): readonly Step[] {
+  return makeStep("restart", changes, stage, { ...details, becomes: "voter" });
+}
+
+/** Voters leave before the others get the new list: with the old one, they could form a second majority. */
+function leave(stage: Stage): readonly Step[] {
+  return [...stop(stage), ...demote(stage)];
 }
 
 function stop(stage: Stage): readonly Step[] {
-  const losesQuorum = stage.after.length > 0 && stage.staying.length < majority(stage.before.length);
-  return makeStep("stop", stage.stopping, stage, { needs: everybody(stage), wait: losesQuorum ? "later" : "each" });
+  const { before, after, staying, stopping, demoting } = stage;
+  const needs = everybody(stage);
+  const keepsQuorum = after.length === 0 || staying.length + demoting.length >= majority(before.length);
+  if (keepsQuorum) return makeStep("stop", stopping, stage, { needs });
+  // Observers stop first: after the last of the voters, no server is healthy, so `needs` can't be met.
+  const voters = stopping.filter(({ node }) => before.includes(node));
+  const observers = stopping.filter((change) => !voters.includes(change));
+  return [
+    ...makeStep("stop", observers, stage, { needs }),
+    ...makeStep("stop", voters, stage, { needs, wait: "later" }),
+  ];
 }
 
-function newVoters({ starting, after }: Stage): readonly PlannedChange[] {
-  return starting.filter(({ node }) => after.includes(node));
+/**
+ * A demoted server only follows a leader that is a voter in the new list. Several restart together, because one of them could
+ * be the leader until its own restart.
+ */
+function demote(stage: Stage): readonly Step[] {
+  const { before, after, staying, demoting, mustRestartTogether } = stage;
+  const canFollow = !mustRestartTogether && staying.length >= majority(Math.max(before.length, after.length));
+  const pace = demoting.length > 1 ? "together" : "each";
+  const wait = canFollow ? pace : "later";
+  return makeStep("restart", demoting, stage, { needs: everybody(stage), wait, becomes: "observer" });
+}
+
+/** Promoted observers come first, because they have the data. */
+function newVoters({ promoting, starting, after }: Stage): readonly PlannedChange[] {
+  return [...promoting, ...starting.filter(({ node }) => after.includes(node))];
 }
 
 function newObservers({ starting, after }: Stage): readonly PlannedChange[] {
@@ -149,7 +193,7 @@ function makeStep(
   action: Step["action"],
   changes: readonly PlannedChange[],
   stage: Stage,
-  details: Partial<Pick<Step, "needs" | "wait" | "isWhole" | "from">> = {},
+  details: Details = {},
 ): readonly Step[] {
   const [first] = changes;
   if (first === undefined) return [];

@@ -16,7 +16,11 @@ export interface Stage {
   readonly final: FinalSettings | undefined;
   readonly stopping: readonly PlannedChange[];
   readonly starting: readonly PlannedChange[];
+  /** Without the servers that are promoted or demoted in this stage. */
   readonly restarting: readonly PlannedChange[];
+  /** Observers that restart as voters, and voters that restart as observers. Both keep their data. */
+  readonly promoting: readonly PlannedChange[];
+  readonly demoting: readonly PlannedChange[];
   /** The nodes that vote before and after it. None if the services don't vote. */
   readonly before: readonly string[];
   readonly after: readonly string[];
@@ -45,7 +49,12 @@ export function stagesFor({ changes, voters, way }: GroupChange): readonly Stage
     const votesLater = (node: string): boolean => allVoters.has(node) && !after.includes(node);
     const stopping = removed.filter(({ node }) => running.has(node) && !stillVotes(node));
     const starting = remaining.filter(({ kind, node }) => kind === "added" && !running.has(node) && !votesLater(node));
-    const restarting = remaining.filter((change) => running.has(change.node) && restartsIn(round, previous, change));
+    const continuing = remaining.filter(({ node }) => running.has(node));
+    const promoting = continuing.filter(({ node }) => !before.includes(node) && after.includes(node));
+    const demoting = continuing.filter(({ node }) => before.includes(node) && !after.includes(node));
+    const restarting = continuing.filter(
+      (change) => !promoting.includes(change) && !demoting.includes(change) && restartsIn(round, previous, change),
+    );
     stages.push({
       target: changes[0].target,
       isFirst,
@@ -54,6 +63,8 @@ export function stagesFor({ changes, voters, way }: GroupChange): readonly Stage
       stopping,
       starting,
       restarting,
+      promoting,
+      demoting,
       before,
       after,
       staying: before.filter((node) => after.includes(node)),

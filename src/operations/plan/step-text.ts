@@ -30,6 +30,7 @@ function actionText(step: Step, style: NameStyle): string {
       return [
         installText(step),
         `${step.action} ${nodes}`,
+        roleText(step),
         settingsText(step),
         paceText(step),
         resultText(step),
@@ -69,6 +70,12 @@ function installText({ installs: [release, ...others], product }: Step): string 
   return `install a release of ${product.name} that has ${release}${example}, and `;
 }
 
+function roleText({ becomes, nodes }: Step): string {
+  if (becomes === undefined) return "";
+  if (nodes.length > 1) return ` as ${becomes}s`;
+  return becomes === "voter" ? " as a voter" : " as an observer";
+}
+
 function settingsText({ round, final }: Step): string {
   if (round !== undefined) return roundSettingsText(round);
   return final === undefined ? "" : finalSettingsText(final);
@@ -100,12 +107,12 @@ function formerValues(names: readonly string[]): string {
 }
 
 /** When the next node can follow, and who waits meanwhile. */
-function paceText({ action, wait, nodes, rollout, round }: Step): string {
+function paceText({ action, wait, nodes, rollout, round, becomes }: Step): string {
   const isSingle = nodes.length === 1;
   const until = `until ${rollout.until}`;
   if (wait === "later" && action === "start") return `; ${isSingle ? "it" : "they"} can only join during the next step`;
   if (wait === "later") return "; clients wait until the next step";
-  if (wait === "together" && action === "restart")
+  if (wait === "together" && action === "restart" && becomes === undefined)
     return `${isSingle ? "" : " together"}, while clients wait for some seconds`;
   if (isSingle) return `, and wait ${until}`;
   if (wait === "together") return ` together, and wait for each ${until}`;

@@ -27,6 +27,8 @@ export interface Step {
   readonly installs: readonly Release[];
   /** For `copy`: the only old one. */
   readonly from?: string | undefined;
+  /** For a `restart` that promotes or demotes servers: their new role. They keep their data. */
+  readonly becomes?: "voter" | "observer";
   /** The settings that hold until the next step for these services. */
   readonly round: Round | undefined;
   /** What the last restart changes, after the rounds. */

@@ -8,11 +8,18 @@ import { stepsFor } from "./steps.ts";
 import { hasVoters, type VoterChange } from "./voter-rounds.ts";
 import { wayFor } from "./way.ts";
 
-/** Nodes, by what the playbook finds out about them. The `first` new one can have to start before the `rest`. */
-type Part = "staying" | "joining" | "leaving" | "first" | "rest";
+/**
+ * Nodes, by what the playbook finds out about them. `joining` are the new voters, of which the `first` may have to start before
+ * the `rest`. `observers` are the new observers. Existing observers restart with `staying`, but never count toward `needs`.
+ */
+type Part = "staying" | "joining" | "leaving" | "observers" | "first" | "rest";
+
+interface Placeholders extends VoterChange {
+  readonly observers: readonly string[];
+}
 
 export interface AdvanceSteps {
-  /** The numbers of new and of leaving nodes, `1 0`, or `any`. */
+  /** The numbers of new voters and of leaving nodes, `1 0`, or `any`. */
   readonly counts: string;
   readonly steps: readonly AdvanceStep[];
 }
@@ -32,12 +39,13 @@ export function stepsInAdvance(group: ServiceGroup): readonly AdvanceSteps[] {
   // Who doesn't vote doesn't have to be counted: two stand for many.
   if (!hasVoters(group.role.kind)) return [{ counts: "any", steps: stepsWith(group, placeholders(2, 2, 2)) ?? [] }];
   const voters = group.members.filter(({ observer }) => !observer).length;
+  const observers = Math.min(2, group.members.length - voters);
   const found: AdvanceSteps[] = [];
   for (let joining = 0; joining <= voters; joining++) {
     const staying = voters - joining;
     const mostLeaving = Math.max(0, staying - 1);
     for (let leaving = 0; leaving <= mostLeaving; leaving++) {
-      const steps = stepsWith(group, placeholders(staying, joining, leaving));
+      const steps = stepsWith(group, placeholders(staying, joining, leaving, observers));
       if (steps !== undefined) found.push({ counts: `${String(joining)} ${String(leaving)}`, steps });
     }
   }
@@ -45,14 +53,19 @@ export function stepsInAdvance(group: ServiceGroup): readonly AdvanceSteps[] {
 }
 
 /** So many nodes, with made-up names. */
-function placeholders(staying: number, joining: number, leaving: number): VoterChange {
+function placeholders(staying: number, joining: number, leaving: number, observers = 0): Placeholders {
   const names = (part: Part, length: number): readonly string[] =>
     Array.from({ length }, (_, index) => `${part}${String(index)}`);
-  return { staying: names("staying", staying), joining: names("joining", joining), leaving: names("leaving", leaving) };
+  return {
+    staying: names("staying", staying),
+    joining: names("joining", joining),
+    leaving: names("leaving", leaving),
+    observers: names("observers", observers),
+  };
 }
 
 /** Undefined if one stage isn't enough. */
-function stepsWith(group: ServiceGroup, nodes: VoterChange): readonly AdvanceStep[] | undefined {
+function stepsWith(group: ServiceGroup, nodes: Placeholders): readonly AdvanceStep[] | undefined {
   const changes = madeUpChanges(group, nodes);
   const voters = hasVoters(group.role.kind) ? [...nodes.staying, ...nodes.joining] : [];
   const way = wayFor(changes, changes, voters);
@@ -65,7 +78,7 @@ function stepsWith(group: ServiceGroup, nodes: VoterChange): readonly AdvanceSte
 
 function madeUpChanges(
   { service: name, role, target, members }: ServiceGroup,
-  nodes: VoterChange,
+  nodes: Placeholders,
 ): readonly PlannedChange[] {
   const service: ServiceRecord = {
     name,
@@ -81,12 +94,17 @@ function madeUpChanges(
   const something = { kind: "option", name: "files", before: "old", after: "new" } as const;
   return [
     ...nodes.staying.map((node): PlannedChange => ({ ...common, node, kind: "changed", changes: [something] })),
-    ...nodes.joining.map((node): PlannedChange => ({ ...common, node, kind: "added", former: undefined })),
+    ...[...nodes.joining, ...nodes.observers].map((node): PlannedChange => ({
+      ...common,
+      node,
+      kind: "added",
+      former: undefined,
+    })),
     ...nodes.leaving.map((node): PlannedChange => ({ ...common, node, kind: "removed" })),
   ];
 }
 
-function withParts(step: Step, all: VoterChange): AdvanceStep {
+function withParts(step: Step, all: Placeholders): AdvanceStep {
   const service = (name: string): string => name;
   const nodes = (names: readonly string[]): string => `{${partsOf(names, all).join()}}`;
   return {
@@ -99,9 +117,9 @@ function withParts(step: Step, all: VoterChange): AdvanceStep {
   };
 }
 
-function partsOf(names: readonly string[], all: VoterChange): readonly Part[] {
+function partsOf(names: readonly string[], all: Placeholders): readonly Part[] {
   const parts: Part[] = [];
-  for (const part of ["staying", "joining", "leaving"] as const) {
+  for (const part of ["staying", "joining", "leaving", "observers"] as const) {
     const own = names.filter((name) => all[part].includes(name));
     if (own.length === 0) continue;
     if (own.length === all[part].length) parts.push(part);

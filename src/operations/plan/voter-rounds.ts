@@ -1,14 +1,13 @@
 // Masters and servers that vote: who of them counts after each round, when some join and others leave.
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { majority } from "../../compiler/model/majority.ts";
-import type { ServerAddress } from "../../compiler/record/record.ts";
-import { isAddress } from "../../compiler/record/value.ts";
 import type { RoleKind } from "../../compiler/catalog/role-kind.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { groupOfMember } from "./groups.ts";
+import { alreadyDemoted, isDemoted, isPromoted, wasObserver } from "./observers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
 
-/** The nodes by name. */
+/** Node names. A promoted observer joins the voters, and a demoted voter leaves them. */
 export interface VoterChange {
   readonly staying: readonly string[];
   readonly joining: readonly string[];
@@ -29,19 +28,13 @@ export function votersByGroup({ roles }: Cluster): ReadonlyMap<string, readonly 
 /** `voters` vote after the changes of their group. */
 export function voterChange(changes: readonly PlannedChange[], voters: readonly string[]): VoterChange {
   if (voters.length === 0) return { staying: [], joining: [], leaving: [] };
-  const joining = nodesOf(changes.filter(({ kind, node }) => kind === "added" && voters.includes(node)));
-  const leaving = nodesOf(changes.filter((change) => change.kind === "removed" && !wasObserver(change)));
+  const joins = (change: PlannedChange): boolean =>
+    change.kind === "added" ? voters.includes(change.node) : isPromoted(change, voters);
+  const leaves = (change: PlannedChange): boolean =>
+    change.kind === "removed" ? !wasObserver(change) : isDemoted(change, voters);
+  const joining = nodesOf(changes.filter(joins));
+  const leaving = [...nodesOf(changes.filter(leaves)), ...alreadyDemoted(changes)];
   return { staying: voters.filter((node) => !joining.includes(node)), joining, leaving };
-}
-
-function wasObserver(change: PlannedChange): boolean {
-  return formerAddress(change)?.ports.endsWith(":observer") === true;
-}
-
-/** Where the others found a server of an ensemble before the change. */
-export function formerAddress({ former }: PlannedChange): ServerAddress | undefined {
-  const value = former?.options[`server.${String(former.id)}`];
-  return isAddress(value) ? value : undefined;
 }
 
 /** Whether a single service of this group gives its state to all new ones at once. */
@@ -59,7 +52,10 @@ export function voterRounds(
   // Each server of an ensemble has a list of the others. Those that leave get no new one, so they could go on with each other:
   // they stop first. Masters only know how many of them have to agree.
   const stopFirst = changes[0]?.target.role === "ensemble";
-  return fewAtATime({ staying, joining, leaving: stopFirst ? [] : leaving });
+  // An observer can't follow a leader that its list doesn't have as a voter. If it waited for its promotion while another server
+  // joined, that server could be elected, and the observer would stop serving.
+  const promotes = changes.some((change) => isPromoted(change, voters));
+  return fewAtATime({ staying, joining, leaving: stopFirst ? [] : leaving }, promotes ? 1 : mostPerRound);
 }
 
 /** So many join or leave in a round, so that others can still fail meanwhile. */
@@ -69,7 +65,7 @@ const mostPerRound = 2;
  * In a round with new ones, those who stay are a majority of the voters before and after it. So the leader has all data, whatever
  * stops, starts late or comes back on the way. A single one can't be a majority of more: up to two join it, one after the other.
  */
-function fewAtATime({ staying, joining, leaving }: VoterChange): readonly (readonly string[])[] {
+function fewAtATime({ staying, joining, leaving }: VoterChange, mostJoins: number): readonly (readonly string[])[] {
   const rounds: (readonly string[])[] = [];
   const members = [...staying];
   const toJoin = [...joining];
@@ -78,8 +74,8 @@ function fewAtATime({ staying, joining, leaving }: VoterChange): readonly (reado
     const count = members.length + toLeave.length;
     if (count === 0) break;
     const leaves = Math.min(toLeave.length, mostPerRound, count - majority(count));
-    const room = count === 1 ? mostPerRound : count - leaves - 1;
-    const joins = Math.min(toJoin.length, mostPerRound, room);
+    const room = count === 1 ? mostPerRound : Math.min(mostJoins, count - leaves - 1);
+    const joins = Math.min(toJoin.length, room);
     // The last ones get the voters of the cluster file, which is no round.
     if (joins === toJoin.length && leaves === toLeave.length) break;
     members.push(...toJoin.splice(0, joins));

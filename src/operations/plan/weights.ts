@@ -2,11 +2,14 @@
 import { groupVotes } from "../../compiler/model/group-votes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
+import { changesObservers } from "./observers.ts";
 import type { PlannedChange } from "./planned-change.ts";
 
-/** The weights and groups that change, or all of them if servers join or leave. */
+/** The weights and groups that change, or all of them in a membership change. */
 export function affectedWeights(changes: readonly PlannedChange[]): readonly string[] {
-  const changesServers = changes.some(({ kind }) => kind === "added" || kind === "removed");
+  const changesServers = changes.some(
+    (each) => each.kind === "added" || each.kind === "removed" || changesObservers(each),
+  );
   const names = changesServers
     ? changes.flatMap(({ service, former }) => Object.keys({ ...service.options, ...former?.options }))
     : changes.flatMap((change) => change.changes.map(({ name }) => name));

@@ -20,6 +20,7 @@ export interface ClusterChange {
   /** The nodes that vote. */
   readonly old: readonly string[];
   readonly now: readonly string[];
+  readonly observers: { readonly old: readonly string[]; readonly now: readonly string[] };
   readonly before: string;
   readonly after: string;
 }

@@ -11,6 +11,9 @@ interface Server {
   readonly id: number;
   /** Where each voter is, by ID. */
   readonly voters: ReadonlyMap<number, string>;
+  /** The same for all servers, including observers. */
+  readonly listed: ReadonlyMap<number, string>;
+  readonly observes: boolean;
   readonly usesTls: boolean;
   readonly acceptsBoth: boolean;
   /** Since 3.5, a server says where it is when it connects to others. */
@@ -21,13 +24,14 @@ interface Server {
 export function ensembleOf(records: readonly (readonly (ServiceRecord | undefined)[])[]): Service {
   const servers = records.map((all) => all.map((record) => record && serverOf(record)));
   const views = new Map<string, View>();
-  const viewOf = (state: State): View => {
-    const key = `${state.configurations.join()} ${String(state.running)}`;
+  const viewOf = (state: State, countsObservers = false): View => {
+    const key = `${state.configurations.join()} ${String(state.running)} ${String(countsObservers)}`;
     const view =
       views.get(key) ??
       new View(
         state.configurations.map((each, node) => servers[node]?.[each]),
         state.running,
+        countsObservers,
       );
     views.set(key, view);
     return view;
@@ -35,21 +39,28 @@ export function ensembleOf(records: readonly (readonly (ServiceRecord | undefine
   return {
     writes: (state) => viewOf(state).writes,
     groups: (state) => viewOf(state).groups,
-    canServe: (state, nodes) => viewOf(state).leadersOf(nodes).length > 0,
+    // An observer acknowledges no writes, but it repeats votes, which count for servers that list it as a voter.
+    canServe: (state, nodes) => viewOf(state, true).leadersOf(nodes).length > 0,
     working: (state, late = none) => viewOf(state).working(late),
   };
 }
 
 function serverOf({ id = 0, release = "", options }: ServiceRecord): Server {
   const isOn = (value: RecordValue | undefined): boolean => String(value) === "true";
-  const voters = Object.entries(options).flatMap(([name, value]): readonly (readonly [number, string])[] => {
-    const [, voter] = /^server\.(\d+)$/.exec(name) ?? [];
-    if (voter === undefined || !isAddress(value) || value.ports.endsWith(":observer")) return [];
-    return [[Number(voter), `${value.host}:${value.ports.replace(/:participant$/, "")}`]];
-  });
+  const listed = new Map<number, string>();
+  const voters = new Map<number, string>();
+  for (const [name, value] of Object.entries(options)) {
+    const [, server] = /^server\.(\d+)$/.exec(name) ?? [];
+    if (server === undefined || !isAddress(value)) continue;
+    const address = `${value.host}:${value.ports.replace(/:[a-z]+$/, "")}`;
+    listed.set(Number(server), address);
+    if (!value.ports.endsWith(":observer")) voters.set(Number(server), address);
+  }
   return {
     id,
-    voters: new Map(voters),
+    voters,
+    listed,
+    observes: !voters.has(id),
     usesTls: isOn(options["sslQuorum"]),
     acceptsBoth: isOn(options["portUnification"]),
     saysAddress: compareReleases(release, "3.5.0") >= 0,
@@ -72,7 +83,7 @@ class View {
   readonly groups: readonly NodeSet[];
   readonly writes: readonly NodeSet[];
 
-  constructor(servers: readonly (Server | undefined)[], running: NodeSet) {
+  constructor(servers: readonly (Server | undefined)[], running: NodeSet, countsObservers: boolean) {
     this.#running = running;
     this.#servers = servers.map((server, node) => (has(running, node) ? server : undefined));
     const those = (isOne: (left: Server, right: Server) => boolean): readonly NodeSet[] =>
@@ -82,8 +93,12 @@ class View {
           none,
         ),
       );
-    this.#counted = those((left, right) => left.voters.has(right.id) && (left === right || areConnected(left, right)));
-    this.#followed = those((left, right) => left === right || finds(left, right));
+    const votes = (left: Server, right: Server): boolean =>
+      left.voters.has(right.id) && (countsObservers || !right.observes);
+    this.#counted = those((left, right) => votes(left, right) && (left === right || areConnected(left, right)));
+    this.#followed = those(
+      (left, right) => !right.observes && left.voters.has(right.id) && (left === right || finds(left, right)),
+    );
     const found = subsetsOf(running).flatMap((nodes) =>
       this.leadersOf(nodes)
         .filter(({ followers }) => followers === nodes)
@@ -109,6 +124,7 @@ class View {
 
   /** None if it can't lead: its followers need a majority of those that they know, and so does the leader. */
   #followersOf(leader: number, nodes: NodeSet): NodeSet {
+    if (this.#servers[leader]?.observes === true) return none;
     // A server that knows no others runs alone, and lets nobody in.
     if (this.#servers[leader]?.voters.size === 1) return only(leader);
     let followers = indexesOf(nodes).reduce(
@@ -154,7 +170,7 @@ class View {
 
 /** Whether a server can connect to another one: it knows where that is, and both want TLS, or none. */
 function finds(from: Server, to: Server): boolean {
-  return from.voters.get(to.id) === to.voters.get(to.id) && accepts(to, from);
+  return from.listed.get(to.id) === to.listed.get(to.id) && accepts(to, from);
 }
 
 function accepts(server: Server, other: Server): boolean {

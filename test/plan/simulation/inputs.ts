@@ -47,6 +47,47 @@ export function changesOf(kind: Kind, voters: number): readonly ClusterChange[] 
   return changes;
 }
 
+/** The role of a server before and after a change, by the first letter of its name. */
+const sorts = {
+  s: { before: "voter", after: "voter" },
+  j: { before: "absent", after: "voter" },
+  l: { before: "voter", after: "absent" },
+  p: { before: "observer", after: "voter" },
+  d: { before: "voter", after: "observer" },
+  o: { before: "observer", after: "observer" },
+  n: { before: "absent", after: "observer" },
+  r: { before: "observer", after: "absent" },
+} as const;
+
+/**
+ * Changes with observers and up to so many servers in all. Besides the voters that stay, join and leave, servers are promoted
+ * and demoted, and at most one observer each stays, is new and is removed.
+ */
+export function observerChangesOf(kind: Kind, servers: number): readonly ClusterChange[] {
+  let selections: readonly (readonly string[])[] = [[]];
+  for (const letter of Object.keys(sorts)) {
+    selections = selections.flatMap((names) => {
+      const most = Math.min(servers - names.length, "onr".includes(letter) ? 1 : servers);
+      return Array.from({ length: most + 1 }, (_, count) => [...names, ...nodes(letter, count)]);
+    });
+  }
+  return selections.flatMap((names) => observerChangeOf(kind, names) ?? []);
+}
+
+/** Undefined if the change has no observers, or if ZooKeeper doesn't start with one of the two cluster files. */
+export function observerChangeOf(kind: Kind, names: readonly string[]): ClusterChange | undefined {
+  const having = (time: "before" | "after", role: string): readonly string[] =>
+    names.filter((name) => sorts[name.charAt(0) as keyof typeof sorts][time] === role);
+  const [old, now] = [having("before", "voter"), having("after", "voter")];
+  const observers = { old: having("before", "observer"), now: having("after", "observer") };
+  const starts = (voters: readonly string[], { length }: readonly string[]): boolean =>
+    voters.length > Math.min(length, 1);
+  if (observers.old.length + observers.now.length === 0) return undefined;
+  if (!starts(old, observers.old) || !starts(now, observers.now)) return undefined;
+  if (kind.before === kind.after && names.every((name) => /^[so]/.test(name))) return undefined;
+  return changeOf(kind, `${kind.title}: ${names.join(" ")}`, old, now, observers);
+}
+
 function nodes(prefix: string, count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => `${prefix}${String(index + 1)}`);
 }
@@ -56,29 +97,36 @@ export function changeOf(
   name: string,
   old: readonly string[],
   now: readonly string[],
+  observers: ClusterChange["observers"] = { old: [], now: [] },
 ): ClusterChange {
   const write = service === "zookeeper" ? ensembleOn : mastersOn;
-  const ids = new Map(old.map((node, index) => [node, index + 1]));
-  const free = [...old.flatMap((node) => (now.includes(node) ? [] : [ids.get(node) ?? 0]))];
-  const idOf = (node: string): number => ids.get(node) ?? free.shift() ?? old.length + now.indexOf(node) + 1;
+  const [allOld, allNow] = [
+    [...old, ...observers.old],
+    [...now, ...observers.now],
+  ];
+  const ids = new Map(allOld.map((node, index) => [node, index + 1]));
+  const free = allOld.flatMap((node) => (allNow.includes(node) ? [] : [ids.get(node) ?? 0]));
+  const idOf = (node: string): number => ids.get(node) ?? free.shift() ?? allOld.length + allNow.indexOf(node) + 1;
   return {
     name,
     service,
     old,
     now,
-    before: write(ids, before),
-    after: write(new Map(now.map((node) => [node, idOf(node)])), after),
+    observers,
+    before: write(ids, before, observers.old),
+    after: write(new Map(allNow.map((node) => [node, idOf(node)])), after, observers.now),
   };
 }
 
 type Ids = ReadonlyMap<string, number>;
 
-function ensembleOn(ids: Ids, { release = "3.8.4", options = "" }: Settings): string {
+function ensembleOn(ids: Ids, { release = "3.8.4", options = "" }: Settings, observers: readonly string[]): string {
+  const observing = observers.length === 0 ? "" : `observers = [${observers.join(", ")}]`;
   const list = [...ids].map(([node, id]) => `${node}: ${String(id)}`);
   return `cluster c { versions { zookeeper = ${release} } }
 ${machines(ids)}
 # mesosc: allow ensemble-even on the way to an odd number
-ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  ids = { ${list.join(", ")} }  ${options} }
+ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  ids = { ${list.join(", ")} }  ${observing}  ${options} }
 `;
 }
 
@@ -94,6 +142,6 @@ masters on ${[...ids.keys()].join(", ")} { ${options} }
 
 function machines(ids: Ids): string {
   return [...ids.keys()]
-    .map((name) => `node ${name} at 10.0.${String("sjl".indexOf(name.charAt(0)))}.${name.slice(1)}`)
+    .map((name) => `node ${name} at 10.0.${String(Object.keys(sorts).indexOf(name.charAt(0)))}.${name.slice(1)}`)
     .join("\n");
 }

@@ -1,0 +1,55 @@
+// Observers before a change, and the servers that are promoted to voters or demoted to observers.
+import type { RecordValue, ServerAddress } from "../../compiler/record/record.ts";
+import { isAddress } from "../../compiler/record/value.ts";
+import type { PlannedChange } from "./planned-change.ts";
+
+/** The server's own `server.N` line before the change. */
+export function formerAddress({ former }: PlannedChange): ServerAddress | undefined {
+  const value = former?.options[`server.${String(former.id)}`];
+  return isAddress(value) ? value : undefined;
+}
+
+export function wasObserver(change: PlannedChange): boolean {
+  return isObserverLine(formerAddress(change));
+}
+
+/** `voters` are the nodes that vote after the change. */
+export function isPromoted(change: PlannedChange, voters: readonly string[]): boolean {
+  return change.kind !== "removed" && voters.includes(change.node) && wasObserver(change);
+}
+
+/** `voters` are the nodes that vote after the change. A standalone server has no `server.N` line, but counts as a voter. */
+export function isDemoted(change: PlannedChange, voters: readonly string[]): boolean {
+  if (change.target.role !== "ensemble" || change.kind === "removed" || voters.includes(change.node)) return false;
+  return formerAddress(change) === undefined ? wasStandalone(change) : !wasObserver(change);
+}
+
+function wasStandalone({ former }: PlannedChange): boolean {
+  const names = Object.keys(former?.options ?? {});
+  return names.length > 0 && !names.some((name) => name.startsWith("server.") || name === "dynamicConfigFile");
+}
+
+/**
+ * The hosts of servers that an interrupted rollout has already demoted. They have no change of their own, but still count toward
+ * the quorum of the servers that have the old list.
+ */
+export function alreadyDemoted(changes: readonly PlannedChange[]): readonly string[] {
+  const ownLines = new Set(changes.map(({ service }) => `server.${String(service.id)}`));
+  const hosts = new Set<string>();
+  for (const { name, before, after } of changes.flatMap((change) => change.changes)) {
+    if (ownLines.has(name) || !isAddress(before) || !isAddress(after) || before.host !== after.host) continue;
+    if (!isObserverLine(before) && isObserverLine(after)) hosts.add(after.host);
+  }
+  return [...hosts];
+}
+
+/** Whether a `server.N` line of the service changes between voter and observer. */
+export function changesObservers({ changes }: PlannedChange): boolean {
+  return changes.some(
+    ({ before, after }) => isAddress(before) && isAddress(after) && isObserverLine(before) !== isObserverLine(after),
+  );
+}
+
+function isObserverLine(value: RecordValue | undefined): boolean {
+  return isAddress(value) && value.ports.endsWith(":observer");
+}
