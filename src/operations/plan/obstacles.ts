@@ -4,6 +4,7 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { majority } from "../../compiler/model/majority.ts";
 import { SecretDigest } from "../../support/secret.ts";
 import { formerEnsembles } from "./former-ensembles.ts";
+import { isDemoted, isPromoted } from "./observers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
 import { settingsIn } from "./round-settings.ts";
 import type { Round } from "./round.ts";
@@ -65,17 +66,35 @@ function* tooFewStay(
     const left = before.length - gone.length;
     const missing = Math.max(1, majority(before.length) - 1) - left;
     if (before.length > 0 && missing > 0) {
-      // An even number of voters would be the next problem.
-      const isEven = (voters.length + missing) % 2 === 0;
-      const kept = gone.slice(0, isEven ? missing + 1 : missing);
       yield {
         problem: `only ${String(left)} of the ${String(before.length)} that have the data would stay`,
-        first: `keep ${formatList(kept)} in the cluster file for one more rollout`,
+        first: keepAdvice(changes, voters, gone, missing),
       };
       return;
     }
     before = after;
   }
+}
+
+/** Describes an intermediate cluster file that keeps at least `missing` of the voters in `gone`, and that `check` accepts. */
+function keepAdvice(
+  changes: readonly PlannedChange[],
+  voters: readonly string[],
+  gone: readonly string[],
+  missing: number,
+): string {
+  const isEven = (more: number): boolean => (voters.length + more) % 2 === 0;
+  const kept = gone.slice(0, isEven(missing) ? missing + 1 : missing);
+  const keepsDemoted = changes.some((change) => kept.includes(change.node) && isDemoted(change, voters));
+  const place = keepsDemoted ? "among the voters" : "in the cluster file";
+  const keep = `keep ${formatList(kept)} ${place} for one more rollout`;
+  if (!isEven(kept.length)) return keep;
+  // There is no other old voter to keep, so one of the new voters has to wait.
+  const last = changes.findLast(({ node }) => voters.includes(node) && !kept.includes(node));
+  if (last !== undefined && voters.length > 1)
+    return `${keep}, and ${isPromoted(last, voters) ? "promote" : "add"} ${last.node} only in the rollout after that`;
+  const code = changes[0]?.target.role === "ensemble" ? "ensemble-even" : "masters-even";
+  return `${keep}, with the comment \`# mesosc: allow ${code} moving to another host\` above the role`;
 }
 
 function* twoMajorities(changes: readonly PlannedChange[]): Iterable<Obstacle> {
