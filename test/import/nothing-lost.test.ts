@@ -103,9 +103,9 @@ const cases: readonly (readonly [what: string, files: Files, told?: string | Reg
   ["a guard before the start", unit(`ExecStartPre=/usr/bin/test -d /srv/disk\nExecStart=${zkServer}`), "ExecStartPre"],
   ["a limit that is none", unit(`LimitMEMLOCK=infinity\nExecStart=${zkServer}`), "LimitMEMLOCK"],
   [
-    "a disk that has to be there",
-    unit(`[Unit]\nRequiresMountsFor=/srv\n[Service]\nExecStart=${zkServer}`),
-    "RequiresMountsFor",
+    "a required mount other than that of the data",
+    unit(`[Unit]\nRequiresMountsFor=/srv /mnt/keys\n[Service]\nExecStart=${zkServer}`),
+    "RequiresMountsFor=/srv /mnt/keys",
   ],
   ["another group", unit(`User=zk\nGroup=disk\nExecStart=${zkServer}`), "Group"],
   [

@@ -56,7 +56,9 @@ function scripts(process?: string): ReadonlyMap<string, Definition> {
 
 test.skipIf(!needsProgram("shellcheck"))("shellcheck accepts every kind of line", async () => {
   const folder = temporaryFolder();
-  const names = differentScripts([...scripts().keys(), ...scripts("post-stop").keys()]).map((script, index) => {
+  const names = differentScripts(
+    [undefined, "pre-start", "post-stop"].flatMap((process) => [...scripts(process).keys()]),
+  ).map((script, index) => {
     // Upstart runs the shell with -e.
     writeFileSync(join(folder, `${String(index)}.sh`), `#!/bin/sh -e\n${script}`);
     return join(folder, `${String(index)}.sh`);

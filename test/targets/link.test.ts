@@ -18,8 +18,10 @@ function raw(manifest: object, ...options: readonly string[]): RawTarget {
   };
 }
 
+const guard = { values: { name: "service.hbs", text: "" }, code: "" };
+
 function link(target: RawTarget): ReturnType<typeof linkTargets> {
-  return linkTargets({ targets: [target], platforms: [], shapes: [], variables: [], clients: [] });
+  return linkTargets({ targets: [target], platforms: [], shapes: [], variables: [], clients: [], guard });
 }
 
 test("a manifest can leave out defaults", () => {
@@ -77,6 +79,7 @@ test("a manifest with flavours is an init system, and a file under platforms is 
     shapes: [],
     variables: [],
     clients: [],
+    guard,
   });
   expect(targets.inits.get("runit")?.flavours).toEqual(flavours);
   expect(targets.inits.get("runit")?.templates.has("aurora.hbs")).toBe(true);

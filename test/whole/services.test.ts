@@ -36,6 +36,7 @@ const zookeeper: Service = {
     { name: "ZOO_LOG_DIR", value: "/var/log/zookeeper" },
   ],
   directories: ["/var/lib/zookeeper", "/var/log/zookeeper"],
+  stateDirectories: ["/var/lib/zookeeper/version-2"],
   successStatus: [143],
   switchedOff: [],
 };
@@ -55,6 +56,7 @@ const master: Service = {
   role: "masters",
   command: ["/usr/bin/mesos-init-wrapper", "master"],
   directories: ["/var/lib/mesos", "/var/log/mesos"],
+  stateDirectories: ["/var/lib/mesos/replicated_log"],
   after: ["zookeeper"],
 };
 
@@ -66,6 +68,7 @@ const agent: Service = {
   role: "agents",
   command: ["/usr/bin/mesos-init-wrapper", "agent"],
   directories: ["/var/lib/mesos", "/var/log/mesos"],
+  stateDirectories: ["/var/lib/mesos"],
   kill: "process",
 };
 
@@ -372,6 +375,9 @@ describe.each(Object.entries(inits))("on %s", (os, { init, enabled, disabled }) 
     const files = [
       ...program.files,
       ...program.services.flatMap(({ name }, position) => enabled(name, position)),
+      ...program.services.flatMap(({ name, stateDirectories }) =>
+        stateDirectories === undefined ? [] : [`0644 root /etc/mesosc/${name}-guard.sh`],
+      ),
       ...program.disabled.flatMap(disabled),
     ];
     expect(treeText(tree).trimEnd().split("\n").sort()).toEqual(files.sort());

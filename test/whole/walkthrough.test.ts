@@ -1,9 +1,10 @@
 // Does the cluster of the walkthrough compile to the reviewed files?
 import { createHash } from "node:crypto";
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { dump } from "js-yaml";
 import { expect, test } from "vitest";
+import { builtinTargets } from "../../src/compiler/workspace/builtin-targets.ts";
 import { check, compile } from "../../src/surfaces/library/api.ts";
 import { contentsOf, temporaryFolder } from "../kit/folder.ts";
 import { expectGolden } from "../kit/golden.ts";
@@ -42,13 +43,24 @@ async function compileInto(out: string): Promise<ListedNodes> {
   return nodes;
 }
 
+/** Also leaves out the code that all guards share, which is reviewed in targets/guard. */
+async function compileForReview(out: string): Promise<void> {
+  const { code } = builtinTargets().guard;
+  for (const [node, { files }] of Object.entries(await compileInto(out))) {
+    for (const { path } of files.filter((file) => file.path.endsWith("-guard.sh"))) {
+      const file = `${out}/${node}${path}`;
+      writeFileSync(file, readFileSync(file, "utf8").replace(code, "# (mounts.sh and guard.sh)\n"));
+    }
+  }
+}
+
 test("file for file", async () => {
   if (process.env["UPDATE"] === "1") {
     rmSync(`${folder}/expect`, { recursive: true, force: true });
-    await compileInto(`${folder}/expect`);
+    await compileForReview(`${folder}/expect`);
   }
   const out = temporaryFolder();
-  await compileInto(out);
+  await compileForReview(out);
   expect(contentsOf(out)).toEqual(contentsOf(`${folder}/expect`));
 });
 

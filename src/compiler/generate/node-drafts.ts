@@ -1,5 +1,6 @@
 // The files of one node, before their content is generated.
 import { membersOn, type Cluster, type Node } from "../model/cluster.ts";
+import { guardFiles } from "./guard.ts";
 import { initFiles } from "./init-files.ts";
 import { installationOf, type Installation } from "./installation.ts";
 import { programFiles, type Draft } from "./program-files.ts";
@@ -31,7 +32,8 @@ export function allDrafts(programs: readonly Running[]): Draft[] {
   const drafts: Draft[] = [];
   for (const running of programs) {
     const { layout, member, service } = running;
-    drafts.push(...programFiles(running), ...initFiles(member, service, "files"));
+    const own = programFiles(running);
+    drafts.push(...own, ...guardFiles(running, service, own), ...initFiles(member, service, "files"));
     for (const name of layout.switchedOff ?? []) {
       if (services.has(name)) continue;
       services.add(name);

@@ -1,5 +1,6 @@
 // What the templates of init systems can use: every decision is already made, and every text is already quoted.
 import { revealOutline } from "../../support/secret.ts";
+import { guardPath } from "../model/guard-path.ts";
 import type { View } from "../targets/render.ts";
 import type { Platform, Reader } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -107,6 +108,9 @@ export function serviceView(
     environmentFile: service.environmentFile === undefined ? "" : quote(quoting.path, service.environmentFile),
     environment: service.environment.map(({ name, value }) => quoting.assign(name, revealOutline(value))),
     directories: joinWords(service.directories.map(argument), quoting),
+    guard: service.stateDirectories === undefined ? "" : `/bin/sh ${argument(guardPath(service.name))}`,
+    requiredMounts: [...new Set(service.stateDirectories?.flatMap(requiredMount))].join(" "),
+    preparesAsRoot: service.stateDirectories !== undefined || service.directories.length > 0,
     after: service.after,
     restarts: service.restart !== "no",
     restartsAlways: service.restart === "always",
@@ -123,6 +127,15 @@ export function serviceView(
     stopOrder,
   };
   return Object.assign(own, factsView(platform));
+}
+
+/**
+ * A path for `RequiresMountsFor=`. Versions of systemd disagree about quotes and `%` there, so the path ends before the first name that
+ * would need them; the guard checks all of it. For /tmp, systemd would start a disabled tmp.mount and hide the data.
+ */
+function requiredMount(directory: string): readonly string[] {
+  const path = /^(?:\/(?!\.\.(?:\/|$))[\w.@+:,=-]+(?=\/|$))+/.exec(directory)?.[0];
+  return path === undefined || `${path}/`.startsWith("/tmp/") ? [] : [path];
 }
 
 function hasNewline({ command, environment, directories, user, workingDirectory, environmentFile }: Service): boolean {

@@ -3,6 +3,7 @@ import { settingOf } from "../model/cluster.ts";
 import { applies } from "../model/conditions.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { accountOf, limitsOf } from "../model/service-settings.ts";
+import { stateDirectoriesOf } from "../model/state-directories.ts";
 import { joinTexts, Secret, type Text } from "../../support/secret.ts";
 import type { ArgumentFacts, LayoutFacts } from "../targets/target.ts";
 import { argumentsOf, type Argument } from "./arguments.ts";
@@ -21,6 +22,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const programArguments = argumentsOf(installation, (setting) => isOnCommandLine(installation, setting));
   const { defaults = {}, form } = facts.arguments ?? {};
   const unset = Object.entries(defaults).filter(([name]) => settingOf(member, name) === undefined);
+  const state = stateDirectoriesOf(member).map(({ base, below }) => base + below);
   return {
     name: facts.name,
     description: fill(facts.description),
@@ -44,6 +46,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
       // It writes new files beside the old ones.
       ...rewrittenFiles(installation).map((path) => path.replace(/\/[^/]*$/, "")),
     ],
+    stateDirectories: state.length === 0 ? undefined : [...new Set(state)],
     after,
     kill: facts.kill ?? "group",
     successStatus: facts.successStatus ?? [],

@@ -36,6 +36,8 @@ export interface Service extends ServiceLimits {
   readonly workingDirectory: string | undefined;
   /** Created before the service starts, and owned by `user`. */
   readonly directories: readonly string[];
+  /** The directories that its guard script checks before each start. Undefined if it has no state, and therefore no guard. */
+  readonly stateDirectories?: readonly string[] | undefined;
   /** Services of this node that start before it. */
   readonly after: readonly string[];
   readonly kill: "process" | "group";

@@ -24,7 +24,12 @@ export function linkTargets(raw: RawTargets): Targets {
   for (const target of raw.targets) {
     const manifest = JSON.parse(target.manifest.text) as InitManifest | ProgramManifest;
     if (isInitManifest(manifest))
-      inits.set(manifest.name, { ...manifest, templates: templatesOf(target), source: target.manifest });
+      inits.set(manifest.name, {
+        ...manifest,
+        templates: templatesOf(target),
+        guard: raw.guard,
+        source: target.manifest,
+      });
     else programs.set(manifest.name, linkProgram(manifest, target, variables, shapes));
   }
   const platforms = raw.platforms.flatMap((source) => linkPlatform(JSON.parse(source.text) as Platform));

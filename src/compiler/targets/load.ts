@@ -40,6 +40,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
       variables: [...all.variables, ...valid.variables.map((file) => converted(file, optionsInCurrentForm))],
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
+      guard: builtin.guard,
     };
     targets = linkTargets(all);
   }

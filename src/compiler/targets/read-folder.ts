@@ -58,5 +58,11 @@ export function readTargetFolder(disk: Disk, folder: string, uri: string): RawTa
     variables: sources("variables/"),
     shapes: sources("shapes/"),
     clients: sources("clients/"),
+    guard: {
+      values: template("guard/", "service.hbs"),
+      get code() {
+        return ["mounts.sh", "guard.sh"].map((name) => template("guard/", name).text).join("\n");
+      },
+    },
   };
 }

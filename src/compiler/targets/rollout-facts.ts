@@ -54,7 +54,8 @@ export interface NeedFacts extends Conditional {
   readonly sources: Sources;
 }
 
-export interface DataFacts {
+/** Data that a service must not start without. The conditions say when the program uses it. */
+export interface DataFacts extends Conditional {
   /** A directory in that of the option. */
   readonly directory: FileName;
   /** Shell globs for the names of the files there. Without spaces. */

@@ -3,7 +3,7 @@ import type { MessageFacts } from "../catalog/message.ts";
 import type { OptionFacts } from "../catalog/option.ts";
 import type { Shape, Shapes } from "../catalog/shape.ts";
 import type { Source } from "../text/source.ts";
-import type { ClientFacts, InitManifest, Platform, ProgramManifest, Template } from "./target.ts";
+import type { ClientFacts, GuardSource, InitManifest, Platform, ProgramManifest, Template } from "./target.ts";
 
 /** A folder with a `target.json`: a program or an init system. */
 export interface RawTarget {
@@ -27,6 +27,8 @@ export interface RawTargets {
   readonly shapes: readonly Source[];
   /** `clients/*.json`: programs that use ZooKeeper, such as Kafka. */
   readonly clients: readonly Source[];
+  /** `guard/`. Only the built-in one is used. */
+  readonly guard: GuardSource;
 }
 
 /** An option as declared in a file, with its data for all releases. */

@@ -210,10 +210,21 @@ export interface InitManifest {
    * @expects an object with at least one flavour
    */
   readonly flavours: Readonly<Record<string, InitFlavour>>;
+  /** The command that starts a failed service, for messages; `{service}` is the name. The default is `service {service} start`. */
+  readonly start?: Text;
+}
+
+/** The source of the script that prevents a service from starting without its data: targets/guard. */
+export interface GuardSource {
+  /** Sets the values of one service. */
+  readonly values: Template;
+  /** The rest, which is the same for all services. */
+  readonly code: string;
 }
 
 export interface InitTarget extends InitManifest {
   readonly templates: ReadonlyMap<string, Template>;
+  readonly guard: GuardSource;
   readonly source: Source;
 }
 

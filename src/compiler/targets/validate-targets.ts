@@ -34,7 +34,7 @@ export function existingTargets({ programs, inits, variables }: Targets, shapes:
 }
 
 /** `valid` is without the targets that have errors. */
-export function validateTargets(raw: RawTargets, existing: ExistingTargets) {
+export function validateTargets(raw: Omit<RawTargets, "guard">, existing: ExistingTargets) {
   const diagnostics: Diagnostic[] = [];
   function isValid(errors: Iterable<Diagnostic>): boolean {
     const before = diagnostics.length;

@@ -4,6 +4,7 @@ import { launchersIn } from "./command-words.ts";
 import { fillPath, isOwnFile, startCommandsOf } from "./layouts.ts";
 import type { ProgramDraft } from "./program-draft.ts";
 import type { Unused } from "./program-arguments.ts";
+import { splitWords } from "./unit.ts";
 
 /** `words` of the program's command have no use, and `paths` are its files with settings and variables. */
 export function findUnused(
@@ -32,6 +33,7 @@ function unusedSettings(program: ProgramDraft, file: string): readonly Unused[] 
   const isLacking = (setting: string): boolean => {
     // Only a program whose children outlive it has other processes than its own.
     if (setting.startsWith("KillMode=")) return usual.kill === "process";
+    if (setting.startsWith("RequiresMountsFor=")) return !isAboutState(setting.replace(/^\w+=/, ""), program);
     return setting !== `WorkingDirectory=${ownDirectory(program)}`;
   };
   const names = [...new Set(service.leftOver)].filter(isLacking);
@@ -45,6 +47,17 @@ function unusedSettings(program: ProgramDraft, file: string): readonly Unused[] 
     unused.push({ names: lost, file: dropIn.file, reason });
   }
   return unused;
+}
+
+/** Whether each of the paths is above or in one of the program's state directories, whose mounts mesosc's unit requires too. */
+function isAboutState(paths: string, { found, options }: ProgramDraft): boolean {
+  const withSlashes = (path: string): string => `/${path}/`.replaceAll(/\/(?:\.?\/)*/g, "/");
+  const directories = found.target.stateDirectories
+    .flatMap((option) => options.get(option)?.text ?? [])
+    .map(withSlashes);
+  return splitWords(paths)
+    .map(withSlashes)
+    .every((path) => directories.some((directory) => directory.startsWith(path) || path.startsWith(directory)));
 }
 
 const adviceFor: Readonly<Record<string, string>> = { systemd: "; use a drop-in", upstart: "; use an override file" };

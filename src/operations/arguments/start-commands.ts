@@ -1,5 +1,6 @@
 // The commands that a service runs, by itself or through scripts, with the accounts and variables that they get.
 import { memoize } from "../../support/memoize.ts";
+import { runsGuard } from "../../compiler/model/guard-path.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { ServiceDefinition } from "./init/service-definition.ts";
 import { openFilesIn } from "./init/start-script.ts";
@@ -35,6 +36,8 @@ export function commandsOf(service: ServiceDefinition, files: NodeFiles, targets
   const visited = new Set([service.file]);
 
   function add(words: readonly string[], inherited: Inherited, depth: number): void {
+    // mesosc's own check of the data says nothing about the program.
+    if (runsGuard(words)) return;
     const user = accountIn(words) ?? inherited.user;
     const given = new Map([...service.environment, ...inherited.environment]);
     const all = depth < maxDepth ? scriptsIn(words, given, files, visited) : [];

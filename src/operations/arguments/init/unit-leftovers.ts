@@ -1,4 +1,5 @@
 // Which settings of a systemd unit mesosc's own unit lacks. Only those that are named here pass, so an unknown one is reported.
+import { runsGuard } from "../../../compiler/model/guard-path.ts";
 import { showCommand } from "../other-commands.ts";
 import { splitWords, type UnitSetting } from "../unit.ts";
 
@@ -62,10 +63,11 @@ export function leftOverIn(settings: readonly UnitSetting[], unit: UnitFacts): r
   return names;
 }
 
-const showsValue = new Set(["WorkingDirectory", "After", "Wants", "Requires"]);
+const showsValue = new Set(["WorkingDirectory", "After", "Wants", "Requires", "RequiresMountsFor"]);
 
 function isUnderstood(name: string, value: string, { user, enabled }: UnitFacts): boolean {
   if (understood.has(name) || value === "") return true;
+  if (name === "ExecStartPre" && runsGuard(splitWords(value.replace(/^\+/, "")))) return true;
   const units = value.split(/\s+/);
   // mesosc's services start again until what they need is there. Without their disk, they would start with no data.
   if (name === "After") return !units.some((unit) => /\.(?:mount|automount|device)$/.test(unit));

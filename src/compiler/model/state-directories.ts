@@ -1,0 +1,40 @@
+// The directories in which a member keeps its state.
+import { settingOf, type Member, type Setting } from "./cluster.ts";
+import { applies } from "./conditions.ts";
+import { effectiveText } from "./effective-text.ts";
+import { layoutOf } from "./layout-of.ts";
+
+export interface StateDirectory {
+  readonly option: string;
+  /** The option that counts while this one isn't set. */
+  readonly fallback: string | undefined;
+  /** Undefined if the option isn't set. */
+  readonly setting: Setting | undefined;
+  /** The option's directory. Absolute, without repeated or trailing slashes. */
+  readonly base: string;
+  /** The rest of the path to the data, such as `/version-2`. Can be empty. */
+  readonly below: string;
+  /** Shell globs for the data that the member must not start without. Empty if the target declares none. */
+  readonly files: readonly string[];
+}
+
+/** One for each option whose directory is in use. Two options can have the same path. */
+export function stateDirectoriesOf(member: Member): readonly StateDirectory[] {
+  const { rollout, stateDirectories } = member.role.target;
+  return stateDirectories.flatMap((option): StateDirectory[] => {
+    const data = rollout.data?.[option];
+    if (data !== undefined && !applies(data, member)) return [];
+    const { unset: fallback, directory = "", files = [] } = data ?? {};
+    const text = effectiveText(member, option) ?? effectiveText(member, fallback ?? option);
+    if (text === undefined) return [];
+    const start = text.startsWith("/") ? "" : (layoutOf(member)?.service.workingDirectory ?? "");
+    const base = normalize(`${start}/${text}`) || "/";
+    return [{ option, fallback, setting: settingOf(member, option), base, below: normalize(directory), files }];
+  });
+}
+
+/** Puts one slash before each name. `..` stays, because the name before it can be a symbolic link. */
+function normalize(path: string): string {
+  const names = path.split("/").filter((name) => name !== "" && name !== ".");
+  return names.map((name) => `/${name}`).join("");
+}
