@@ -303,11 +303,21 @@ test("without the key of the last compile, a secret is not compared", async () =
   const folder = temporaryFolder({ "c.mesos": text });
   await mesosc(["compile", "c.mesos", "-o", "out"], { folder, environment: { PW: "opensesame" } });
   rmSync(join(folder, "out/.mesosc.key"));
-  const { results } = await mesosc(["plan", "c.mesos"], { folder, environment: { PW: "hunter2" } });
-  expect(results).toBe(
-    "no changes: every program gets the same configuration as before\n" +
-      "Not compared, because .mesosc.key is missing or another one: cluster of mesos-master.\n",
-  );
+  const plan = (format: string, environment = { PW: "hunter2" }) =>
+    mesosc(["plan", "c.mesos", "--check", "--format", format], { folder, environment });
+  const { exitCode, results } = await plan("text");
+  expect(results).toContain("Not compared, because .mesosc.key is missing or another one: cluster of mesos-master.\n");
+  expect(exitCode).toBe(1);
+  for (const outcome of [await plan("text"), await plan("markdown"), await plan("text", { PW: "" })]) {
+    expect(outcome.results).toMatch(/^possible changes: [^]*cluster of mesos-master[^]*possibly changed/);
+    expect(outcome.results).not.toContain("no changes");
+  }
+  expect((JSON.parse((await plan("json")).results) as { notCompared: unknown }).notCompared).toContainEqual({
+    node: "m1",
+    service: "mesos-master",
+    name: "cluster",
+    possiblyChanged: true,
+  });
 });
 
 describe("--since", () => {

@@ -20,7 +20,13 @@ export interface PlanJson {
   /** Changes that running services would not survive without help. `mesosc explain CODE` says what to do. */
   readonly decisions: readonly { readonly code: string; readonly message: string }[];
   /** Secrets that can't be compared, because they are missing, or the key of their digests is. Left out if there are none. */
-  readonly notCompared?: readonly { readonly node: string; readonly service: string; readonly name: string }[];
+  readonly notCompared?: readonly {
+    readonly node: string;
+    readonly service: string;
+    readonly name: string;
+    /** The plan has no step for the secret, but an empty `changes` doesn't mean that the secret is the same. */
+    readonly possiblyChanged: true;
+  }[];
 }
 
 interface ChangeJson extends Pick<PlannedChange, "node" | "kind"> {
@@ -59,7 +65,9 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
 }
 
 export function planJson({ nodes, changes, steps, outside, decisions, notCompared }: Plan): PlanJson {
-  const secrets = notCompared.map(({ node, service, name }) => ({ node, service, name }));
+  const secrets = notCompared.map(
+    ({ node, service, name }) => ({ node, service, name, possiblyChanged: true }) as const,
+  );
   return {
     nodes,
     changes: changes.map(changeJson),

@@ -16,8 +16,9 @@ type Lines = readonly string[];
 export function printPlan(plan: Plan, format: (typeof planFormats)[number]): string {
   if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
   if (plan.changes.length > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
-  const same = "no changes: every program gets the same configuration as before";
-  return paragraphs([[same, ...describeNotCompared(plan.notCompared)]]);
+  if (plan.notCompared.length === 0) return "no changes: every program gets the same configuration as before\n";
+  const verdict = "possible changes: some secrets could not be compared; everything else is the same";
+  return paragraphs(format === "markdown" ? [[verdict], ...markdownNotes(plan)] : [[verdict, ...notes(plan)]]);
 }
 
 /** The decisions aren't in it: they are printed before it, as diagnostics. */
@@ -54,7 +55,7 @@ function printMarkdown(plan: Plan): string {
     section(["### Steps", ""], steps),
     section(["### Outside the cluster file", ""], outside),
     [totals(plan)],
-    ...notes(plan).map((line) => [line]),
+    ...markdownNotes(plan),
   ]);
 }
 
@@ -86,13 +87,18 @@ function paragraphs(all: readonly Lines[]): string {
   return texts.join("\n");
 }
 
+const unknownFilesNote =
+  "Where the deployed files are unknown, no setting changes: the playbook restarts the service unless it has already deployed the same files.";
+const secretsNote =
+  "These secrets have possibly changed. If the playbook finds a different value on a host, it stops, unless you add `-e mesosc_replace_secrets=true`.";
+
 function notes({ changes, notCompared }: Plan): Lines {
-  const unknownFiles =
-    "Where the deployed files are unknown, no setting changes: the playbook restarts the service unless it has already deployed the same files.";
-  return [
-    ...(changes.some(({ files }) => files === "unknown") ? [unknownFiles] : []),
-    ...describeNotCompared(notCompared),
-  ];
+  const lines = changes.some(({ files }) => files === "unknown") ? [unknownFilesNote] : [];
+  return notCompared.length === 0 ? lines : [...lines, ...describeNotCompared(notCompared), secretsNote];
+}
+
+function markdownNotes(plan: Plan): readonly Lines[] {
+  return notes(plan).map((line) => [prose(line)]);
 }
 
 function totals(plan: Plan): string {
@@ -116,7 +122,8 @@ export function summariseChanges(plan: Plan): string {
     pluralize(countRestarts(plan), "restart"),
   ].filter((part) => !part.startsWith("0 "));
   if (parts.length > 0) return parts.join(", ");
-  return changes.length === 0 ? "no changes" : pluralize(changes.length, "change");
+  if (changes.length > 0) return pluralize(changes.length, "change");
+  return plan.notCompared.length > 0 ? "possibly changed secrets" : "no changes";
 }
 
 function countRestarts({ steps }: Plan): number {

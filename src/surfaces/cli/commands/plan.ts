@@ -7,7 +7,7 @@ import { readState, requireCluster, type OutputLocation } from "../../../compile
 import { fileDigestsOf, withFileDigests } from "../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { DEPLOYED } from "../../../compiler/emit/output.ts";
-import { planChange } from "../../../operations/plan/plan.ts";
+import { planChange, type Plan } from "../../../operations/plan/plan.ts";
 import { planFormats, printPlan } from "../../../operations/plan/print-plan.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { printUnknownReleases, readInstalled, saveInstalled, withInstalled } from "../installed-releases.ts";
@@ -83,9 +83,17 @@ export const plan: CliCommand = {
     shell.messages.write(printUnreached(change.unreached, shell.messages.palette));
     const format = planFormats.find((each) => each === switches["format"]) ?? "text";
     shell.results.write(printPlan(change, format));
-    return switches["check"] === true && change.changes.length > 0 ? 1 : 0;
+    return switches["check"] === true && failsCheck(change) ? 1 : 0;
   },
 };
+
+/**
+ * A secret that is present but can't be compared may replace the deployed one. A missing secret can't, because `compile` fails
+ * without it, and pull requests are commonly checked without secrets.
+ */
+function failsCheck({ changes, notCompared }: Plan): boolean {
+  return changes.length > 0 || notCompared.some(({ missing }) => missing.length === 0);
+}
 
 /** Undefined if the cluster file has errors, which are printed then. */
 async function findBaseline(shell: Shell, file: string, switches: Switches): Promise<Baseline | undefined> {
