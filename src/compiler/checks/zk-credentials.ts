@@ -4,7 +4,6 @@ import { layoutOf } from "../model/layout-of.ts";
 import { roleTitle } from "../model/role-title.ts";
 import { declareCheck } from "./check.ts";
 import { settingSpan, writtenKey } from "../model/spans.ts";
-import { derivationOf } from "../model/zk-uses.ts";
 
 export default declareCheck({
   code: "zk-credentials",
@@ -52,12 +51,10 @@ function fromSharedFiles(member: Member) {
   });
 }
 
-/** URLs of which the program gets only the servers. */
-function fromOwnUrl(member: Member) {
-  return Object.keys(member.role.target.derived).flatMap((key) => {
-    const setting = derivationOf(member.role, key) === "own-zk-hosts" ? settingOf(member, key) : undefined;
-    return setting !== undefined && hasCredentials(setting) ? [{ setting, file: undefined }] : [];
-  });
+/** Server lists, whether they are written or derived from a URL. */
+function fromOwnUrl({ settings }: Member) {
+  const lists = [...settings.values()].filter(({ option }) => option.type === "zk-hosts");
+  return lists.filter(hasCredentials).map((setting) => ({ setting, file: undefined }));
 }
 
 function hasCredentials({ value }: Setting): boolean {

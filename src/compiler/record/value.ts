@@ -45,9 +45,8 @@ function valueOf(value: Value, { type }: Option, text: Text): RecordValue {
     case "zk": {
       if (type === "zk-path") return text;
       const servers = value.servers.map(({ host, port }) => `${host}:${port}`);
-      if (type === "zk-hosts") return { servers };
-      const { path, credentials: login } = value;
-      return login === undefined ? { servers, path } : { servers, path, login };
+      const list = type === "zk-hosts" ? { servers } : { servers, path: value.path };
+      return value.credentials === undefined ? list : { ...list, login: value.credentials };
     }
     case "pairs":
       return {

@@ -11,15 +11,21 @@ const labels = {
   blank: "remove the whitespace",
   "second-scheme": "remove this",
   "hosts-scheme": "expected host:port",
+  "hosts-credentials": "remove the credentials",
+  "misplaced-credentials": "expected zk://user:password@host:port,…/path",
   "path-per-server": "everything from here on is read as the path",
   "double-slash": "use a single `/`",
   brackets: "remove the brackets, or use a host name",
 };
 
+/** Replaces a text that may contain a password. */
+export const withheld = "…";
+
 export type ZkFault = keyof typeof labels;
 
 const messages: Readonly<Record<ZkFault, (text: string) => string>> = {
-  scheme: (text) => `\`${text}\` is not a ZooKeeper URL: it must start with \`zk://\``,
+  scheme: (text) =>
+    `${text === withheld ? "the value" : `\`${text}\``} is not a ZooKeeper URL: it must start with \`zk://\``,
   "no-servers": () => "the ZooKeeper URL has no servers",
   "empty-server": () => "the ZooKeeper URL has an extra comma",
   "missing-port": (text) => `\`${text}\` has no port, and ZooKeeper clients require one`,
@@ -28,6 +34,8 @@ const messages: Readonly<Record<ZkFault, (text: string) => string>> = {
   blank: () => "the ZooKeeper URL contains whitespace",
   "second-scheme": () => "`zk://` is repeated: write it once, at the start",
   "hosts-scheme": (text) => `expected a list of host:port without \`zk://\` or a path, found \`${text}\``,
+  "hosts-credentials": () => "expected a list of host:port, which cannot contain credentials",
+  "misplaced-credentials": () => "the credentials in the ZooKeeper URL are repeated or contain `/`",
   "path-per-server": () => "the path is repeated: write it once, after the last server",
   "double-slash": () => "the path of the ZooKeeper URL has an empty segment",
   brackets: (text) => `ZooKeeper clients cannot use \`${text}\`: they treat an address in brackets as a host name`,

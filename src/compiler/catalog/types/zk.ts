@@ -2,7 +2,7 @@
 import { diagnose } from "../../diagnostics/code.ts";
 import emptyValue from "../codes/empty-value.ts";
 import wrongType from "../codes/wrong-type.ts";
-import zkMalformed, { type ZkFault } from "../codes/zk-malformed.ts";
+import zkMalformed, { withheld, type ZkFault } from "../codes/zk-malformed.ts";
 import { partSpan, plainText, type Datum } from "../datum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isKnown, joinTexts, revealOutline, Secret, type Text } from "../../../support/secret.ts";
@@ -48,12 +48,28 @@ function readServers(
   return faults.length === 0 ? servers : undefined;
 }
 
+/** The rest of such a URL can't be told from the password: one that contains `/`, or that is repeated for each server. */
+function hasMisplacedCredentials(text: string): boolean {
+  if (!text.startsWith("zk://")) return text.includes("@");
+  const rest = text.slice("zk://".length);
+  const hasSlashInPassword = /^[^/@,]*:(?!\d+(?:,[^/@]*)?\/)[^/@]*\/[^]*@/.test(rest);
+  return hasSlashInPassword || /^[^/]*@[^/@]*:\d+,[^/]*@/.test(rest);
+}
+
+/** For a value that may contain a password. */
+export function reportWithoutText(fault: ZkFault, { span }: Datum, { name: key }: Option, report: Report): undefined {
+  return report(diagnose(zkMalformed, span, { fault, text: withheld, key }, { redact: [span] }));
+}
+
 /** Reads `zk://[auth@]host:port,…[/path]`. The path may be empty here; the check `zk-path-missing` reports that. */
 function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefined {
   const text = plainText(datum);
   if (text === undefined) return refuse(datum, option, zk.expects(option), report);
   if (text === "") return report(diagnose(emptyValue, datum.span, { key: option.name }));
+  if (hasMisplacedCredentials(text))
+    return reportWithoutText(text.startsWith("zk://") ? "misplaced-credentials" : "scheme", datum, option, report);
   const fail = (fault: ZkFault, start: number, end = text.length): undefined => {
+    if (start === 0 && text.includes("@")) return reportWithoutText(fault, datum, option, report);
     const data = { fault, text: text.slice(start, end), key: option.name };
     return report(diagnose(zkMalformed, partSpan(datum, start, end), data));
   };
@@ -80,9 +96,8 @@ function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefi
 export function printZk({ servers, path, credentials }: Extract<Value, { kind: "zk" }>, { type }: Option): Text {
   if (type === "zk-path") return path;
   const hosts = servers.map(({ host, port }) => `${host}:${port}`).join(",");
-  return type === "zk-hosts"
-    ? hosts
-    : joinTexts(["zk://", ...(credentials === undefined ? [] : [credentials, "@"]), hosts, path]);
+  const login = credentials === undefined ? [] : [credentials, "@"];
+  return joinTexts(type === "zk-hosts" ? [...login, hosts] : ["zk://", ...login, hosts, path]);
 }
 
 /**
@@ -107,12 +122,34 @@ export const zk: ValueType = {
     datum.kind === "secret" ? readSecretZk(datum, option, report) : readZkUrl(datum, option, report),
 };
 
+/** Reads `user:password@host:port,…`, which the check `zk-credentials` reports. Undefined if the rest is malformed as well. */
+function readWithCredentials(
+  datum: Datum,
+  text: string,
+  option: Option,
+): { readonly servers: readonly HostPort[]; readonly credentials: Secret } | undefined {
+  const [login, hosts, ...others] = text.split("@");
+  if (login === undefined || hosts === undefined || others.length > 0) return undefined;
+  if (login.includes("://") || !isKnown(hosts)) return undefined;
+  const servers = readServers(datum, hosts, 0, option, () => undefined);
+  return servers && { servers, credentials: new Secret(login) };
+}
+
 export const zkHosts: ValueType = {
   expects: () => "servers such as zk1:2181,zk2:2181",
   read(datum, option, report) {
     const items = datum.kind === "list" ? datum.items : [datum];
     const servers: HostPort[] = [];
+    let credentials: Secret | undefined;
     for (const item of items) {
+      const whole = item.kind === "secret" ? revealOutline(item.text) : plainText(item);
+      if (whole?.includes("@") === true) {
+        const withCredentials = readWithCredentials(item, whole, option);
+        if (withCredentials === undefined) return reportWithoutText("hosts-credentials", item, option, report);
+        servers.push(...withCredentials.servers);
+        credentials = withCredentials.credentials;
+        continue;
+      }
       const text = plainText(item);
       if (text === undefined || text === "") return refuse(item, option, this.expects(option), report);
       if (text.includes("://"))
@@ -121,7 +158,7 @@ export const zkHosts: ValueType = {
       if (read === undefined) return undefined;
       for (const server of read) servers.push(server);
     }
-    if (servers.length > 0) return { kind: "zk", servers, path: "" };
+    if (servers.length > 0) return { kind: "zk", servers, path: "", ...(credentials && { credentials }) };
     return report(diagnose(emptyValue, datum.span, { key: option.name }));
   },
 };

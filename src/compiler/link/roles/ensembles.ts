@@ -1,4 +1,5 @@
 // Links ensembles: members with ids, observers, and the addresses that clients use.
+import { reportWithoutText } from "../../catalog/types/zk.ts";
 import { refuse } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { isIPv4 } from "../../catalog/ip-address.ts";
@@ -240,6 +241,8 @@ const serversOption: Option = { ...languageOption("zk"), name: "servers", type: 
 function readServer(datum: Datum, report: Report): readonly EnsembleServer[] {
   const value = readValue(datum, serversOption, report);
   if (value?.kind !== "zk") return [];
+  if (value.credentials !== undefined)
+    return reportWithoutText("hosts-credentials", datum, serversOption, report) ?? [];
   return value.servers.map(({ host, port }) => ({
     id: undefined,
     idOrigin: { kind: "written", span: datum.span },

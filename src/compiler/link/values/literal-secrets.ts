@@ -10,6 +10,8 @@ export function literalSecrets(datum: Datum, option: Option): readonly Datum[] {
   if (datum.kind === "secret" || datum.kind === "file") return [];
   if (option.type === "zk" || option.type === "master")
     return isPlain(datum) && splitZkUrl(datum.text)?.login?.includes(":") === true ? [datum] : [];
+  if (option.type === "zk-hosts")
+    return (datum.kind === "list" ? datum.items : [datum]).filter((item) => isPlain(item) && item.text.includes("@"));
   if (option.type === "credentials") return namedSecrets(datum);
   // A secret in quoted JSON makes a secret of the whole text.
   if (option.type === "json" && option.facts.sensitive !== true && isPlain(datum))
