@@ -6,6 +6,7 @@ import { codes } from "./codes.generated.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { fileClashes } from "./generate/file-clashes.ts";
+import secretMissing from "./link/codes/secret-missing.ts";
 import { parseFiles, type FindFiles, type FoundFile } from "./link/includes.ts";
 import { link, type Linked } from "./link/link.ts";
 import type { Host } from "./link/values/host.ts";
@@ -71,8 +72,9 @@ export function analyseProgram({ main, find, host, targets, ...program }: Progra
   // Two services that need different contents in one file: only a cluster without other errors has its final files.
   const clashes = isWhole && !remaining.diagnostics.some(isError) ? fileClashes(sound) : [];
 
-  const missing = program.needsSecrets === true ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
   const settings = program.settings ?? noSettings;
+  const needsSecrets = program.needsSecrets === true || settings.severities.get(secretMissing.code) === "error";
+  const missing = needsSecrets ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
   const diagnostics = sortDiagnostics([
     ...settings.diagnostics,
     ...applySeverities([...remaining.diagnostics, ...clashes, ...missing], settings),

@@ -167,6 +167,17 @@ describe("the commands", () => {
     },
   );
 
+  test("check lists them in JSON, and fails if the settings make them errors", async () => {
+    const folder = temporaryFolder({ "c.mesos": text });
+    const { results } = await mesosc(["check", "c.mesos", "--format", "json"], { folder });
+    expect(JSON.parse(results)).toMatchObject({ missingSecrets: ["env:PASSWORD", "env:ZK", "env:FILE"] });
+    writeFileSync(join(folder, "mesosc.json"), '{ "severities": { "secret-missing": "error" } }');
+    const strict = await mesosc(["check", "c.mesos"], { folder });
+    expect([strict.exitCode, strict.results]).toEqual([1, expect.stringContaining("error[secret-missing]")]);
+    expect(await library.check({ source: { file: "c.mesos" }, folder, environment: {} })).toMatchObject({ ok: false });
+    expect(await mesosc(["check", "c.mesos"], { folder, environment })).toMatchObject({ exitCode: 0 });
+  });
+
   test("plan --from and status --from say what they didn't compare", async () => {
     const folder = temporaryFolder({ "c.mesos": text });
     await mesosc(["compile", "c.mesos", "-o", "out"], { folder, environment });
@@ -200,7 +211,11 @@ describe("the commands", () => {
 
   test.each([library, browser])("a library checks without them, and refuses to compile", async ({ check, compile }) => {
     const input = { source: { text }, environment: {} };
-    expect(await check(input)).toMatchObject({ ok: true, diagnostics: [] });
+    expect(await check(input)).toMatchObject({
+      ok: true,
+      diagnostics: [],
+      missingSecrets: ["env:PASSWORD", "env:ZK", "env:FILE"],
+    });
     const result = await compile(input);
     expect(result.diagnostics.map(({ code }) => code)).toEqual(["secret-missing", "secret-missing", "secret-missing"]);
     expect([result.ok, [...result.nodes()]]).toEqual([false, []]);

@@ -3,4 +3,8 @@ import type { Diagnostic } from "./code.ts";
 import type { Palette } from "./palette.ts";
 
 /** Prints all diagnostics as one text. `palette` is for output that people read in a terminal. */
-export type PrintDiagnostics = (diagnostics: readonly Diagnostic[], palette?: Palette) => string;
+export type PrintDiagnostics = (
+  diagnostics: readonly Diagnostic[],
+  palette?: Palette,
+  missingSecrets?: readonly string[],
+) => string;

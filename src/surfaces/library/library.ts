@@ -27,7 +27,9 @@ export interface CheckResult {
   readonly diagnostics: readonly DiagnosticJson[];
   /** What comments in the cluster file allow, with their reasons. */
   readonly suppressed: readonly SuppressedJson[];
-  /** Whether there are no errors. Only for `compile` is a missing secret one. */
+  /** Secrets that are missing, such as `env:PASSWORD`. Checks of their values didn't run. Left out if there are none. */
+  readonly missingSecrets?: readonly string[];
+  /** Whether there are no errors. A missing secret is an error for `compile`, or if the project settings say so. */
   readonly ok: boolean;
 }
 
@@ -78,9 +80,10 @@ export function analyseInput(
   });
 }
 
-export function checkResult({ diagnostics: active, allowed, checked }: Analysis): CheckResult {
+export function checkResult({ diagnostics: active, allowed, checked, missingSecrets }: Analysis): CheckResult {
   const { diagnostics, suppressed } = diagnosticsJson([...active, ...allowed]);
-  return { diagnostics, suppressed, ok: checked !== undefined };
+  const missing = [...new Set(missingSecrets.map(({ name }) => name))];
+  return { diagnostics, suppressed, ...(missing.length > 0 && { missingSecrets: missing }), ok: checked !== undefined };
 }
 
 /** The result, and the trees if there are no errors. */

@@ -3,6 +3,7 @@ import type { Diagnostic, Severity } from "../code.ts";
 import { countDiagnostics, type Counts } from "../count.ts";
 import { describe } from "../describe.ts";
 import { fileRange, type FileRange } from "../file-range.ts";
+import type { Palette } from "../palette.ts";
 import { sortDiagnostics } from "../sort.ts";
 
 export interface DiagnosticJson extends FileRange {
@@ -54,6 +55,8 @@ export interface DiagnosticsJson {
   readonly suppressed: readonly SuppressedJson[];
   /** Number of diagnostics by severity, without suppressed ones, and number of suppressed errors. */
   readonly counts: Counts;
+  /** Secrets that are missing, such as `env:PASSWORD`, so that checks of their values didn't run. Left out if there are none. */
+  readonly missingSecrets?: readonly string[];
 }
 
 export function diagnosticsJson(diagnostics: readonly Diagnostic[]): DiagnosticsJson {
@@ -67,8 +70,16 @@ export function diagnosticsJson(diagnostics: readonly Diagnostic[]): Diagnostics
   };
 }
 
-export function printJson(diagnostics: readonly Diagnostic[]): string {
-  return `${JSON.stringify(diagnosticsJson(diagnostics), undefined, 2)}\n`;
+export function printJson(
+  diagnostics: readonly Diagnostic[],
+  _palette?: Palette,
+  missingSecrets: readonly string[] = [],
+): string {
+  const json: DiagnosticsJson = {
+    ...diagnosticsJson(diagnostics),
+    ...(missingSecrets.length > 0 && { missingSecrets }),
+  };
+  return `${JSON.stringify(json, undefined, 2)}\n`;
 }
 
 function diagnosticJson(diagnostic: Diagnostic): DiagnosticJson {

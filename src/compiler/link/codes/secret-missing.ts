@@ -6,7 +6,7 @@ export default declareError({
   title: "missing secret",
   why: `mesosc reads secrets from the environment or from files when it generates the output, so that they stay out of the cluster file. A missing secret would become an empty credential. Masters reject empty credentials, and a framework may leave its API open.
 
-Only \`compile\` needs all secrets, and \`status\` those with which it logs in. The other commands and the editor work without them.`,
+Only \`compile\` needs all secrets, and \`status\` those with which it logs in. The other commands and the editor work without them, unless mesosc.json has \`"severities": { "secret-missing": "error" }\`.`,
   bad: `
 masters on m[1..3] {
   credentials = [{ principal: "p", secret: secret("env:P_SECRTE") }]

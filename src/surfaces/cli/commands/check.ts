@@ -49,11 +49,11 @@ export const check: CliCommand = {
     const format = single(switches, "format") ?? "text";
     const isForCodeHosts = format === "github" || format === "sarif";
     const print = await formats.get(format)?.();
+    const missing = [...new Set(analyses.flatMap(({ missingSecrets }) => missingSecrets.map(({ name }) => name)))];
     const printed =
-      print?.(isForCodeHosts ? withRepositoryPaths(diagnostics, shell) : diagnostics, results.palette) ?? "";
+      print?.(isForCodeHosts ? withRepositoryPaths(diagnostics, shell) : diagnostics, results.palette, missing) ?? "";
     if (printed === "") shell.messages.write("no problems found\n");
     else results.write(printed);
-    const missing = [...new Set(analyses.flatMap(({ missingSecrets }) => missingSecrets.map(({ name }) => name)))];
     if (missing.length > 0)
       shell.messages.write(`secrets that are missing, and not checked: ${visible(formatList(missing))}\n`);
     const { errors, warnings } = countDiagnostics(diagnostics);
