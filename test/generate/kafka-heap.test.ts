@@ -1,0 +1,22 @@
+// The heap that ZooKeeper gets from Kafka's start script, which sets 512 MB if KAFKA_HEAP_OPTS is empty.
+import { describe, expect, test } from "vitest";
+import { generate } from "../../src/compiler/generate/generate.ts";
+import { analysisOf } from "../kit/analyse.ts";
+
+describe.each(["kafka", "confluent"])("packaging = %s", (packaging) => {
+  test.each([
+    ["", undefined],
+    ['jvm { heap = 2GB  options = ["-XX:+UseG1GC"] }', "-Xmx2048m"],
+    // Running ensembles have either 512 MB or a quarter of the memory. Java raises its default limit to the initial size.
+    ['jvm { options = ["-XX:+UseG1GC"] }', "-XX:InitialHeapSize=512m"],
+  ])("%s", (jvm, expected) => {
+    const { checked } = analysisOf(`cluster c { os = debian12 }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z* { packaging = ${packaging}  ${jvm} }
+`);
+    if (checked === undefined) throw new Error("the cluster has errors");
+    const [node] = generate(checked).nodes();
+    const text = node?.files.map(({ content }) => String(content)).join("\n") ?? "";
+    expect(/^export KAFKA_HEAP_OPTS=(.*)$/m.exec(text)?.[1]).toBe(expected);
+  });
+});
