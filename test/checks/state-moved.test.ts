@@ -1,5 +1,6 @@
 // When does a service no longer find its state?
 import { expect, test } from "vitest";
+import { playbookPlan } from "../../src/operations/plan/playbook-plan.ts";
 import { messages, testMarks } from "../kit/findings.ts";
 import { planBetween } from "../kit/plan.ts";
 
@@ -38,6 +39,14 @@ test("the plan moves only what is in another place", () => {
   expect(new Set(kindsOf(together, named))).toEqual(new Set(["changed"]));
   expect(new Set(kindsOf(together, apart))).toEqual(new Set(["stateless"]));
   expect(new Set(kindsOf(apart, together))).toEqual(new Set(["stateless"]));
+});
+
+test("a moved directory is a warning and a decision, but stops the playbook only if that can't move it", () => {
+  const moved = planBetween(cluster(), cluster('{ dataDir = "/data" }'));
+  expect(moved.decisions.map((each) => each.code)).toMatchObject([{ code, severity: "warning" }]);
+  expect(playbookPlan([], moved).problems).toEqual([]);
+  const agent = planBetween(cluster("", "agents on m1"), cluster("", 'agents on m1 { work_dir = "/data" }'));
+  expect(playbookPlan([], agent).problems).toHaveLength(1);
 });
 
 testMarks(

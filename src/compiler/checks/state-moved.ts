@@ -12,6 +12,7 @@ import { findingsOn } from "./findings-on.ts";
 interface Loss extends Finding {
   /** The option that names the new place. */
   readonly option: string;
+  readonly isMovedByPlaybook: boolean;
 }
 
 const check = declareChangeCheck({
@@ -20,7 +21,7 @@ const check = declareChangeCheck({
   title: "service no longer finds its state",
   why: `A service that finds nothing in its state directory does not complain. It starts as if it were new. An agent registers again under a new ID, and the tasks of the old one are lost. Masters forget their registry, a ZooKeeper server its data, and Marathon and Chronos, whose state is at a path in ZooKeeper, everything that they run.
 
-mesosc therefore compares these directories and paths with the previous compile into the same directory. If you move the state, stop the service, move the directory with its owners, and start the service with the new files. Do this on one node at a time. The playbook does all of it for the directories of masters and ZooKeeper servers, so for these, this is information instead of a warning. The running tasks of an agent use its directory, so drain the agent instead, and start it as a new one.
+mesosc therefore compares these directories and paths with the previous compile into the same directory. If you move the state, stop the service, move the directory with its owners, and start the service with the new files. Do this on one node at a time. The playbook does all of it for the directories of masters and ZooKeeper servers, so this warning does not stop it there. The running tasks of an agent use its directory, so drain the agent instead, and start it as a new one.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. If you let mesosc configure such an agent for the first time, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {
@@ -41,8 +42,16 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
       for (const group of groupBy(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from}`).values()) {
         const [{ option, from, span }] = group;
         const nodes = nodeNames(group.map(({ member }) => member));
-        const words = isMovable(role, option) ? movedWords : lostWords;
-        yield { span, nodes, option, label: `was ${from}`, ...words(role, formatList(nodes), option, from) };
+        const movable = isMovable(role, option);
+        const words = movable ? movedWords : lostWords;
+        yield {
+          span,
+          nodes,
+          option,
+          isMovedByPlaybook: movable,
+          label: `was ${from}`,
+          ...words(role, formatList(nodes), option, from),
+        };
       }
     }
   },
@@ -59,13 +68,11 @@ function ownFiles({ target }: Role, option: string): string | undefined {
   return unset && formatList(files.map((name) => `\`${directory ?? "."}/${name}\``));
 }
 
-type Wording = Pick<Finding, "severity" | "message" | "help">;
+type Wording = Pick<Finding, "message" | "help">;
 
-/** Only information: the playbook takes care of it. */
 function movedWords(role: Role, nodes: string, option: string, from: string): Wording {
   const state = ownFiles(role, option) ?? "the state";
   return {
-    severity: "information",
     message: `${state} of ${roleTitle(role)} on ${nodes} has to move from ${from}`,
     help: "the playbook copies it while the service is stopped; if you roll out in another way, copy it yourself",
   };
@@ -85,4 +92,9 @@ function lostWords(role: Role, nodes: string, option: string, from: string): Wor
 export function losesState(diagnostics: readonly Diagnostic[], node: string, options: readonly string[]): boolean {
   const losses = findingsOn(node, check, diagnostics) as readonly Loss[];
   return losses.some((loss) => options.includes(loss.option));
+}
+
+/** Whether the diagnostic is about data that the playbook moves by itself. Other ways to roll out require manual action. */
+export function isMovedByPlaybook({ code, data }: Diagnostic): boolean {
+  return code.code === check.code && (data as Loss).isMovedByPlaybook;
 }

@@ -1,4 +1,5 @@
 // `plan.json` beside the playbook: the steps of `mesosc plan`, and some for machines that have something else than expected.
+import { isMovedByPlaybook } from "../../compiler/checks/state-moved.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { watchedOwnSettings, watchedSettings } from "./detours.ts";
@@ -77,7 +78,7 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     registrar: { service: masters?.service ?? "", nodes: masters === undefined ? [] : membersOf(masters) },
     steps: plan === undefined ? [] : plannedSteps(plan, groups),
     stop: stopOthers,
-    problems: plan?.decisions.map(problemText) ?? [],
+    problems: plan?.decisions.filter((decision) => !isMovedByPlaybook(decision)).map(problemText) ?? [],
     groups: groups.map((group) => playbookGroup(group, plan)),
   };
 }
