@@ -28,7 +28,8 @@ export function schemasIn(files) {
       name,
     );
   return {
-    ofOutput: (name) => withWholeNumbers(generate(name, { ...config, expose: "none" })),
+    // Later versions add keys to their output, which must stay valid.
+    ofOutput: (name) => withWholeNumbers(generate(name, { ...config, expose: "none", additionalProperties: true })),
     ofTargetFile: (name) => withSchemaKey(generate(name, { ...config, extraTags: ownKeywords })),
   };
 }

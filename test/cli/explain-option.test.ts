@@ -173,3 +173,11 @@ test.each([
 ])("explain %s, without quotes, has %j", async (words, text) => {
   expect((await mesosc(["explain", ...words.split(" ")])).results).toContain(text);
 });
+
+test.each(["user", "version"])("the JSON for `%s` has both the setting and the options of that name", async (name) => {
+  const { results } = await mesosc(["explain", name, "--format", "json"]);
+  expect(JSON.parse(results)).toMatchObject({
+    word: name,
+    options: expect.arrayContaining([expect.objectContaining({ name })]),
+  });
+});

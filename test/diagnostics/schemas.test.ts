@@ -2,6 +2,8 @@
 import { readFileSync } from "node:fs";
 import { Ajv, type ValidateFunction } from "ajv";
 import { describe, expect, test } from "vitest";
+import statusSchema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
+import planSchema from "../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
 import schema from "../../src/compiler/diagnostics/diagnostics.schema.generated.json" with { type: "json" };
 import { printJson } from "../../src/compiler/diagnostics/formats/json.ts";
 import { printSarif } from "../../src/compiler/diagnostics/formats/sarif.ts";
@@ -44,6 +46,11 @@ test("all diagnostics at once, and none", () => {
     expectValid(isJson, printJson(found));
     expectValid(isSarif, printSarif(found));
   }
+});
+
+test("the published schemas allow keys that later versions add", () => {
+  for (const published of [schema, planSchema, statusSchema])
+    expect(JSON.stringify(published)).not.toContain('"additionalProperties":false');
 });
 
 test("the schemas reject invalid output", () => {

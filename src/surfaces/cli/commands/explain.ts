@@ -113,9 +113,13 @@ async function answerForName(name: string, question: Question): Promise<Answer> 
   const word = wordDocs(setting.kind === "variable" ? "environment" : name, targets);
   // Some programs have options with the names of declarations: `cluster`, `masters`. `user` is the account, as in a cluster file.
   const isOfLanguage = word?.kind === "declaration" || levelNames.includes(name);
-  if (isOfLanguage && word !== undefined) return wordAnswer(word, shell);
   const find = setting.kind === "variable" ? findVariables : findOptions;
   const found = [...programs.values()].flatMap((target) => find(setting.name, target));
+  if (isOfLanguage && word !== undefined) {
+    // In JSON, a name that programs have as an option always has `options`.
+    const options = found.map((each) => ({ program: each.target.name, ...described(each, undefined) }));
+    return { ...wordAnswer(word, shell), json: () => (options.length === 0 ? word : { ...word, options }) };
+  }
   const [first] = found;
   // Programs that use the same library share its environment variables.
   if (first !== undefined && found.every(({ facts }) => facts === first.facts)) return pages([first], version, shell);
