@@ -204,7 +204,7 @@ describe("the commands", () => {
     ])
       execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...words], { cwd: folder });
     const plan = () => mesosc(["plan", "c.mesos", "--since", "HEAD", "--format", "markdown"], { folder });
-    expect((await plan()).results).toMatch(notCompared);
+    expect((await plan()).results.replaceAll("`", "")).toMatch(notCompared);
     writeFileSync(join(folder, "c.mesos"), text.replace("}]", '}, { principal: "q", secret: secret("env:Q") }]'));
     expect((await plan()).results).toMatch(/`mesos-master` \| `credentials changed` \| restart/);
   });
