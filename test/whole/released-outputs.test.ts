@@ -1,5 +1,5 @@
 // Can every command still open the output directories that released versions of mesosc wrote?
-import { appendFileSync, readFileSync, readdirSync } from "node:fs";
+import { appendFileSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
@@ -12,7 +12,10 @@ const released = join(import.meta.dirname, "../../fixtures/released");
 const environment = { AGENT_PASSWORD: "opensesame", TOKEN: "swordfish" };
 
 interface Change {
+  readonly node: string;
+  readonly service: string;
   readonly kind: string;
+  readonly files?: string;
   readonly differences: readonly { readonly name: string }[];
 }
 
@@ -34,6 +37,12 @@ describe.each([
   ["dbf0407", "cluster", "tree"],
   ["dbf0407", "secrets", "tar"],
   ["dbf0407", "secrets", "ansible"],
+  ["d0070e4", "cluster", "tree"],
+  ["d0070e4", "secrets", "tar"],
+  ["d0070e4", "secrets", "ansible"],
+  ["9857d54", "cluster", "tree"],
+  ["9857d54", "secrets", "tar"],
+  ["9857d54", "secrets", "ansible"],
 ])("the output of %s for %s.mesos, as %s", (release, cluster, format) => {
   const [file, out] = [`${cluster}.mesos`, `${cluster}-${format}`];
   const compile = ["compile", file, "-o", out, "--format", format];
@@ -74,5 +83,42 @@ describe.each([
     expect(exitCode).toBe(2);
     expect(messages).toMatch(/^error\[output-edited\]: \S+ was edited/);
     expect(messages).toContain(path);
+  });
+});
+
+describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
+  const compile = ["compile", "secrets.mesos", "-o", "secrets-ansible", "--format", "ansible"];
+  const plan = ["plan", "secrets.mesos", "--from", "secrets-ansible"];
+  const changesIn = ({ results }: Outcome): readonly Change[] =>
+    (JSON.parse(results) as { readonly changes: readonly Change[] }).changes;
+
+  test.each([
+    ["the playbook", plan],
+    ["import", ["plan", "imported/cluster.mesos"]],
+  ])("written by %s: no setting changes, and the deployed files are unknown", async (_, words) => {
+    const outcome = await unpacked(release).call([...words, "--format", "json"]);
+    expect(outcome.messages).toContain(".deployed");
+    expect(changesIn(outcome).map(({ files }) => files)).toEqual(Array.from({ length: 9 }, () => "unknown"));
+  });
+
+  test("secrets are compared with the key of that release", async () => {
+    const { results } = await unpacked(release).call(plan, { TOKEN: "marlin" });
+    expect(results).toContain("environment TOKEN changed");
+  });
+
+  test("without one, plan predicts from the manifest which archives of the playbook change", async () => {
+    const { folder, call } = unpacked(release);
+    rmSync(join(folder, "secrets-ansible.deployed"));
+    const changes = changesIn(await call([...plan, "--format", "json"]));
+    const archive = (service: string): string =>
+      readFileSync(join(folder, `secrets-ansible/m3/.services/${service}.sh`), "latin1").split(
+        "\n# The archive\n",
+      )[1] ?? "";
+    const before = archive("zookeeper");
+    expect(before).not.toBe("");
+    await call(compile);
+    const planned = changes.find(({ node, service }) => node === "m3" && service === "zookeeper");
+    expect(planned?.files).toBe(archive("zookeeper") === before ? undefined : "changed");
+    expect(changes.find(({ service }) => service === "marathon")?.files, "it has a secret").toBe("unknown");
   });
 });
