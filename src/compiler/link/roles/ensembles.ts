@@ -241,8 +241,10 @@ const serversOption: Option = { ...languageOption("zk"), name: "servers", type: 
 function readServer(datum: Datum, report: Report): readonly EnsembleServer[] {
   const value = readValue(datum, serversOption, report);
   if (value?.kind !== "zk") return [];
-  if (value.credentials !== undefined)
-    return reportWithoutText("hosts-credentials", datum, serversOption, report) ?? [];
+  if (value.credentials !== undefined) {
+    reportWithoutText("hosts-credentials", datum, serversOption, report);
+    return [];
+  }
   return value.servers.map(({ host, port }) => ({
     id: undefined,
     idOrigin: { kind: "written", span: datum.span },
