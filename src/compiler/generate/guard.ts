@@ -1,7 +1,9 @@
 // The script that prevents a service from starting without its data. All init systems run it; its source is in targets/guard.
+import { memoizeByText } from "../../support/memoize.ts";
 import { guardPath } from "../model/guard-path.ts";
 import { stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
+import type { GuardSource } from "../targets/target.ts";
 import type { Installation } from "./installation.ts";
 import { fillPath } from "./placeholders.ts";
 import { draftWithout, type Draft } from "./program-files.ts";
@@ -33,12 +35,15 @@ export function guardFiles(installation: Installation, service: Service, drafts:
       directories: directories.map((directory, index) => directoryView(directory, index, context)),
       files: directories.flatMap((directory, index) => fileViews(directory, index, context)),
     });
-    return `${values}\n${guard.code}`;
+    return joinScript(guard, values);
   }
 
   const facts = { path: guardPath(service.name), reader: "shell" } as const;
   return [{ write, ...draftWithout(facts, member, service.name, (text) => text) }];
 }
+
+/** Cached, so that nodes with the same values share one string, which is then compared and hashed once. */
+const joinScript = memoizeByText(({ code }: GuardSource, values): string => `${values}\n${code}`);
 
 function variableOf(index: number): string {
   return `directory_${index + 1}`;
