@@ -1,7 +1,9 @@
 // The heap that ZooKeeper gets from Kafka's start script, which sets 512 MB if KAFKA_HEAP_OPTS is empty.
 import { describe, expect, test } from "vitest";
 import { generate } from "../../src/compiler/generate/generate.ts";
+import { mesosc } from "../cli/in-memory.ts";
 import { analysisOf } from "../kit/analyse.ts";
+import { temporaryFolder } from "../kit/folder.ts";
 
 describe.each(["kafka", "confluent"])("packaging = %s", (packaging) => {
   test.each([
@@ -19,4 +21,13 @@ ensemble main on z* { packaging = ${packaging}  ${jvm} }
     const text = node?.files.map(({ content }) => String(content)).join("\n") ?? "";
     expect(/^export KAFKA_HEAP_OPTS=(.*)$/m.exec(text)?.[1]).toBe(expected);
   });
+});
+
+test("the initial size is not read back as a setting", async () => {
+  const jvm = 'jvm { options = ["-XX:+ExitOnOutOfMemoryError"] }';
+  const folder = temporaryFolder({
+    "c.mesos": `cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { packaging = kafka  ${jvm} }\n`,
+  });
+  await mesosc(["compile"], { folder });
+  expect((await mesosc(["import", "out"], { folder })).results).toContain(jvm);
 });

@@ -1,7 +1,7 @@
 // The files of a service, and the digest by which `plan` predicts that the playbook will restart the service.
 import { memoize } from "../../support/memoize.ts";
 import { ifKnown, Secret } from "../../support/secret.ts";
-import { generateNode } from "../generate/generate.ts";
+import { generateNode, type LatestFiles } from "../generate/generate.ts";
 import type { NodeTree, Service, TreeFile } from "../generate/tree.ts";
 import type { CheckedCluster, Node } from "../model/cluster.ts";
 import type { FileDigests, NodeRecord } from "../record/record.ts";
@@ -58,9 +58,12 @@ export const fileDigests = memoize(
     new Map(tree.services.map((service) => [service.name, digestOfFiles(serviceFiles(tree, service).map(summaryOf))])),
 );
 
+/** Lets the nodes of a cluster share their files, so that each is generated and hashed once. */
+const latestFilesOf = memoize((_: CheckedCluster): LatestFiles => new Map());
+
 /** Generates the node's files. Empty if that requires a secret that is missing. */
 export function fileDigestsOf(cluster: CheckedCluster, node: Node): FileDigests {
-  return ifKnown(() => fileDigests(generateNode(cluster, node))) ?? new Map<string, string>();
+  return ifKnown(() => fileDigests(generateNode(cluster, node, latestFilesOf(cluster)))) ?? new Map<string, string>();
 }
 
 export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {

@@ -25,7 +25,7 @@ export function generate(cluster: CheckedCluster): ClusterTrees {
 }
 
 /** The last file that was written to each path. Most nodes share most settings, and with them the files of one setting. */
-type LatestFiles = Map<string, { readonly draft: Draft; readonly file: TreeFile }>;
+export type LatestFiles = Map<string, { readonly draft: Draft; readonly file: TreeFile }>;
 
 export function generateNode(cluster: CheckedCluster, node: Node, latest: LatestFiles = new Map()): NodeTree {
   const programs = runningOn(cluster, node);

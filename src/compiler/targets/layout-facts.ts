@@ -212,6 +212,8 @@ export interface InstanceLayout {
   readonly scriptVariables?: Distinct<Line>;
   /** What the start script puts on Java's command line by itself. A running program has it, too. `$NAME` is a variable. */
   readonly startWords?: Distinct<string>;
+  /** Arguments of the JVM that the templates add by themselves. `import` and `status` don't take them for settings. */
+  readonly ownJvmWords?: Distinct<string>;
   /** What the names of variables begin with in which the start script hands options over. */
   readonly startPrefix?: Line;
   /** Variables in the package's own files that only its init scripts use. */

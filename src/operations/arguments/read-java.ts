@@ -17,8 +17,11 @@ export function readJava(program: ProgramDraft, after: readonly string[]): reado
   readJavaHome(program);
   readStartWords(program);
   // Some scripts pass the words of a variable on, but a word can also be there twice: `--add-opens A --add-opens B`.
-  const fromVariables = [...program.jvmVariables.values()].flat();
-  const fromCommand = [...after, ...wordsBefore(program)].filter((word) => !fromVariables.includes(word));
+  const { ownJvmWords = [] } = program.found.layout;
+  const fromVariables = [...program.jvmVariables.values()].flat().filter((word) => !ownJvmWords.includes(word));
+  const fromCommand = [...after, ...wordsBefore(program)].filter(
+    (word) => !fromVariables.includes(word) && !ownJvmWords.includes(word),
+  );
   return takeOptions(program, withLastSizes([...fromVariables, ...fromCommand]));
 }
 
