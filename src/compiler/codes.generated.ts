@@ -28,6 +28,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["cgroups-unsupported", { layer: "checks", severity: "error", load: () => import("./checks/cgroups-unsupported.ts") }],
   ["credentials-mismatch", { layer: "checks", severity: "error", load: () => import("./checks/credentials-mismatch.ts") }],
   ["credentials-missing", { layer: "checks", severity: "error", allowable: false, load: () => import("./checks/credentials-missing.ts") }],
+  ["data-diverged", { layer: "record", severity: "error", load: () => import("./record/codes/data-diverged.ts") }],
   ["duplicate-name", { layer: "link", severity: "error", allowable: false, load: () => import("./link/codes/duplicate-name.ts") }],
   ["duplicate-setting", { layer: "link", severity: "error", allowable: false, load: () => import("./link/codes/duplicate-setting.ts") }],
   ["duplicate-value", { layer: "catalog", severity: "error", allowable: false, load: () => import("./catalog/codes/duplicate-value.ts") }],

@@ -50,6 +50,12 @@ export interface Comparison {
 /** Gives all names and addresses of a machine the same name. */
 export type HostName = (host: string) => string;
 
+/** By address, because a node that keeps its name can move to another host. For a repeated name, the last node counts. */
+export function hostNameOf(nodes: readonly NodeRecord[]): HostName {
+  const hosts = new Map(nodes.map(({ name, address }) => [name, address ?? name]));
+  return (host) => hosts.get(host) ?? host;
+}
+
 /** A service that is in both records. */
 export interface ServicePairing extends Pick<ServiceChange, "node" | "service" | "changes"> {
   readonly former: ServiceRecord;
@@ -63,9 +69,7 @@ export function compare(
   compareFiles?: (pairing: ServicePairing) => ServiceChange["files"],
 ): Comparison {
   const formerNodes = withNewNames(former.nodes, nodes);
-  // By address: a node that keeps its name can move to another one.
-  const hosts = new Map([...formerNodes, ...nodes].map(({ name, address }) => [name, address ?? name]));
-  const hostName: HostName = (host) => hosts.get(host) ?? host;
+  const hostName = hostNameOf([...formerNodes, ...nodes]);
   const services: ServiceChange[] = [];
   const notCompared: NotCompared[] = [];
   for (const { node, former: formerNode, services: current } of pairNodes(formerNodes, nodes)) {

@@ -52,6 +52,9 @@ export interface ServiceRecord {
 /** The playbook stores this instead of a digest if files were edited on the host. */
 export const driftedFiles = "drifted";
 
+/** For collected files that aren't the generated ones. It differs from every digest. */
+export const otherFiles = "other";
+
 /** The `files` of each service of a node, by the name of the service. */
 export type FileDigests = ReadonlyMap<string, string>;
 

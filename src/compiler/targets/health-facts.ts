@@ -114,7 +114,7 @@ export interface AskFacts {
 }
 
 /**
- * - `release`, `connections`, `transaction` (the last one): of the service
+ * - `release`, `connections`, `transaction` (the last one), `znodes` (their number): of the service
  * - `options`: an object with options; `*` if that is the whole answer
  * - `leader`: `HOST:PORT` of the leading service, also in a URL
  * - `agents`, `frameworks`: lists of those that are registered
@@ -126,6 +126,7 @@ export type ToldFact =
   | "leader"
   | "connections"
   | "transaction"
+  | "znodes"
   | "agents"
   | "frameworks"
   | "frameworkCount";

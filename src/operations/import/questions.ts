@@ -1,7 +1,9 @@
 // What the files of a cluster leave open, so that only a person can say it.
 import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
 import { joinNames } from "../../compiler/link/names/join-names.ts";
+import { peersOf, separateEnsembles } from "../../compiler/record/server-lists.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { programRecord } from "../arguments/program-record.ts";
 import { withoutPort } from "./host-names.ts";
 import { looksUpName } from "./implied-options.ts";
 import type { ImportedProgram } from "./imported-node.ts";
@@ -24,6 +26,7 @@ export function printQuestion({ text, help }: Question): string {
 export function* questionsAbout(cluster: ImportedCluster, members: readonly ImportedMember[]): Iterable<Question> {
   yield* aboutMissingRoles(cluster);
   yield* aboutBoot(cluster);
+  yield* aboutSeparateData(cluster);
   yield* aboutServers(cluster);
   yield* aboutImages(members);
   yield* aboutMissingFiles(members);
@@ -73,6 +76,21 @@ function* aboutBoot({ nodes }: ImportedCluster): Iterable<Question> {
     text: `what starts at boot on ${joinNames([...names])}? Assumed ${[...services].join(", ")}, because the files don't say.`,
     help: "If a program shouldn't run on a node, take the node out of its role. If something else starts it, disable that before the first rollout.",
   };
+}
+
+/** Servers on the hosts of one ensemble that have the ports of another one, or that run standalone. */
+function* aboutSeparateData({ roles, hostName }: ImportedCluster): Iterable<Question> {
+  for (const { name, members } of roles.filter(({ kind }) => kind === "ensemble")) {
+    const servers = members.flatMap(
+      ({ node, program }) => peersOf(node.name, programRecord(program, program.release), hostName) ?? [],
+    );
+    const [largest = [], ...others] = separateEnsembles(servers).map((group) => group.map(({ node }) => node));
+    if (others.length === 0) continue;
+    yield {
+      text: `does ZooKeeper on ${joinNames(others.flat())} belong to ensemble ${name}? The server lists there and on ${joinNames(largest)} have no host and port in common, so these servers don't replicate each other's data.`,
+      help: "Joining them can lose data, so `mesosc plan` blocks the rollout. Take the servers whose data you don't need out of the ensemble, or correct their files and import again.",
+    };
+  }
 }
 
 function* aboutServers({ assumedIds, assumedHosts, differingNames, absent }: ImportedCluster): Iterable<Question> {

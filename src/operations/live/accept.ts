@@ -7,7 +7,7 @@ import type { ClusterStatus, Problem } from "./status.ts";
 
 /** What only programs tell, and what only the files of a machine say, such as a difference in a variable. */
 const codesFrom = {
-  programs: ["agent-unknown", "leader-missing", "service-unregistered", "status-unknown"],
+  programs: ["agent-unknown", "data-diverged", "leader-missing", "service-unregistered", "status-unknown"],
   files: ["file-overrides", "service-differs", "service-disabled", "service-unknown"],
 } as const;
 

@@ -3,6 +3,7 @@ import type { Cluster } from "../../compiler/model/cluster.ts";
 import { compareServices } from "../../compiler/record/compare.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { askService } from "./ask-service.ts";
+import { divergedServers } from "./diverged-servers.ts";
 import { findProblems } from "./find-problems.ts";
 import { runningService } from "./running-record.ts";
 import { hostNameIn, servicesOf } from "./service.ts";
@@ -43,5 +44,7 @@ export async function askCluster(
   await Promise.all(Array.from({ length: maxAtOnce }, work));
   if (missing.size > 0) throw new TextUnknown([...missing]);
   const all = withSilentLeaders(found);
-  return { cluster, from: "programs", services: all, ...findProblems(cluster, all) };
+  const { problems, agents } = findProblems(cluster, all);
+  const diverged = await divergedServers(all, milliseconds);
+  return { cluster, from: "programs", services: all, problems: [...problems, ...diverged], agents };
 }

@@ -49,7 +49,11 @@ export const nothingTold: Told = {
 const sizes = { usual: 4e6, leader: 100e6 };
 
 /** One question at a time. After a silence, it asks nothing more. */
-export async function askService(service: LiveService, milliseconds: number): Promise<Told> {
+export async function askService(
+  service: LiveService,
+  milliseconds: number,
+  asks: readonly AskFacts[] = service.member.role.target.status.asks,
+): Promise<Told> {
   const { door, member } = service;
   if (door === undefined) return nothingTold;
   const connection = openConnection(door);
@@ -63,7 +67,7 @@ export async function askService(service: LiveService, milliseconds: number): Pr
     const leads = "body" in first && health.leads !== undefined && hasMatch(first, health.leads);
     const known = new Map([[page, first]]);
     const read = pageReader(connection, known, milliseconds);
-    return await askMore(member.role.target.status.asks, { ...told, leads }, service, read);
+    return await askMore(asks, { ...told, leads }, service, read);
   } finally {
     connection.close();
   }

@@ -5,13 +5,10 @@ import { runningOn } from "../../compiler/generate/node-drafts.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { TreeFile } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
-import type { FileDigests } from "../../compiler/record/record.ts";
+import { otherFiles, type FileDigests } from "../../compiler/record/record.ts";
 import { asTyped } from "../../compiler/text/decode.ts";
 import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
 import type { NodeFiles } from "../arguments/node-files.ts";
-
-/** Differs from every digest. */
-const otherFiles = "other";
 
 /**
  * The `files` of each service's record: the digest of the generated files if the host has those. A service is left out, and its

@@ -2,6 +2,7 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { epochOf, zxidOf } from "./history.ts";
 import { runningRelease, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
 export function printDetails(cluster: ClusterStatus, palette: Palette): string {
@@ -39,15 +40,10 @@ function transactionOf({ service, told }: ServiceStatus, services: readonly Serv
   if (typeof text !== "string") return undefined;
   const leader = services.find((each) => each.told.leads && each.service.member.role === service.member.role);
   if (leader === undefined) return text;
-  const own = transactionNumber(text);
-  const last = transactionNumber(leader.told.facts.transaction);
+  const own = zxidOf(told);
+  const last = zxidOf(leader.told);
   if (own === undefined || last === undefined || own >= last) return text;
-  // The upper half counts the elections.
-  const isSameTerm = own >> 32n === last >> 32n;
+  const isSameTerm = epochOf(own) === epochOf(last);
   const behind = `behind ${leader.service.node.name}`;
   return isSameTerm ? `${text}, ${String(last - own)} ${behind}` : `${text}, ${behind}`;
-}
-
-function transactionNumber(text: unknown): bigint | undefined {
-  return typeof text === "string" && /^0x[0-9a-f]+$/.test(text) ? BigInt(text) : undefined;
 }

@@ -77,11 +77,12 @@ function tellsSettings({ service, told }: ServiceStatus): boolean {
 }
 
 /** In the order in which they are printed. */
-const verdicts = ["unknown", "down", "not working", "not registered", "disabled", "different"] as const;
+const verdicts = ["unknown", "down", "not working", "diverged", "not registered", "disabled", "different"] as const;
 
 type Verdict = (typeof verdicts)[number];
 
 const verdictsByCode: Readonly<Record<string, Verdict>> = {
+  "data-diverged": "diverged",
   "service-unregistered": "not registered",
   "service-disabled": "disabled",
   "service-differs": "different",

@@ -3,7 +3,8 @@ import { groupBy } from "../../support/group-by.ts";
 import { isSameService } from "../../compiler/record/compare.ts";
 import type { StateLine } from "../../compiler/record/state-file.ts";
 import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
-import type { ServiceRecord } from "../../compiler/record/record.ts";
+import { driftedFiles, type ServiceRecord } from "../../compiler/record/record.ts";
+import { isAddress } from "../../compiler/record/value.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
 
 /** The new text of the state file. Lines of services that reported nothing stay as they are. */
@@ -47,5 +48,19 @@ function merged({ record, notKnown }: ServiceStatus, former: ServiceRecord | und
     ...former,
     release: hidden.has("release") ? former.release : record.release,
     options: Object.fromEntries(options),
+    files: hasOtherPorts(record, former, hidden) ? driftedFiles : former.files,
   };
+}
+
+/** A server with other ports than mesosc deployed may belong to another ensemble, which `plan` has to check. */
+function hasOtherPorts(running: ServiceRecord, deployed: ServiceRecord, hidden: ReadonlySet<string>): boolean {
+  const name = `server.${String(deployed.id)}`;
+  const [now, before] = [running.options[name], deployed.options[name]];
+  return (
+    deployed.files !== undefined &&
+    !hidden.has(name) &&
+    isAddress(now) &&
+    isAddress(before) &&
+    now.ports !== before.ports
+  );
 }

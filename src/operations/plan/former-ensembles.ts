@@ -1,5 +1,6 @@
-// Which servers were in one ensemble before a change: these have the same data.
-import { isAddress } from "../../compiler/record/value.ts";
+// Which servers were in one ensemble before a change, judged by the hosts in their lists.
+import type { HostName } from "../../compiler/record/compare.ts";
+import { peersOf } from "../../compiler/record/server-lists.ts";
 import type { PlannedChange } from "./planned-change.ts";
 
 interface FormerEnsemble {
@@ -8,11 +9,17 @@ interface FormerEnsemble {
   readonly members: readonly PlannedChange[];
 }
 
-/** The largest one comes first. Servers were in one ensemble if their lists of servers have one in common. */
-export function formerEnsembles(changes: readonly PlannedChange[]): readonly (readonly PlannedChange[])[] {
+/**
+ * The largest one comes first. Servers were in one ensemble if their lists have a host in common. Ports are left to `separateData`,
+ * which blocks the change: they aren't enough evidence to discard a server's data.
+ */
+export function formerEnsembles(
+  changes: readonly PlannedChange[],
+  hostName: HostName,
+): readonly (readonly PlannedChange[])[] {
   let ensembles: readonly FormerEnsemble[] = [];
   for (const change of changes) {
-    const hosts = listedServers(change);
+    const hosts = listedServers(change, hostName);
     if (hosts.length === 0) continue;
     const overlapping = ensembles.filter((each) => hosts.some((host) => each.hosts.has(host)));
     const merged = {
@@ -24,14 +31,9 @@ export function formerEnsembles(changes: readonly PlannedChange[]): readonly (re
   return ensembles.map(({ members }) => members).toSorted((left, right) => right.length - left.length);
 }
 
-/** A single server is its own ensemble. Empty if nobody knows its list. */
-function listedServers({ node, former, target }: PlannedChange): readonly string[] {
-  if (target.role !== "ensemble") return [];
-  const options = Object.entries(former?.options ?? {});
-  const isUnknown = options.length === 0 || options.some(([name]) => name === "dynamicConfigFile");
-  if (isUnknown) return [];
-  const hosts: string[] = [];
-  for (const [name, value] of options) if (name.startsWith("server.") && isAddress(value)) hosts.push(value.host);
-  // Imported records list node names, and generated ones list addresses.
-  return [node, ...hosts];
+/** A standalone server is its own ensemble. Empty if its list is unknown. */
+function listedServers({ node, former, target }: PlannedChange, hostName: HostName): readonly string[] {
+  const peers = target.role === "ensemble" && former !== undefined ? peersOf(node, former, hostName) : undefined;
+  if (peers === undefined) return [];
+  return peers.hosts.size === 0 ? [hostName(node)] : [...peers.hosts];
 }

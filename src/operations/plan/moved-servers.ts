@@ -1,4 +1,5 @@
 // Servers that were in another ensemble: its data must not come with them, so they leave it and join the new one without data.
+import type { HostName } from "../../compiler/record/compare.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formerEnsembles } from "./former-ensembles.ts";
 import { groupOf } from "./groups.ts";
@@ -6,9 +7,9 @@ import type { PlannedChange } from "./planned-change.ts";
 import type { Step } from "./step.ts";
 
 /** A server from another ensemble leaves that one, and is added to the new one. */
-export function withMovedServers(changes: readonly PlannedChange[]): readonly PlannedChange[] {
+export function withMovedServers(changes: readonly PlannedChange[], hostName: HostName): readonly PlannedChange[] {
   const groups = groupBy(changes, ({ service }) => groupOf(service));
-  const moved = new Set([...groups.values()].flatMap(fromOtherEnsembles));
+  const moved = new Set([...groups.values()].flatMap((own) => fromOtherEnsembles(own, hostName)));
   return changes.flatMap((change): readonly PlannedChange[] => {
     const { former, service } = change;
     if (former === undefined || !moved.has(change)) return [change];
@@ -22,8 +23,8 @@ export function withMovedServers(changes: readonly PlannedChange[]): readonly Pl
 }
 
 /** The data of the largest former ensemble counts. Two of the same size are an obstacle. */
-function fromOtherEnsembles(changes: readonly PlannedChange[]): readonly PlannedChange[] {
-  const [largest = [], ...others] = formerEnsembles(changes);
+function fromOtherEnsembles(changes: readonly PlannedChange[], hostName: HostName): readonly PlannedChange[] {
+  const [largest = [], ...others] = formerEnsembles(changes, hostName);
   return others.every((each) => each.length < largest.length) ? others.flat() : [];
 }
 

@@ -3,9 +3,8 @@ import type { Detour } from "../../compiler/catalog/option.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { majority } from "../../compiler/model/majority.ts";
 import { SecretDigest } from "../../support/secret.ts";
-import { formerEnsembles } from "./former-ensembles.ts";
 import { isDemoted, isPromoted } from "./observers.ts";
-import { nodesOf, type PlannedChange } from "./planned-change.ts";
+import type { PlannedChange } from "./planned-change.ts";
 import { settingsIn } from "./round-settings.ts";
 import type { Round } from "./round.ts";
 import { handsOver, voterChange } from "./voter-rounds.ts";
@@ -26,7 +25,6 @@ export function obstaclesFor(
 ): readonly Obstacle[] {
   return [
     ...fromDetours(detours),
-    ...separateData(changes),
     ...tooFewStay(changes, voters, rounds),
     ...twoMajorities(changes),
     ...removedSecrets(changes, rounds),
@@ -35,18 +33,6 @@ export function obstaclesFor(
 
 function* fromDetours(detours: readonly Detour[]): Iterable<Obstacle> {
   for (const { problem = "", first } of detours) if (first !== undefined) yield { problem, first };
-}
-
-/** Servers can't form an ensemble if as many of them have one history as another one. */
-function* separateData(changes: readonly PlannedChange[]): Iterable<Obstacle> {
-  const ensembles = formerEnsembles(changes);
-  if (ensembles.length < 2) return;
-  const names = ensembles.map((members) => nodesOf(members).join(" with "));
-  yield {
-    problem: `${formatList(names)} don't belong together yet, and each has data of its own`,
-    first:
-      "take all but those with the data that you need out of the cluster file, and add them again with the next rollout",
-  };
 }
 
 /**
@@ -93,8 +79,12 @@ function keepAdvice(
   const last = changes.findLast(({ node }) => voters.includes(node) && !kept.includes(node));
   if (last !== undefined && voters.length > 1)
     return `${keep}, and ${isPromoted(last, voters) ? "promote" : "add"} ${last.node} only in the rollout after that`;
-  const code = changes[0]?.target.role === "ensemble" ? "ensemble-even" : "masters-even";
-  return `${keep}, with the comment \`# mesosc: allow ${code} moving to another host\` above the role`;
+  return `${keep}, ${allowEvenAdvice(changes[0]?.target.role === "ensemble" ? "ensemble" : "masters")}`;
+}
+
+/** For an intermediate cluster file that can't avoid an even number of voters. */
+export function allowEvenAdvice(role: "ensemble" | "masters"): string {
+  return `with the comment \`# mesosc: allow ${role}-even for one rollout\` above the role`;
 }
 
 function* twoMajorities(changes: readonly PlannedChange[]): Iterable<Obstacle> {

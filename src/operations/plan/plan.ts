@@ -6,20 +6,21 @@ import { codes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
-import { compare, type NotCompared } from "../../compiler/record/compare.ts";
+import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../compiler/record/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { unreachedMachines, type UnreachedMachine } from "../../compiler/record/unreached.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { classifyChanges } from "./classify.ts";
 import { fileComparer, type DigestFiles } from "./file-changes.ts";
 import { findInterruptions } from "./interruptions.ts";
-import { groupOf } from "./groups.ts";
+import { groupOf, groupOfMember } from "./groups.ts";
 import { stopsFirst, withMovedServers } from "./moved-servers.ts";
 import type { Outside } from "./outside-item.ts";
 import { changesOutside } from "./outside.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
+import { separateData } from "./separate-data.ts";
 import type { Step } from "./step.ts";
 import { stepsFor } from "./steps.ts";
 import { votersByGroup } from "./voter-rounds.ts";
@@ -55,10 +56,16 @@ export function planChange(
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const compareFiles = digestFiles && fileComparer(cluster, digestFiles);
-  const { services, notCompared } = compare(former, recordOf(cluster), analysis.targets, compareFiles);
+  const record = recordOf(cluster);
+  const { services, notCompared } = compare(former, record, analysis.targets, compareFiles);
   const all = classifyChanges(services, cluster, diagnostics);
-  const changes = withMovedServers(all.filter(({ machine }) => machine !== "unreached"));
-  const groups = groupChanges(changes, cluster);
+  const deployed = withNewNames(former.nodes, record.nodes);
+  const hostName = hostNameOf([...former.nodes, ...deployed, ...record.nodes]);
+  const changes = withMovedServers(
+    all.filter(({ machine }) => machine !== "unreached"),
+    hostName,
+  );
+  const groups = groupChanges(changes, cluster).map((group) => withSeparateData(group, cluster, deployed, hostName));
   const steps = [...stopUnreached(all), ...stopsFirst(stepsFor(groups))];
   const problems = [...obstaclesIn(groups, cluster), ...findInterruptions(cluster, changes, steps)];
   const unsafe = withAllowReasons(problems, analysis.files);
@@ -85,6 +92,22 @@ function groupChanges(all: readonly PlannedChange[], cluster: CheckedCluster): r
     const voters = allVoters.get(group) ?? [];
     return { group, changes, voters, way: wayFor(changes, all, voters) };
   });
+}
+
+/** `wayFor` only has the servers that change, but this obstacle depends on all of them. */
+function withSeparateData(
+  group: GroupChange,
+  { ensembles }: CheckedCluster,
+  deployed: readonly NodeRecord[],
+  hostName: HostName,
+): GroupChange {
+  const { changes, way } = group;
+  const ensemble = ensembles.find(({ members }) => members.some((member) => groupOfMember(member) === group.group));
+  if (ensemble === undefined) return group;
+  return {
+    ...group,
+    way: { ...way, obstacles: [...separateData(ensemble, deployed, changes, hostName), ...way.obstacles] },
+  };
 }
 
 /** The others go on without a machine that left. If it comes back, its services stop first. */
