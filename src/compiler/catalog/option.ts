@@ -147,6 +147,8 @@ export interface Detour extends Era {
   readonly replaces?: true;
   /** It is a ZooKeeper URL that had a login before, and has another one or none. */
   readonly login?: true;
+  /** It applies unless old and new servers are known to accept each other's credentials. */
+  readonly peerCredentials?: true;
   /** A regular expression: only the part of the value that it matches counts. */
   readonly part?: Text;
   /** Another option that changes as well; `mesos-master.credentials` if it is one of another program. */
@@ -207,6 +209,8 @@ export interface LoginFacts {
   /** The options with the names of the sections that it looks for. */
   readonly sections: readonly (Conditional & { readonly option: OptionName })[];
   readonly modules: readonly (Conditional & { readonly name: Text })[];
+  /** If the option `if` is true, servers authenticate to each other. The other two options name the sections for that. */
+  readonly peers?: { readonly if: OptionName; readonly learner: OptionName; readonly server: OptionName };
 }
 
 export interface Note extends Era {

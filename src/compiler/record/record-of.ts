@@ -3,6 +3,7 @@ import { membersOn, type Cluster, type Member, type Node } from "../model/cluste
 import { layoutOf } from "../model/layout-of.ts";
 import { isPassed } from "../model/secret-settings.ts";
 import { accountOf, jvmArguments, limitsOf } from "../model/service-settings.ts";
+import { peerCredentialsIn } from "./peer-credentials.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./record.ts";
 import { contentValue, defaultOf, settingValue } from "./value.ts";
 import type { LayoutFacts } from "../targets/target.ts";
@@ -38,6 +39,7 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
   const own = environment.map(
     ({ name, text, content }) => [name, content === undefined ? text : contentValue(content)] as const,
   );
+  const options = Object.fromEntries([...toldOptions(member), ...ensembleServers(member)]);
   return {
     name: layout.service.name,
     program: role.target.name,
@@ -49,9 +51,10 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
     user: accountOf(member, layout),
     id,
     limits: limitsIn(member),
-    options: Object.fromEntries([...toldOptions(member), ...ensembleServers(member)]),
+    options,
     environment: { ...fixedVariables(layout), ...Object.fromEntries(own) },
     jvm: jvmArguments(member),
+    peerCredentials: peerCredentialsIn(options, role.target, release),
     switchedOff,
   };
 }

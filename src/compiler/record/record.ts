@@ -45,8 +45,17 @@ export interface ServiceRecord {
   readonly environment: Readonly<Record<string, RecordText>>;
   /** The arguments of the JVM. */
   readonly jvm: readonly RecordText[];
+  /** Lets `plan` distinguish a new password between servers from other changes of the JAAS file. Earlier records lack it. */
+  readonly peerCredentials?: PeerCredentials | undefined;
   /** A digest of its generated files without their secrets, or `driftedFiles`. Imported and earlier records lack it. */
   readonly files?: string | undefined;
+}
+
+/** Each text stands for a user with a password, and is a secret. */
+export interface PeerCredentials {
+  /** What the server authenticates with when it connects to another one. */
+  readonly presents: RecordText;
+  readonly accepts: readonly RecordText[];
 }
 
 /** The playbook stores this instead of a digest if files were edited on the host. */

@@ -11,7 +11,7 @@ import {
   requiredObject,
   requiredString,
 } from "./fields.ts";
-import type { ClusterRecord, NodeRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
+import type { ClusterRecord, NodeRecord, PeerCredentials, RecordText, RecordValue, ServiceRecord } from "./record.ts";
 import { isList } from "./value.ts";
 
 /** Makes the digest of a secret, see `SecretDigest`. */
@@ -68,6 +68,7 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     options: all(service.options),
     environment: all(service.environment),
     jvm: service.jvm.map(stored),
+    peerCredentials: service.peerCredentials && all({ ...service.peerCredentials }),
     files: service.files,
   };
 }
@@ -93,7 +94,18 @@ export function readService(value: unknown, digestOf?: DigestOf): ServiceRecord 
     options: readMap(options, "service.options", (each, field) => readValue(each, field, digestOf)),
     environment: readMap(environment, "service.environment", text),
     jvm: readList(jvm, "service.jvm", text),
+    peerCredentials: readPeerCredentials(fields["peerCredentials"], digestOf),
     files: optional("files"),
+  };
+}
+
+function readPeerCredentials(value: unknown, digestOf: DigestOf | undefined): PeerCredentials | undefined {
+  if (value === undefined) return undefined;
+  const field = "service.peerCredentials";
+  const { presents, accepts } = requiredObject(value, field);
+  return {
+    presents: readText(presents, `${field}.presents`, digestOf),
+    accepts: readList(accepts, `${field}.accepts`, (each, name) => readText(each, name, digestOf)),
   };
 }
 

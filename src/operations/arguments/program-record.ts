@@ -1,6 +1,7 @@
 // The record of a program whose arguments were read from a node's files.
 import type { Option } from "../../compiler/catalog/option.ts";
 import type { Release } from "../../compiler/catalog/release.ts";
+import { peerCredentialsIn } from "../../compiler/record/peer-credentials.ts";
 import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { hidePasswords, toldValue } from "../../compiler/record/value.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
@@ -16,6 +17,7 @@ export function programRecord(
   address?: string,
 ): ServiceRecord {
   const { target, instance, service, user, jvm, id, behaviour } = program;
+  const options = Object.fromEntries(recordOptions(program, release));
   return {
     name: service,
     program: target.name,
@@ -26,11 +28,12 @@ export function programRecord(
     user,
     id,
     limits: readLimits(behaviour),
-    options: Object.fromEntries(recordOptions(program, release)),
+    options,
     environment: Object.fromEntries(
       ownVariables(program, address).map(([name, value]) => [name, guard(program, `environment ${name}`, value)]),
     ),
     jvm: jvm.map((word) => guard(program, "jvm", word)),
+    peerCredentials: peerCredentialsIn(options, target, release ?? target.defaultRelease),
   };
 }
 

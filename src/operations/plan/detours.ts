@@ -2,12 +2,14 @@
 import { familyOf, type Detour, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { compareReleases, inEra, type Release } from "../../compiler/catalog/release.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
+import { effectiveText as effectiveSetting } from "../../compiler/model/effective-text.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
-import type { RecordValue } from "../../compiler/record/record.ts";
+import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
+import { groupOf } from "./groups.ts";
 import { releaseOf, type PlannedChange } from "./planned-change.ts";
 
 /** What the change of one service needs. `all` are the changes of the whole cluster. */
@@ -40,8 +42,30 @@ function meetsConditions(detour: Detour, change: PlannedChange, all: readonly Pl
   if (detour.if !== undefined && !wasTrue(change, detour.if)) return false;
   if (detour.unless !== undefined && changesHere(detour.unless)) return false;
   if (detour.with !== undefined && !changesHere(detour.with) && !changedAnywhere(all).has(detour.with)) return false;
+  if (detour.peerCredentials === true && canAuthenticate(change, all)) return false;
   if (!waitsForOthers(detour)) return true;
   return all.some(({ service }) => service.name !== change.service.name);
+}
+
+/** Whether the restarted server and those with the old files accept each other. Credentials that can't be compared don't match. */
+function canAuthenticate(change: PlannedChange, all: readonly PlannedChange[]): boolean {
+  const accepts = (server: ServiceRecord | undefined, learner: ServiceRecord | undefined): boolean => {
+    const presented = learner?.peerCredentials?.presents;
+    const accepted = server?.peerCredentials?.accepts ?? [];
+    return presented !== undefined && accepted.some((each) => isSameValue(each, presented) === true);
+  };
+  const { service } = change;
+  if (hasSameCredentials(change)) return true;
+  const peers = all.filter((each) => each.former !== undefined && groupOf(each.service) === groupOf(service));
+  return peers.every(
+    ({ node, former }) => node === change.node || (accepts(former, service) && accepts(service, former)),
+  );
+}
+
+function hasSameCredentials({ former, service }: PlannedChange): boolean {
+  const [before, after] = [former?.peerCredentials, service.peerCredentials];
+  if (before === undefined || after === undefined) return false;
+  return isSameValue([before.presents, ...before.accepts], [after.presents, ...after.accepts]) === true;
 }
 
 /** Whether it only helps other services that change as well. */
@@ -127,8 +151,13 @@ const withReleases = memoizeByText((detour: Detour, releases): Detour => {
 });
 
 /** Settings that tell whether a change needs a detour. */
-export function watchedSettings(target: ProgramTarget): readonly string[] {
-  const names = detoursOf(target).map(({ watched }) => watched);
+export function watchedSettings(target: ProgramTarget, members: readonly Member[]): readonly string[] {
+  // The JAAS file also changes with the users of clients, which matters only if the servers authenticate to each other.
+  const matters = ({ detour }: KnownDetour): boolean =>
+    detour.peerCredentials !== true || members.some((member) => effectiveSetting(member, detour.if ?? "") === "true");
+  const names = detoursOf(target)
+    .filter(matters)
+    .map(({ watched }) => watched);
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
 }
 

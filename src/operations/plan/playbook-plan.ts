@@ -117,7 +117,7 @@ function playbookGroup(group: ServiceGroup, plan: Plan | undefined): PlaybookGro
     before: plan === undefined ? [] : formerMembers(group, plan),
     voters: members.filter(({ observer }) => !observer).map(({ node }) => node.name),
     files: plan?.ways.get(id)?.rounds.map((_, index) => roundDirectory(index)) ?? [],
-    watched: watchedSettings(target),
+    watched: watchedSettings(target, members),
     watchedOn: Object.fromEntries(members.map((member) => [member.node.name, watchedOwnSettings(member)])),
     inAdvance: advanceSteps(group, plan !== undefined),
   };
