@@ -45,6 +45,12 @@ export interface HealthFacts extends VaryingHealth {
     readonly sends: string;
     readonly gets: Line;
   };
+  /** A line that ends with the number of the last transaction. The `client` has to cause one. */
+  readonly position?: Line;
+  /** Log messages that the health checks themselves cause. */
+  readonly log_noise?: Line;
+  /** For an ensemble: the boolean options that turn on TLS between its servers, and that let them listen on all addresses. */
+  readonly peers?: { readonly tls?: OptionName; readonly anyAddress?: OptionName };
   /** How a leader tells who is registered with it. */
   readonly members?: MembersFacts;
   /** Other facts for some releases, or with a setting. */

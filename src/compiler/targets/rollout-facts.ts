@@ -11,6 +11,12 @@ export interface RolloutFacts {
   readonly restart: "leader-last" | "batches";
   /** When the next one can follow: `it answers /ping`. */
   readonly until: Line;
+  /**
+   * How long restarted services have to stay healthy before a step is done.
+   * @asType integer
+   * @minimum 0
+   */
+  readonly stableSeconds?: number;
   /** Whether new services start before the others restart. */
   readonly added: "first" | "last";
   /** Whether services that leave stop before the others restart. */

@@ -21,6 +21,12 @@ export function commandText(name: string): string {
 /** The files of the Ansible playbook that are the same for all clusters, by path. */
 export function ansibleFiles(): ReadonlyMap<string, string> {
   const ansible = join(folder, "ansible");
-  const names = readdirSync(ansible, { recursive: true, encoding: "utf8" }).filter((name) => /\.\w+$/.test(name));
-  return new Map(names.sort().map((name) => [name.replaceAll("\\", "/"), readFileSync(join(ansible, name), "utf8")]));
+  const names = readdirSync(ansible, { recursive: true, encoding: "utf8" }).filter((name) =>
+    /\.(py|sh|yml|hbs)$/.test(name),
+  );
+  const files = new Map(
+    names.sort().map((name) => [name.replaceAll("\\", "/"), readFileSync(join(ansible, name), "utf8")]),
+  );
+  // The playbook checks mounts as the start guard does.
+  return files.set("tasks/mounts.sh", readFileSync(join(folder, "guard/mounts.sh"), "utf8"));
 }

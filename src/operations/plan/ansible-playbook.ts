@@ -1,48 +1,61 @@
-// What rollout.yml.hbs needs to know. Each step has two plays there: one looks at the nodes, and one changes them.
+// The values for rollout.yml.hbs. Each step is a play, and a health check comes before the first one and after each.
 import type { PlaybookPlan } from "./playbook-plan.ts";
 
 interface PlaybookView {
-  /** Words for look.sh about the services that stop. */
-  readonly leaving: string;
   /** A YAML list, for tags. */
   readonly services: string;
   readonly plays: readonly PlayView[];
 }
 
+/** A health check, and the step that follows it. The texts are YAML, and empty for a play that is left out. */
 interface PlayView extends Readonly<Record<string, string>> {
-  /** Of its step, from 0 and from 1. */
   readonly index: string;
-  readonly number: string;
-  readonly service: string;
-  /** A YAML string; "" if the step is only known while the playbook runs. */
-  readonly text: string;
+  readonly checkpoint: string;
+  readonly name: string;
+  readonly tags: string;
+  readonly services: string;
 }
 
-type Slot = Pick<PlayView, "service" | "text">;
+interface Slot {
+  readonly service: string;
+  readonly name: string;
+}
+
+/** The index of the rollback: `ROLLBACK` in run.py. */
+const rollback = "-1";
 
 export function playbookView(plan: PlaybookPlan): PlaybookView {
-  const slots: readonly Slot[] = [...plan.steps, ...spareSlots(plan)];
-  const stops = plan.steps.filter(({ action }) => action === "stop");
-  const leaving = new Set(stops.map(({ service }) => service));
-  return {
-    leaving: [...leaving].map((service) => `${service} left '' '' '' `).join(""),
-    services: JSON.stringify([...new Set(slots.map(({ service }) => service))]),
-    plays: slots.map(({ service, text }, index) => ({
-      index: String(index),
-      number: String(index + 1),
-      service,
-      text: text === "" ? "" : JSON.stringify(text),
-    })),
-  };
+  const planned = plan.steps.map(({ service, text }) => ({ service, name: text }));
+  const slots = [...planned, ...spareSlots(plan)];
+  const services = yamlList(new Set(slots.map(({ service }) => service)));
+  const steps = slots.map(({ service, name }, index) => ({
+    index: String(index),
+    checkpoint: "Health check",
+    name: JSON.stringify(name),
+    tags: yamlList([service]),
+    services,
+  }));
+  const plays = [
+    ...steps,
+    { index: String(slots.length), checkpoint: "Final health check", name: "", tags: "", services },
+    { index: rollback, checkpoint: "", name: "Roll back a failed step", tags: services, services },
+  ];
+  return { services, plays };
 }
 
-/** Ansible reads all plays before it starts, so there is room for the steps that were made in advance. steps.py fills it. */
-function spareSlots({ groups }: PlaybookPlan): readonly Slot[] {
+/** Ansible reads all plays before it starts, so there is room for the steps that were planned in advance. survey.py fills it. */
+function spareSlots({ steps, groups }: PlaybookPlan): readonly Slot[] {
   const slots: Slot[] = [];
   for (const { service, inAdvance } of groups) {
-    const most = Math.max(...Object.values(inAdvance).map((steps) => steps.length));
-    for (let count = 0; count < most; count++) slots.push({ service, text: "" });
+    const most = Math.max(...Object.values(inAdvance).map((each) => each.length));
+    for (let count = 0; count < most; count++) slots.push({ service, name: `${service}: correct drift` });
   }
-  // Services of programs that the cluster file doesn't have any more.
-  return [...slots, { service: "others", text: "" }];
+  return [...slots, { service: "others", name: "Remove leftover services" }].map(({ service, name }, index) => ({
+    service,
+    name: `{{ lookup('mesosc', 'step_name', ${String(steps.length + index)}) or '${name}' }}`,
+  }));
+}
+
+function yamlList(items: Iterable<string>): string {
+  return `[${[...items].map((item) => JSON.stringify(item)).join(", ")}]`;
 }

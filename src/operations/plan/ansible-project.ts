@@ -23,8 +23,29 @@ export interface Former {
   readonly plan: Plan;
 }
 
-/** The scripts in the program of each service. The last one runs a command. */
-const scriptNames = ["health", "registered", "look", "init", "files", "data", "compare", "change", "commands"];
+/** The scripts in the program of each service, from `ansibleFiles`. The last one runs a command. */
+const scriptNames = [
+  "mounts",
+  "init",
+  "logs",
+  "health",
+  "registered",
+  "lock",
+  "probe",
+  "look",
+  "files",
+  "data",
+  "move",
+  "compare",
+  "await",
+  "change",
+  "rollback",
+  "commands",
+];
+
+export function hostScript(files: ReadonlyMap<string, string>): string {
+  return scriptNames.map((name) => files.get(`tasks/${name}.sh`) ?? "").join("\n");
+}
 
 /** `files` are the same for all clusters, by path, or templates for what isn't. */
 export function ansibleProject(
@@ -56,14 +77,16 @@ export function ansibleProject(
     left: leftMachines(known, nodes),
     ...plan,
   };
-  const scripts = scriptNames.map((name) => files.get(`tasks/${name}.sh`) ?? "").join("\n");
+  const scripts = hostScript(files);
+  const copied = [...files].filter(([name]) => !name.endsWith(".sh"));
   return {
     playbook: [
-      ...[...files].map(([name, text]) =>
+      ...copied.map(([name, text]) =>
         name.endsWith(".hbs")
           ? outputFile(name.replace(/\.hbs$/, ""), render({ name, text }, values))
           : outputFile(name, text),
       ),
+      outputFile("tasks/host.sh", scripts),
       outputFile("plan.json", `${JSON.stringify(facts, undefined, 1)}\n`),
     ],
     scripts: serviceScripts(cluster, scripts),

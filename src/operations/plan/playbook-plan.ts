@@ -1,4 +1,4 @@
-// `plan.json` beside the playbook: the steps of `mesosc plan`, and some for machines that have something else than expected.
+// `plan.json` beside the playbook: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
 import { isMovedByPlaybook } from "../../compiler/checks/state-moved.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
@@ -10,16 +10,15 @@ import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "./step.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
 import { stepText } from "./step-text.ts";
+import { hasVoters } from "./voter-rounds.ts";
 
 /** What the playbook reads. It decides nothing else about the order of a change. */
 export interface PlaybookPlan {
   /** Whether the steps start from what the machines have. Otherwise, there are none, and the playbook takes those of `groups`. */
   readonly isKnown: boolean;
   readonly steps: readonly PlaybookStep[];
-  /** Who knows which agents are registered: the service and the nodes of the masters. */
-  readonly registrar: { readonly service: string; readonly nodes: readonly string[] };
-  /** For services of programs that the cluster file doesn't have any more. The playbook fills in which. */
-  readonly stop: PlaybookStep;
+  /** The group whose leader lists the registered agents; "" if there is none. */
+  readonly registrar: string;
   /** Why the steps would do harm. */
   readonly problems: readonly string[];
   /** In start order. */
@@ -28,20 +27,14 @@ export interface PlaybookPlan {
 
 interface PlaybookStep extends Pick<
   Step,
-  "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs" | "from"
+  "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"
 > {
   /** The sentence of `mesosc plan`. */
   readonly text: string;
   /** The same in advance, if only one node has to take it. */
   readonly textForOne: string;
-  /** The file in `tasks/`. */
-  readonly task: string;
-  /** How many nodes take it at a time. */
-  readonly serial: readonly (number | string)[];
-  /** All nodes with the service. */
-  readonly members: readonly string[];
-  /** Whether their state decides about the order. */
-  readonly asks: boolean;
+  /** For `copy`: the node that has the data. Otherwise, "". */
+  readonly source: string;
   /** Whether they may need a moment until one leads. After some steps, none can. */
   readonly settles: boolean;
   /** Whether the nodes join as new ones, and need no state that somebody left there. */
@@ -50,6 +43,7 @@ interface PlaybookStep extends Pick<
   readonly files: string;
   /** Whether the program may be missing, or have another release. Nothing is installed for another change. */
   readonly mayInstall: boolean;
+  readonly movesData: boolean;
   /** What clients have to change before the next step. */
   readonly clients: string;
 }
@@ -57,10 +51,20 @@ interface PlaybookStep extends Pick<
 interface PlaybookGroup {
   readonly name: string;
   readonly service: string;
+  readonly inventoryGroup: string;
   readonly members: readonly string[];
   /** Those that already have the service, as far as the plan knows. */
   readonly before: readonly string[];
+  /** None if the service has no quorum. */
   readonly voters: readonly string[];
+  /** Whether a canary restarts first, and then batches of 10 %. */
+  readonly isBatched: boolean;
+  /** Whether the registrar has to list the members after their restart. */
+  readonly registers: boolean;
+  /** The health check in words: `it answers /ping`. */
+  readonly until: string;
+  /** How long the restarted members have to stay healthy before a step is done. */
+  readonly stableSeconds: number;
   /** The directories of the files that its services get on the way. */
   readonly files: readonly string[];
   /** Settings whose change needs more than a restart. */
@@ -75,21 +79,19 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
   const masters = groups.find(({ target }) => target.rollout.health?.members !== undefined);
   return {
     isKnown: plan !== undefined,
-    registrar: { service: masters?.service ?? "", nodes: masters === undefined ? [] : membersOf(masters) },
-    steps: plan === undefined ? [] : plannedSteps(plan, groups),
-    stop: stopOthers,
+    registrar: masters?.id ?? "",
+    steps: plan === undefined ? [] : plannedSteps(plan),
     problems: plan?.decisions.filter((decision) => !isMovedByPlaybook(decision)).map(problemText) ?? [],
     groups: groups.map((group) => playbookGroup(group, plan)),
   };
 }
 
-function plannedSteps({ steps, ways }: Plan, groups: readonly ServiceGroup[]): readonly PlaybookStep[] {
-  const members = new Map(groups.map((group) => [group.id, membersOf(group)]));
+function plannedSteps({ steps, ways }: Plan): readonly PlaybookStep[] {
   return steps.map((step, index) => {
     const text = `step ${String(index + 1)} of ${String(steps.length)}: ${stepText(step)}`;
     const rounds = ways.get(step.group)?.rounds ?? [];
     return {
-      ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1], members.get(step.group) ?? []),
+      ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
       files: step.round === undefined ? "" : roundDirectory(rounds.indexOf(step.round)),
     };
   });
@@ -109,16 +111,24 @@ function roundDirectory(index: number): string {
 }
 
 function playbookGroup(group: ServiceGroup, plan: Plan | undefined): PlaybookGroup {
-  const { id, service, target, members } = group;
+  const { id, name, service, role, target, members } = group;
+  const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
   return {
     name: id,
     service,
+    inventoryGroup: name,
     members: membersOf(group),
     before: plan === undefined ? [] : formerMembers(group, plan),
-    voters: members.filter(({ observer }) => !observer).map(({ node }) => node.name),
+    voters: hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [],
+    isBatched: restart === "batches",
+    registers: drained,
+    until,
+    stableSeconds,
     files: plan?.ways.get(id)?.rounds.map((_, index) => roundDirectory(index)) ?? [],
     watched: watchedSettings(target, members),
-    watchedOn: Object.fromEntries(members.map((member) => [member.node.name, watchedOwnSettings(member)])),
+    watchedOn: Object.fromEntries(
+      members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
+    ),
     inAdvance: advanceSteps(group, plan !== undefined),
   };
 }
@@ -137,69 +147,48 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlaybookGroup["inA
     if (hasPlan && counts !== "any" && counts !== "0 0") continue;
     const steps = hasPlan ? all.filter(({ action }) => action === "restart") : all;
     found[counts] = steps.map((step, index) => ({
-      ...playbookStep(step, steps[index - 1], membersOf(group)),
+      ...playbookStep(step, steps[index - 1]),
       mayInstall: true,
     }));
   }
   return found;
 }
 
-function playbookStep(step: AdvanceStep, previous: Step | undefined, members: readonly string[]): PlaybookStep {
-  const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs, from, rollout } = step;
-  // The masters have to list such nodes again.
-  const rejoins = (action === "restart" || action === "replace") && rollout.drained === true;
-  return {
+function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookStep {
+  const {
     text,
     textForOne,
-    task: rejoins ? "rejoin" : tasks[action],
     action,
     wait,
     service,
     group,
     nodes,
-    members,
     needs,
     isWhole,
     installs,
-    // If the first one doesn't come back, the others are left alone.
-    serial: rollout.restart === "batches" ? [1, "10%"] : [1],
-    asks: rollout.restart === "leader-last" && rollout.health !== undefined,
+    from = "",
+    moves,
+    rollout,
+  } = step;
+  // After a copy, the new members have the data that they need.
+  const startsEmpty = action === "start" && rollout.data !== undefined && previous?.action !== "copy";
+  return {
+    text,
+    textForOne,
+    action,
+    wait,
+    service,
+    group,
+    nodes,
+    needs,
+    isWhole,
+    installs,
+    source: from,
     settles: previous?.wait !== "later",
-    joins: (action === "start" && isWhole) || action === "replace",
+    joins: startsEmpty || (action === "start" && isWhole) || action === "replace",
     files: "",
     mayInstall: action === "start" || installs.length > 0,
+    movesData: moves.length > 0,
     clients: step.awaitsClients ?? "",
-    ...(from !== undefined && { from }),
   };
 }
-
-const stopOthers: PlaybookStep = {
-  text: "",
-  textForOne: "",
-  task: "stop",
-  action: "stop",
-  wait: "each",
-  service: "",
-  group: "",
-  nodes: [],
-  members: [],
-  needs: { of: [], count: 0 },
-  isWhole: false,
-  installs: [],
-  serial: [1],
-  asks: false,
-  settles: false,
-  joins: false,
-  files: "",
-  mayInstall: false,
-  clients: "",
-};
-
-const tasks: Readonly<Record<Step["action"], string>> = {
-  start: "change",
-  restart: "change",
-  replace: "change",
-  copy: "copy",
-  pause: "pause",
-  stop: "stop",
-};

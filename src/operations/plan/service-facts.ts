@@ -37,6 +37,7 @@ export function factsOf(own: Running, all: readonly Running[]): ServiceFacts {
     ...connectionFacts(endpoint),
     ...healthFacts(member, endpoint !== undefined),
     ...membersFacts(member),
+    ...peerFacts(member),
   };
 }
 
@@ -79,7 +80,17 @@ function connectionFacts(endpoint: Endpoint | undefined): Facts {
 }
 
 /** What the scripts look for in the answers of a service, and where. They have the same names in `HealthFacts`. */
-const patterns = ["works", "leads", "empty", "sole", "sole_page", "identity", "identity_pages"] as const;
+const patterns = [
+  "works",
+  "leads",
+  "empty",
+  "sole",
+  "sole_page",
+  "identity",
+  "identity_pages",
+  "position",
+  "log_noise",
+] as const;
 
 /** What to ask, and what the answers mean. */
 function healthFacts(member: Member, canBeAsked: boolean): Facts {
@@ -107,4 +118,22 @@ function membersFacts(member: Member): Facts {
   const members = healthOf(member)?.members;
   const names = ["leader", "pages", "list", "fields", "lost", "deactivated"] as const;
   return Object.fromEntries(names.map((name) => [`members_${name}`, members?.[name] ?? ""]));
+}
+
+/** How a restarted server of an ensemble reaches the other voters, and where they look for it. */
+function peerFacts(member: Member): Facts {
+  const { role } = member;
+  const options = healthOf(member)?.peers;
+  const servers = options !== undefined && role.kind === "ensemble" ? role.servers : [];
+  const isOn = (option: string | undefined): boolean =>
+    option !== undefined && effectiveText(member, option) === "true";
+  const own = servers.find(({ id }) => id === member.id);
+  const others = servers.flatMap(({ id, observer, host, electionPort, member: peer }) =>
+    id === member.id || observer || peer === undefined ? [] : [`${peer.node.name} ${host} ${String(electionPort)}`],
+  );
+  return {
+    peers: others.join("\n"),
+    peer_host: others.length === 0 || isOn(options?.anyAddress) ? "" : (own?.host ?? ""),
+    peer_tls: isOn(options?.tls) ? "yes" : "",
+  };
 }

@@ -3,13 +3,14 @@ import { runningOn, type Running } from "../../compiler/generate/node-drafts.ts"
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { accountsFor } from "../../compiler/model/task-accounts.ts";
-import { joinTexts, mapText } from "../../support/secret.ts";
+import { isList } from "../../compiler/record/value.ts";
+import { joinTexts, mapText, Secret, type Text } from "../../support/secret.ts";
 import type { AnsibleParts, ServiceScript } from "../../compiler/emit/ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
 import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
-import type { NodeRecord } from "../../compiler/record/record.ts";
+import type { NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { serviceName } from "./groups.ts";
 import { factsOf } from "./service-facts.ts";
 
@@ -43,7 +44,7 @@ function scriptOf(own: Running, { cluster, record: node, running, common, digest
   const record = recordWith(digestOf);
   // Without secrets: with another key, their digests differ on all machines.
   const digest = sha256(recordWith(() => ""));
-  const facts = { ...factsOf(own, running), record, digest };
+  const facts = { ...factsOf(own, running), record, digest, secret_digests: secretDigests(service) };
   const header = `#!/bin/bash\n# Rolls out ${own.service.name} on ${node.name}, for rollout.yml.`;
   const assignments = Object.entries(facts).map(([name, value]) =>
     mapText(value, (text) => `${name}=${quoteWord(text)}`),
@@ -56,6 +57,28 @@ function scriptOf(own: Running, { cluster, record: node, running, common, digest
     words: [quoteWord(facts.rewritten), quoteWord(facts.winning), digest, ...accounts].join(" "),
     record,
   };
+}
+
+/** A line for each setting with secrets. These digests need no key, so the host can compare those of different checkouts. */
+function secretDigests(service: ServiceRecord | undefined): Text {
+  if (service === undefined) return "";
+  const settings = [
+    ...Object.entries(service.options),
+    ...Object.entries(service.environment),
+    ["jvm", service.jvm] as const,
+  ];
+  const lines = settings.flatMap(([name, value]) => {
+    const secrets = secretsIn(value);
+    return secrets.length === 0 ? [] : [mapText(joinTexts(secrets, "\0"), (text) => `${name} ${sha256(text)}`)];
+  });
+  return joinTexts(lines, "\n");
+}
+
+function secretsIn(value: RecordValue | undefined): readonly Secret[] {
+  if (value instanceof Secret) return [value];
+  if (value === undefined || typeof value === "string") return [];
+  if (isList(value)) return value.flatMap(secretsIn);
+  return "login" in value ? secretsIn(value.login) : [];
 }
 
 function quoteWord(text: string): string {

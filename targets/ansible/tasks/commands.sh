@@ -1,38 +1,50 @@
-# What the playbook runs on a machine.
+# The commands that the playbook runs on a host.
 #
-#   stop SERVICE OWNER…    stops services for good if they still belong to this cluster, and removes their files
+# tasks/host.sh in the project has the scripts in this directory, and these commands:
 #
-# NODE/.services/SERVICE.sh in the directory of the playbook is a program of its own: facts about the service, the scripts in this
-# directory, and the archive with the service's files.
+#   look …                         takes the lock, and gathers facts (look.sh)
+#   probe SERVICE                  reports on a service (probe.sh)
+#   intend OWNER [NAME ADDRESS]…   records the hosts of a rollout that begins
+#   stop OWNER SERVICE…          * stops services for good if they still belong to this cluster, and removes their files
+#   release [OWNER [NAME ADDRESS]…]   releases the lock; after a successful run, records the hosts of the cluster
+#   note_release                   records that the run has ended (lock.sh)
 #
-#   state, settled         says how it is (health.sh)
-#   lines                  prints the lines of its files on this machine, a line with `==`, and the new ones
-#   clashes OWNER          lists files that services of other clusters need here with another content
-#   pause                  stops it until `change`
-#   hand_over              the same, and prints a script that gives its data to a new one on another machine
-#   change OWNER           puts the new files in place and restarts it, or puts the former files back
-#   remember OWNER         stores its configuration, and to which cluster it belongs
+# NODE/.services/SERVICE.sh has the facts about a service, the same scripts, and the archive with the service's files. It adds:
 #
-# Variables say more about `change`:
+#   lines, clashes OWNER, compare_secrets   compare the new files with the host (compare.sh)
+#   clock, registered TIME ID…     query the leading master (registered.sh)
+#   remember OWNER                 stores the facts, and the cluster that the service belongs to
+#   pause                        * stops it until `change`
+#   hand_over                    * the same, and prints its data
+#   take_over                    * stops it, and reads such data from standard input
+#   change OWNER                 * puts the new files in place and restarts it, or rolls it back (change.sh)
+#   revert                       * undoes a successful `change` of this run (rollback.sh)
 #
-#   expects=runs           it is enough that the service stays up, because the others don't have their new files yet
-#   fresh=True             it joins as a new member, without the data that an earlier service left here
-#   tries=300              how many seconds it has until it works
-#   unchecked=True         nobody can ask it how it is, so it is enough that it stays up
+# The commands with a star are disruptive, so they require a permit from the gate. These variables are in the environment:
 #
-# What it prints is for people. It ends with one of these:
+#   holder=…           the run, as in the lock; empty with --check
+#   permit=…           a boot ID, and the uptime until which the command may begin
+#   unchecked='a b'    the services for which a running process is enough
+#   tries=300          the seconds that a service has to become healthy
+#   expects=runs       it is enough that the service stays up, because it can't be healthy before the next step
+#   fresh=True         it joins as a new member, without the data that is here
+#   resync=True        the operator has asked for that, so it may be running
+#   identifies=True    it is only healthy when it has an ID
+#   data_id=…          the ID to store with its data
 #
-#   0   the service works with its new files
-#   1   it doesn't, so it has its former files again, and is as before
+# `change` and `revert` print messages for the operator, and a report if they succeed. Their exit status is:
+#
+#   0   the service is healthy
+#   1   it wasn't healthy with its new files, so it was rolled back, and is as before
 #   2   the change was refused, and nothing is different
-#   3   the service works neither with its new files nor with its former ones
-#   4   the new files could not be put in place, and nothing is different
+#   3   the service is healthy neither with its new files nor with its previous ones
+#   4   the new files could not be put in place
 #
-# /var/lib/mesosc has, for each service, the archive that works (.tar), the list of its files (.files), the name of its program
-# (.program), the cluster that it belongs to (.owner), and the facts about it (.facts): how to ask it, and its configuration. A
-# service that was stopped for good has only .ended. Files that mesosc didn't write, and that had to go, are in archives in `replaced`.
+# /var/lib/mesosc has, for each service, the deployed archive (.tar), the list of its files (.files), the name of its program
+# (.program), its cluster (.owner), and the facts about it (.facts): its health check and its configuration. A service that was
+# removed has only .ended. Files that mesosc didn't write, and had to replace, are in archives in `replaced`.
 
-# The facts at the start of a program for a service, and the archive at its end.
+# The facts at the start of a service's program, and the archive at its end.
 facts() {
   sed '/^# End of the facts$/q' "$0"
 }
@@ -41,29 +53,35 @@ archive() {
   sed '1,/^# The archive$/d' "$0"
 }
 
-pause() {
-  if ! touch "$records/$service.paused"; then
-    echo "$service was not stopped, because the playbook could not note in $records that it has to start it again."
-    exit 4
-  fi
-  stop_surely
+intend() {
+  holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
+  store "$records/intended-${1/ /-}" print_hosts "$@" && sync
 }
 
-hand_over() {
-  local place
-  local -a places=()
-  pause || exit
-  add_place() { [ ! -d "$2" ] || places+=("$2"); }
-  each_part add_place "$directories" "$directories"
-  echo 'set -e -o pipefail'
-  for place in "${places[@]}"; do
-    # shellcheck disable=SC2016
-    printf 'place=%q\n%s\n%s\n' "$place" '[ ! -e "$place" ] || mv "$place" "$place.$(date +%Y%m%d-%H%M%S)"' 'mkdir -p "${place%/*}"'
+release() {
+  local result=0
+  [ "$(lock_holder)" = "$holder" ] || return 0
+  cd "$records" || exit
+  if [ $# -gt 0 ]; then record_hosts "$@" || result=4; fi
+  for undo in *.undo; do [ ! -e "$undo" ] || rm -rf "$undo"; done
+  drop_lock && return $result
+}
+
+record_hosts() {
+  local list=machines-${1/ /-}
+  [ "$(print "$list")" = "$(print_hosts "$@")" ] || store "$list" print_hosts "$@" || return
+  [ ! -e "intended-${1/ /-}" ] || rm "intended-${1/ /-}"
+  # A list without an owner is from an early version of mesosc.
+  if [ -e machines ] && grep -qxF -f <(print_hosts "$@" | cut -d ' ' -f 3-) machines; then rm machines; fi
+}
+
+print_hosts() {
+  local owner=$1
+  shift
+  while [ $# -ge 2 ]; do
+    echo "$owner $1 $2" || return
+    shift 2
   done
-  printf '%s\n' "sed '1,/^exit/d' \"\$0\" | base64 -di | tar -xp -C /" exit
-  set -o pipefail
-  # Transaction logs are files with large holes.
-  tar -cSC / "${places[@]#/}" | base64
 }
 
 remember() {
@@ -71,16 +89,44 @@ remember() {
   store "$service.facts" facts && store "$service.owner" echo "$1"
 }
 
-# What belongs to another cluster by now must go on.
-stop() {
-  local problem work owner result=0
+pause() {
   open_records
-  while [ $# -ge 2 ]; do
-    service=$1 work=$1.change
-    owner=$2
+  if ! touch "$service.paused"; then
+    echo "$service was not stopped, because the playbook could not record in $records that it has to start it again."
+    exit 4
+  fi
+  stop_surely
+}
+
+# Only a program whose data has one part hands it over.
+hand_over() {
+  local directory work=$service.change
+  pause || exit
+  directory=$(first_part "$(data_directories)")
+  set -o pipefail
+  tar -czSC "$directory" . | base64 -w 4096 | sed 's/^/data /' && echo end
+}
+
+take_over() {
+  local directory copy
+  open_records
+  # The package may have started it already.
+  stop_surely || exit
+  directory=$(first_part "$directories") copy=$directory.mesosc
+  rm -rf "$copy" && mkdir -p "$copy" && tar -xzpC "$copy" || exit
+  [ ! -e "$directory" ] || mv -T --backup=numbered "$directory" "$directory.$(date +%Y%m%d-%H%M%S)" || exit
+  mv -T "$copy" "$directory" && forget_marker && sync
+}
+
+# A service that belongs to another cluster by now keeps running.
+stop() {
+  local problem work owner cluster=$1 result=0
+  trap '' HUP PIPE
+  open_records
+  for service in "${@:2}"; do
+    work=$service.change owner=$cluster
     [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
-    if [ "$owner" = "$2" ]; then end_service || result=4; fi
-    shift 2
+    if [ "$owner" = "$cluster" ]; then end_service || result=4; fi
   done
   exit $result
 }
@@ -90,28 +136,25 @@ end_service() {
   ! is_running || was_running=yes
   if ! problem=$(stop_surely 2>&1 && remove_files 2>&1); then
     [ -z "$was_running" ] || restart
-    explain "$service is still on this machine, because its files could not be removed:" "$problem"
-    echo "Correct what is wrong on this machine, and run this playbook again."
+    explain "$service is still on this host, because its files could not be removed:" "$problem"
+    echo "Correct what is wrong on this host, and run this playbook again."
     return 1
   fi
-  # The program comes last: as long as it is there, the next run knows that there is something to do.
-  find . -maxdepth 1 -name "$service.*" ! -name "$service.program" -exec rm -rf {} + && : >"$service.ended" && rm -f "$service.program"
-  # The package may have a service of this name, which would start with the machine.
-  if has_systemd && systemctl daemon-reload && systemctl cat "$service" >/dev/null 2>&1; then systemctl mask "$service"; fi
+  # The package may have a service of this name, which would start at boot.
+  if has_systemd && systemctl daemon-reload && systemctl cat "$service" >/dev/null 2>&1; then systemctl --quiet mask "$service"; fi
+  # The program comes last: as long as it is there, the next run has something to do.
+  find . -maxdepth 1 -name "$service.*" ! -name "$service.program" ! -name "$service.owner" -exec rm -rf {} + && : >"$service.ended" &&
+    rm -f "$service.program" "$service.owner"
 }
 
 remove_files() {
   mkdir -p "$work" && tar -cf "$work/none.tar" -T /dev/null && place "$work/none.tar" || return
-  # An interrupted change may have replaced files of somebody else.
+  # An interrupted change may have replaced files that mesosc didn't write.
   [ ! -e "$work/replaced.tar" ] || mv "$work/replaced.tar" "replaced/$service-$(date +%Y%m%d-%H%M%S).tar"
 }
 
 if [ "$EUID" != 0 ]; then
-  echo "$(id -un) can't change services on this machine, so nothing was changed. Log in as root, or add --become."
+  echo "problem $(id -un) can't manage services. Log in as root, or add --become."
   exit 2
 fi
-command=$1
-shift
-# Somebody is still rolling out.
-touch -c "$records/rollout"
-"$command" "$@"
+"$@"

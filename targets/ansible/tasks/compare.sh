@@ -1,36 +1,77 @@
-# Compares the new files of a service with those on the machine.
+# Compares the new files of a service with those on the host.
 
-# Lists files that services of other clusters need on this machine with another content.
+# Lists the files that services of other clusters require on this host with a different content.
 clashes() {
+  local owner path
   cd "$records" || exit
   for owner in *.owner; do
     if [ ! -e "$owner" ] || [ "$(cat "$owner")" = "$1" ]; then continue; fi
     archive | contents - | grep -xF -f "${owner%.owner}.files" | while read -r path; do
-      [ ! -f "/$path" ] || archive | tar -xO "$path" | cmp -s - "/$path" || echo "/$path ${owner%.owner} $(cat "$owner")"
+      [ ! -f "/$path" ] || archive | tar -xO "$path" | cmp -s - "/$path" || echo "clash /$path ${owner%.owner} $(cat "$owner")"
     done
   done
 }
 
+# Prints `equal NAME` for each setting whose secrets are the deployed ones.
+compare_secrets() {
+  local deployed line
+  deployed=$(secret_digests='' as_deployed print_secret_digests)
+  if [ -z "$deployed" ]; then compare_private_files; return; fi
+  while read -r line; do
+    ! grep -qxF -e "$line" <<<"$deployed" || echo "equal ${line% *}"
+  done <<<"$secret_digests"
+}
+
+print_secret_digests() {
+  printf %s "$secret_digests"
+}
+
+# Version 0.4 stored no digests. Equal files have equal secrets, but different files needn't have different ones.
+compare_private_files() {
+  local path
+  while read -r path; do
+    cmp -s <(archive | tar -xO "$path") <(tar -xOf "$records/$service.tar" "$path" 2>&1) || { echo incomparable; return; }
+  done < <(shown_lines | sed -n 's|^/\(.*\): (not shown)$|\1|p')
+  echo all-equal
+}
+
+shown_lines() {
+  archive | tar -xO "var/lib/mesosc/$service.lines"
+}
+
+# Prints the lines of the files on the host after `old`, and the new ones after `new`.
 lines() {
-  new=$(archive | tar -xO "var/lib/mesosc/$service.lines")
-  grep -m 1 '^release: ' "$records/$service.lines" 2>/dev/null
+  local new known path
+  new=$(shown_lines)
+  known=$'\n'$new$'\n'$(print "$records/$service.lines")$'\n'
   {
-    archive | contents -
-    cat "$records/$service.files" 2>/dev/null
-    strays "$(archive | contents -)"
-    winners
-  } | grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do lines_of "/$path"; done
-  printf '==\n%s\n' "$new"
+    grep -m 1 '^release: ' "$records/$service.lines" 2>/dev/null
+    { archive | contents -; print "$records/$service.files"; strays "$(archive | contents -)"; winners; } |
+      grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do lines_of "/$path"; done
+  } | sed 's/^/old /'
+  printf 'new %s\n' "${new//$'\n'/$'\n'new }"
 }
 
 lines_of() {
+  local line
   if [ -L "$1" ]; then echo "$1 → $(readlink "$1")"
   elif [ ! -f "$1" ]; then return
   elif grep -qxF "$1: (not shown)" <<<"$new"; then
     archive | tar -xO "${1#/}" | cmp -s - "$1" && echo "$1: (not shown)" || echo "$1: (another secret)"
-  elif [ $((0$(stat -c %a "$1") & 077)) = 0 ]; then echo "$1: (not shown)"
+  elif [ $((0$(stat -c %a "$1") & 077)) = 0 ] || [[ $known != *$'\n'"$1: "* ]]; then echo "$1: (not shown)"
   elif [ ! -s "$1" ]; then echo "$1: "
   else
-    while IFS= read -r line || [ -n "$line" ]; do printf '%s: %s\n' "$1" "$line"; done <"$1"
+    while IFS= read -r line || [ -n "$line" ]; do printf '%s: %s\n' "$1" "$(without_secrets "$1" "$line")"; done <"$1"
+  fi
+}
+
+# Any line that mesosc didn't write can have a secret. Only a number or a boolean for one of mesosc's own keys is shown.
+without_secrets() {
+  local key="" plain='^([0-9.]+[a-zA-Z]{0,6}|true|false)?$'
+  [[ ! $2 =~ ^(export\ )?[A-Za-z_][A-Za-z0-9_.-]*= ]] || key=${BASH_REMATCH[0]}
+  if [[ $known == *$'\n'"$1: $2"$'\n'* ]]; then printf %s "$2"
+  elif [[ $known == *$'\n'"$1: $key"* && ${2#"$key"} =~ $plain ]]; then printf %s "$2"
+  elif [[ ${2#"$key"} =~ ^=*$ ]]; then printf '(not shown)'
+  else printf '%s(not shown)' "$key"
   fi
 }

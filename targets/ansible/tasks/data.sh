@@ -3,6 +3,9 @@
 # `directories` has a line for each setting with a directory. `data` has one for each of them, too: what is below that directory, and
 # patterns for the names of the files there. Two settings can name the same directory.
 
+# The service's start guard creates this file in each part of the data. The first one has the ID that all members share.
+stamp=mesosc.id
+
 # Calls a function for each part of the data: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`.
 each_part() {
   local index below patterns
@@ -24,7 +27,7 @@ find_data() {
   found=()
   read -ra patterns < <(printf '%s\n' "$2")
   for pattern in "${patterns[@]}"; do
-    for path in "$1"/$pattern; do [ ! -e "$path" ] || found+=("$path"); done
+    for path in "$1"/$pattern; do [ ! -e "$path" ] || [ "$path" = "$1/$stamp" ] || found+=("$path"); done
   done
 }
 
@@ -46,7 +49,7 @@ make_like() {
   [ -d "$2" ] || { mkdir -p "$2" && chown --reference="$1" "$2" && chmod --reference="$1" "$2"; }
 }
 
-# Somebody may still need what an earlier service left there.
+# The data that an earlier service left there may still be needed.
 move_aside() {
   local -a found
   find_data "$1" "$2"
@@ -64,6 +67,7 @@ remove_part() {
     if [ "$path" -ef "$2/${path##*/}" ] || diff -rq "$path" "$2/${path##*/}" >/dev/null 2>&1; then rm -rf "$path"; fi
   done
   rm -rf "$1/.mesosc-$service"
+  [ "$(ls -A "$1")" != "$stamp" ] || rm -f "$1/$stamp"
   rmdir "$1" 2>/dev/null
   return 0
 }
@@ -95,6 +99,62 @@ give_data() {
 say_aside() {
   local path
   for path in "${2%/.}.$began"*; do
-    [ ! -e "$path" ] || echo "Data of an earlier service is in $path now. Remove it if nobody needs it."
+    [ ! -e "$path" ] || echo "The earlier data was moved to $path. Remove it if you don't need it."
   done
+}
+
+print_directories() {
+  printf '%s\n' "${directories-}"
+}
+
+# Where the data is now. An interrupted change may have moved it.
+data_directories() {
+  if [ -e "$work/directories" ]; then cat "$work/directories"; else as_deployed print_directories; fi
+}
+
+# Prints `present`, or what is wrong and where: `unmounted`, `lost` since the last start, `none`, or `unknown`.
+data_state() {
+  local directory found status
+  while IFS= read -r directory; do
+    [ -n "$directory" ] || continue
+    found=$(missing_mount "$directory") && { echo "unmounted $found"; return; }
+    status=$?
+    [ $status = 1 ] || { echo "unknown $found"; return; }
+  done < <({ each_part print_part "$1" "$1" && each_part print_part "$directories" "$directories"; } | sort -u)
+  while IFS= read -r directory; do
+    [ -n "$(ls -A "$directory" 2>/dev/null)" ] || { echo "lost $directory"; return; }
+  done < <(print "$records/$service.data")
+  while IFS= read -r directory; do
+    [ -d "$directory" ] || { echo "none $directory"; return; }
+  done < <(each_part print_part "$1" "$1")
+  directory=$(first_part "$1")
+  if [ -n "$(ls -A "$directory")" ]; then echo present; else echo "none $directory"; fi
+}
+
+print_part() {
+  printf '%s\n' "${1%/.}"
+}
+
+first_part() {
+  local parts
+  parts=$(each_part print_part "$1" "$1")
+  printf '%s\n' "${parts%%$'\n'*}"
+}
+
+read_data_id() {
+  local id
+  read -r id 2>/dev/null <"$(first_part "$1")/$stamp" && [ -n "$id" ] && echo "$id"
+}
+
+# A member with a different ID has the data of another cluster.
+write_data_id() {
+  local directory
+  if [ -z "${data_id-}" ] || [ -z "$data" ]; then return 0; fi
+  directory=$(first_part "$directories")
+  [ ! -d "$directory" ] || store "$directory/$stamp" echo "$data_id"
+}
+
+# With this file, the start guard refuses to start the service if its data is missing. It writes a new one at the next start.
+forget_marker() {
+  rm -f "$records/$service.data"
 }

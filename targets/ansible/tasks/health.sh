@@ -1,41 +1,78 @@
-# Asks a service how it is, as a client would. The facts say what to ask and how it answers.
-#
-#   new, stopped, paused          it doesn't run: `new` if mesosc has never rolled it out here, `paused` until it gets new files
-#   starting                      it runs, but serves nobody yet
-#   refused                       it wants a login or a certificate that isn't known here
-#   working, leading              it serves; it may lead the others
-#   sole                          it leads without the votes of others, so it has all data
+# Checks the health of a service, as a client would. The facts say what to send, and what the answers mean.
+
+# Long enough for a name server that doesn't answer, or a pause of the JVM.
+probe_seconds=10
+
+# Prints one of these:
+#   working, leading       it is healthy; it may be the leader
+#   sole                   it is the leader without the votes of others, so it has all data
+#   starting               it reports that it doesn't serve clients
+#   restarting             it has exited, and the init system starts it again
+#   new, stopped, paused   it isn't running: `new` if it was never rolled out here, `paused` until it gets new files
+#   refused                it rejects the credentials or the certificate
+#   unknown                it doesn't answer. It may be healthy, with a full connection limit for example.
 state() {
-  local answer serving alone
-  if ! is_asked; then
-    if is_running; then echo working; else is_down; fi
-    return
-  fi
-  # All questions at once, so that a look takes a second at most. They share the certificate.
-  [ -z "${tls-}" ] || client_certificate >/dev/null
-  is_served >/dev/null & serving=$!
-  is_sole >/dev/null & alone=$!
-  answer=$(ask "$request")
-  if [ -z "$answer" ]; then if is_running; then echo starting; else is_down; fi
+  local answer=""
+  ! is_asked || answer=$(ask "$request")
+  if [ -z "$answer" ]; then state_of_process
   elif matches 'HTTP/1.[01] 40[13]|SSL alert number'; then echo refused
   elif matches "${starting-}" && listens "${leads_port-}"; then echo leading
-  elif matches "${starting-}" || ! matches "$works" || ! wait $serving; then echo starting
+  elif matches "${starting-}" || ! matches "$works"; then echo starting
+  elif ! is_served; then echo unknown
   elif ! matches "${leads-}"; then echo working
-  elif wait $alone; then echo sole
+  elif is_sole; then echo sole
   else echo leading
   fi
 }
 
-# A leader that serves no clients says that it doesn't, but the others follow it at a port of its own.
+state_of_process() {
+  case $(process) in
+    running*) if is_asked; then echo unknown; else echo working; fi ;;
+    restarting) if is_port_taken; then echo unknown; else echo restarting; fi ;;
+    stopped) if is_port_taken; then echo unknown; else state_of_stopped; fi ;;
+    *) echo unknown ;;
+  esac
+}
+
+is_healthy() {
+  [[ $1 == working || $1 == leading || $1 == sole ]]
+}
+
+# Whether any process on this host listens on a port. A leader that serves no clients is known by the port for its followers.
 listens() {
-  [ -n "$1" ] && grep -qE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 0A " /proc/net/tcp /proc/net/tcp6
+  [ -n "$1" ] && grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 0A " /proc/net/tcp /proc/net/tcp6
 }
 
+# Another instance can have the same port at a different address.
+is_port_taken() {
+  listens "${port-}" && [ "$(connection "$address" "$port")" != refused ]
+}
+
+# Prints `accepted`, `refused` or `unknown`.
+connection() {
+  # The second bash expands it.
+  # shellcheck disable=SC2016
+  case $(LC_ALL=C timeout "$probe_seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1" && echo accepted' "$1" "$2" 2>&1) in
+    accepted) echo accepted ;;
+    *"Connection refused"*) echo refused ;;
+    *) echo unknown ;;
+  esac
+}
+
+describe_port_holder() {
+  local socket link pid
+  socket=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port="$(printf :%04X "$port")" '$4 == "0A" && $2 ~ port "$" { print $10; exit }')
+  link=$(find /proc/[0-9]*/fd -lname "socket:\\[$socket\\]" -print -quit 2>/dev/null)
+  pid=${link#/proc/} pid=${pid%%/*}
+  if [ -z "$pid" ]; then echo "port $port is held by a process"; else echo "port $port is held by PID $pid ($(cat "/proc/$pid/comm"))"; fi
+}
+
+# $unchecked lists the services for which a running process is enough.
 is_asked() {
-  [ -n "${request-}" ] && [ "${unchecked-}" != True ]
+  [ -n "${request-}" ] && [[ " ${unchecked-} " != *" $service "* ]]
 }
 
-is_down() {
+state_of_stopped() {
   if [ -e "$records/$service.paused" ]; then echo paused
   elif [ -e "$records/$service.files" ]; then echo stopped
   else echo new
@@ -46,7 +83,7 @@ matches() {
   [ -n "$1" ] && grep -qE -e "$1" <<<"$answer"
 }
 
-# Whether it has no data that somebody could miss.
+# Whether it has no data that clients wrote.
 is_empty() {
   local answer
   answer=$(ask "$request")
@@ -57,19 +94,7 @@ is_sole() {
   [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(ask "${sole_page:-$request}")"
 }
 
-# After a restart of ZooKeeper, or when a node left, there may be no leader for a while. One that needs no votes will lead.
-settled() {
-  local now deadline=$((SECONDS + 60))
-  # One that only its package has started belongs to nobody yet.
-  [ -e "$records/$service.program" ] || deadline=0
-  while now=$(as_deployed state) && [ $SECONDS -lt $deadline ]; do
-    [ "$now" = starting ] || { [ "$now" = working ] && as_deployed is_sole; } || break
-    sleep 1
-  done
-  echo "$now"
-}
-
-# Who the service is to others, such as the id of an agent.
+# The identity of the service, such as the ID of an agent.
 identity() {
   for page in ${identity_pages-}; do ask "$page" | grep -oE -e "${identity-}"; done | sed -n 1p
 }
@@ -83,26 +108,26 @@ send_bytes() {
   printf '%b' "$(sed 's/../\\x&/g' <<<"$1")" 2>/dev/null | exchange 2>/dev/null | od -An -v -tx1 | tr -d ' \n'
 }
 
-# Sends a command, or asks for a page. Prints nothing if nobody answers.
+# Sends a command, or asks for a page. Prints nothing if there is no answer.
 ask() {
   local sent=$1 who=
-  [ -z "$login" ] || who="Authorization: Basic $(printf %s "$login" | base64 -w 0)\r\n"
+  [ -z "${login-}" ] || who="Authorization: Basic $(printf %s "$login" | base64 -w 0)\r\n"
   case $1 in /*) sent="GET $1 HTTP/1.1\r\nHost: $address\r\n${who}Connection: close\r\n\r\n" ;; esac
   printf '%b' "$sent" 2>/dev/null | exchange 2> >(grep 'SSL alert number') | tr -cd '[:print:]\n'
 }
 
-# Sends its input to the service, and prints the answer. It takes a second at most.
+# Sends its input to the service, and prints the answer. It takes $probe_seconds at most.
 exchange() {
   if [ -z "${tls-}" ]; then
     # The second bash expands it.
     # shellcheck disable=SC2016
-    timeout 1 bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$address" "$port"
+    timeout "$probe_seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$address" "$port"
   else
     local host=$address
     case $host in *:*) host="[$host]" ;; esac
     # The options are words of their own.
     # shellcheck disable=SC2046
-    timeout 1 openssl s_client -quiet -connect "$host:$port" $(client_certificate)
+    timeout "$probe_seconds" openssl s_client -quiet -connect "$host:$port" $(client_certificate)
   fi
 }
 

@@ -9,11 +9,37 @@ has_job() {
   [ -e "/etc/init/$service.conf" ] && initctl version >/dev/null 2>&1
 }
 
-is_running() {
-  if has_systemd; then systemctl --quiet is-active "$service"
-  elif has_job; then initctl status "$service" | grep -q start/running
-  else service "$service" status >/dev/null 2>&1
+# Prints `running` with the PID if there is one, `restarting` if the init system is about to start it again, `stopped` or `unknown`.
+process() {
+  local status pid=""
+  if has_systemd; then
+    status=$(timeout 20 systemctl show -p ActiveState -p MainPID "$service" 2>/dev/null)
+    [[ ! $status =~ MainPID=([1-9][0-9]*) ]] || pid=${BASH_REMATCH[1]}
+    case $status in
+      *ActiveState=inactive* | *ActiveState=failed*) echo stopped ;;
+      *ActiveState=activating*) if [ -z "$pid" ]; then echo restarting; else echo "running $pid"; fi ;;
+      *ActiveState=*) echo "running $pid" ;;
+      *) echo unknown ;;
+    esac
+  elif has_job; then
+    status=$(initctl status "$service" 2>&1)
+    [[ ! $status =~ process\ ([0-9]+) ]] || pid=${BASH_REMATCH[1]}
+    case $status in
+      *start/running*) echo "running $pid" ;;
+      *start/*) echo restarting ;;
+      *stop/waiting*) echo stopped ;;
+      *) echo unknown ;;
+    esac
+  elif status=$(service "$service" status 2>&1); then
+    [[ ! $status =~ \(process\ ([0-9]+)\) ]] || pid=${BASH_REMATCH[1]}
+    echo "running $pid"
+  elif [[ $status == *"starts it again"* ]]; then echo restarting
+  else echo stopped
   fi
+}
+
+is_running() {
+  [[ $(process) == running* ]]
 }
 
 stop_now() {
@@ -23,33 +49,33 @@ stop_now() {
   fi >/dev/null 2>&1
 }
 
-# For what must not happen while it runs. Some scripts end before the service does.
+# For what must not happen while it runs. Some scripts exit before the service does.
 stop_surely() {
   local _
   stop_now
   for _ in {1..30}; do
-    is_running || return 0
+    [ "$(process)" != stopped ] || return 0
     sleep 1
   done
   echo "$service doesn't stop."
   return 1
 }
 
-restart() {
-  if has_systemd; then
-    systemctl daemon-reload
-    systemctl restart "$service"
-  else
-    stop_now
-    # A daemon that this starts must not keep the lock.
-    if has_job; then initctl reload-configuration && initctl start "$service"; else service "$service" start; fi 9>&-
-  fi
+# The new definition applies to the stop too: a unit from a package may kill the tasks of an agent.
+reload_and_stop() {
+  if has_systemd; then systemctl daemon-reload; fi
+  stop_now
 }
 
-last_messages() {
-  local log
-  if has_systemd; then journalctl --no-pager --quiet --output=cat --lines=15 --unit="$service"; return; fi
-  for log in "/var/log/upstart/$service.log" "/var/log/$service.log"; do
-    [ ! -s "$log" ] || tail -n 15 "$log"
-  done
+start_now() {
+  # A daemon must not keep the file lock, or the connection to the controller.
+  if has_systemd; then systemctl start "$service"
+  elif has_job; then initctl reload-configuration && initctl start "$service"
+  else service "$service" start
+  fi 9>&- </dev/null
+}
+
+restart() {
+  reload_and_stop
+  start_now
 }

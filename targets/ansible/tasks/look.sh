@@ -1,79 +1,100 @@
-# Compares the files of services with those of the last rollout. All machines run it each time, so it is short and starts few programs.
+# Gathers the facts of a host. All hosts run it each time, so it starts few programs.
 
-records=/var/lib/mesosc
-
-# Runs a command with the facts of the last rollout, because that is how the service runs now.
-as_deployed() (
+with_facts() (
   # shellcheck disable=SC1090
-  [ ! -e "$records/$service.facts" ] || . "$records/$service.facts"
-  "$@"
+  [ ! -e "$1" ] || . "$1"
+  "${@:2}"
 )
 
-# Prints a line for each finding:
-#   locked TIME USER               somebody else is rolling out
-#   same SERVICE                   it has the files of the cluster file
-#   changed SERVICE                it has others, or somebody changed them on this machine
-#   new SERVICE                    it wasn't rolled out here
-#   off SERVICE                    it must not run here
-#   left SERVICE                   it is still here, and leaves the cluster
-#   lacks SERVICE ACCOUNT          the tasks of this framework run as an account that doesn't exist here
-#   unknown SERVICE                this machine hasn't stored its configuration or its cluster yet
-#   told JSON                      its configuration since the last rollout, if the cluster file has another one
-#   record SERVICE PROGRAM OWNER   it was rolled out here; the owner is missing if mesosc didn't store it then
-#   ended SERVICE                  a rollout has stopped it here for good
-#   machine [OWNER] NAME ADDRESS   a machine of a cluster after its last rollout
-#   here INODE BOOT                the same at all addresses of this machine, and different on all others
-#   end                            it could look at everything
+# Runs a command with the facts of the last rollout, because that is how the service runs now.
+as_deployed() {
+  with_facts "$records/$service.facts" "$@"
+}
+
+# Takes the lock unless $holder is empty, and prints a line for each finding. mesosc_rollout/facts.py reads them.
+#   problem TEXT                    the facts can't be gathered
+#   locked TIME HOLDER AGE          another run has the lock, and renewed it so many seconds ago
+#   released HOLDER                 that run has ended, but may have left its lock on another host
+#   same SERVICE                    it has the files of the cluster file
+#   changed SERVICE                 it has other files, they have drifted, or a change was interrupted
+#   new SERVICE                     it wasn't rolled out here
+#   off SERVICE                     it must not run here
+#   left SERVICE                    it is still here, and leaves the cluster
+#   lacks SERVICE USER              the tasks of this framework run as a user that doesn't exist here
+#   outdated SERVICE                its files are in sync, but its stored facts or its owner are not
+#   told JSON                       its deployed configuration, if the cluster file has another one
+#   pending JSON                    the configuration of an interrupted change
+#   record SERVICE OWNER            it was rolled out here; early versions of mesosc stored no owner
+#   ended SERVICE                   a rollout has removed it
+#   report SERVICE …                see probe.sh
+#   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
+#   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
+#   here INODE BOOT                 the same at all addresses of this host, and different on all others
+#   end                             the facts are complete
 #
-# The first word says who asks; it is empty if nothing will change. For each service, the words are its name, the digest of its archive or `off`, the files that it changes itself, which files would
-# win over those in the archive (see `winners`), and a digest of its configuration. For each account that tasks need, they are the
-# account, `account` and the framework.
+# There are five arguments for each service: its name, the digest of its archive (or `off` or `left`), the files that it changes
+# itself, the files that would override those in the archive (see `winners`), and a digest of its configuration. For each user that
+# tasks run as, they are the user, `account` and the framework.
 look() {
-  local same=" " who=$1
-  shift
-  if [ "$(id -u)" != 0 ]; then echo "this needs root"; return; fi
-  [ -z "$who" ] || lock "$who"
+  local same=" " wanted=" " busy="" service
+  # The change of a run that was killed goes on, and usually ends soon.
+  if [ -n "${holder-}" ] && take_lock; then ! is_busy 60 || busy=yes; fi
   while [ $# -ge 5 ]; do
-    if [ "$2" = off ]; then echo "off $1"
-    elif [ "$2" = left ]; then
-      if [ -e "$records/$1.program" ] || systemctl --quiet is-active "$1" 2>/dev/null || service "$1" status >/dev/null 2>&1; then echo "left $1"; fi
-    elif [ "$2" = account ]; then getent passwd "$1" >/dev/null || echo "lacks $3 $1"
-    elif [ ! -e "$records/$1.tar" ]; then echo "new $1"
-    elif [ "$(sha256sum <"$records/$1.tar")" = "$2  -" ] && [ -z "$(rewritten=$3 winning=$4 foreign "$records/$1.tar" "$(<"$records/$1.files")")" ]; then
-      echo "same $1"
-      if [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then same="$same$1 "; else echo "unknown $1"; fi
-    else echo "changed $1"
-    fi
+    service=$1
+    case $2 in
+      off) echo "off $1" ;;
+      left) if [ -e "$records/$1.program" ] || [ "$(process)" != stopped ]; then echo "left $1"; fi ;;
+      account) getent passwd "$1" >/dev/null || echo "lacks $3 $1" ;;
+      *) wanted="$wanted$1 " && compare_with_project "$@" ;;
+    esac
     shift 5
   done
-  cd "$records" 2>/dev/null || { echo end; return; }
-  for program in *.program; do
-    [ -e "$program" ] || continue
-    service=${program%.program} owner=
-    read -r program <"$program"
-    [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
-    echo "record $service $program $owner"
-    case $same in *" $service "*) ;; *) as_deployed told ;; esac
-  done
-  for program in *.ended; do [ ! -e "$program" ] || echo "ended ${program%.ended}"; done
-  for list in machines machines-*; do [ ! -e "$list" ] || sed 's/^/machine /' "$list"; done
-  read -r boot </proc/sys/kernel/random/boot_id
-  echo "here $(stat -c %d:%i .) $boot"
+  [ -z "$busy" ] || echo "problem an earlier run is still changing a service. Try again when it has finished."
+  if [ -e "$records" ]; then
+    cd "$records" || exit
+    list_services
+    list_hosts
+  fi
   echo end
 }
 
-# Says who is rolling out. That holds for two hours after the last step, unless `unlock` follows the name.
-lock() {
-  local holder since
-  if [ "$1" = "${1% unlock}" ] && [ -n "$(find "$records/rollout" -mmin -120 2>/dev/null)" ]; then
-    read -r holder since <"$records/rollout"
-    if [ "$holder" != "$1" ]; then echo "locked $since $holder"; return; fi
+compare_with_project() {
+  if [ ! -e "$records/$1.tar" ]; then echo "new $1"
+  elif [ -e "$records/$1.change/former.tar" ] || [ "$(sha256sum <"$records/$1.tar")" != "$2  -" ]; then echo "changed $1"
+  elif [ -n "$(rewritten=$3 winning=$4 foreign "$records/$1.tar" "$(<"$records/$1.files")")" ]; then echo "changed $1"
+  # A step stopped it, and the run ended before the next one.
+  elif [ -e "$records/$1.paused" ] && ! is_running; then echo "changed $1"
+  else
+    echo "same $1"
+    if [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then same="$same$1 "; else echo "outdated $1"; fi
   fi
-  mkdir -p "$records" && chmod 700 "$records" && echo "${1% unlock} $(date +%FT%T)" >"$records/rollout"
 }
 
-told() {
-  echo "told ${record-}"
+list_services() {
+  local file owner
+  for file in *.program; do
+    [ -e "$file" ] || continue
+    service=${file%.program} owner=
+    [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
+    echo "record $service $owner"
+    [[ $same == *" $service "* ]] || as_deployed print_record told
+    [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
+    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report "$(current_state)"; fi
+  done
+  for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended}"; done
+}
+
+print_record() {
+  echo "$1 ${record-}"
+}
+
+list_hosts() {
+  local list boot
+  for list in machines machines-*; do [ ! -e "$list" ] || sed 's/^/machine /' "$list"; done
+  for list in intended-*; do [ ! -e "$list" ] || sed 's/^/intended /' "$list"; done
+  [ ! -e released ] || sed 's/^/released /' released
+  read -r boot </proc/sys/kernel/random/boot_id
+  echo "here $(stat -c %d:%i .) $boot"
 }
 
 # Lists the files that differ from those in an archive, those that win over them, and those that are one option too many. $2 lists

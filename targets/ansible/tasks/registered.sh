@@ -1,7 +1,7 @@
 # Whether agents are registered, by the list of the leading master. What an agent says about itself is true as soon as it has found a
 # master, also if that refuses it. This runs on a machine with a master.
 #
-#   clock                  prints the leader's time in seconds
+#   clock                  prints the leader's time in seconds. It waits for a leader for ${tries:-300} seconds.
 #   registered TIME ID...  waits until the leader lists these agents as active, with a registration since then: one that is newer than
 #                          their restart. After ${tries:-300} seconds, it prints the missing ones and returns 1, or says why it can't
 #                          ask and returns 2.
@@ -10,12 +10,9 @@ registered() {
   shift
   while :; do
     missing='' failure=0
-    list=$(members) || failure=$?
+    list=$(as_deployed members) || failure=$?
     if [ $failure = 0 ]; then
       for id; do
-        # What `identity` prints is fine, too: `"id":"…-S1"`.
-        id=${id#'"id":"'}
-        id=${id%%'"'*}
         is_member "$id" "$since" || missing="$missing$id"$'\n'
       done
       [ -n "$missing" ] || return 0
@@ -30,15 +27,19 @@ registered() {
 }
 
 clock() {
-  members | head -n 1
+  local list failure deadline=$((SECONDS + ${tries:-300}))
+  until list=$(as_deployed members); do
+    failure=$?
+    if [ $failure = 3 ] || [ $SECONDS -ge $deadline ]; then echo "$list"; return 2; fi
+    sleep 1
+  done
+  echo "clock ${list%%$'\n'*}"
 }
 
 # For a subshell. Prints the leader's time, and a line with the fields of each agent. Or says why not, and returns 3 if it is refused.
 members() {
   local answer page place first fields
   local address=$address port=$port
-  # For `ask`, which waits a second: a list of thousands of agents takes longer. This runs in a subshell of its own.
-  timeout() { command timeout 10 "${@:2}"; }
   answer=$(ask "$request")
   if ! matches "$leads"; then
     answer=$(ask "$members_leader")

@@ -1,1 +1,1 @@
-"""What the playbook does on the computer where Ansible runs. Nothing here imports Ansible."""
+"""The executor of rollout.yml. It doesn't import Ansible, so the failure simulation runs it unchanged."""

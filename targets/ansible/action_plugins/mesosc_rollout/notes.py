@@ -1,55 +1,61 @@
-"""What a run of the playbook has found out so far."""
+"""Storage for the duration of a run."""
 
 from __future__ import annotations
 
-import fcntl
-import json
-import shutil
-from contextlib import contextmanager
-from hashlib import sha256
+import pickle
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Dict, Iterator
+from typing import Generic, Protocol, TypeVar, cast
+from urllib.parse import quote, unquote
+
+Value = TypeVar("Value")
 
 
-class Notes:
-    """Values by name. Ansible runs each task in a process of its own, so they are files in a folder that goes with the run.
+class Store(Protocol):
+    def get(self, table: str, key: str) -> object: ...
 
-    said/HOST            what `look.sh` printed
-    left-out/HOST        --limit leaves it out
-    survey               what is left to do
-    news/HOST            what the copy of what the machines have doesn't say yet
-    step/N/plays         the step, and the hosts of its two plays
-    step/N/state/HOST    how its service was before the step
-    step/N/done/HOST     it has taken the step
-    step/N/…             what one task of the step tells the next
-    """
+    def put(self, table: str, key: str, value: object) -> None: ...
 
-    def __init__(self, temporary: str, project: str) -> None:
-        # One run can import the playbooks of several clusters.
-        self.folder = Path(temporary, f"mesosc-{sha256(project.encode()).hexdigest()[:16]}")
+    def keys(self, table: str) -> list[str]: ...
 
-    def read(self, name: str, default: Any = None) -> Any:
-        file = self.folder / name
-        return json.loads(file.read_text("utf-8")) if file.exists() else default
 
-    def read_all(self, folder: str) -> Dict[str, Any]:
-        return {file.name: json.loads(file.read_text("utf-8")) for file in sorted(self.folder.glob(f"{folder}/*"))}
+@dataclass(frozen=True)
+class FileStore:
+    """Ansible runs each task in its own process, so values are files in a private directory that it removes after the run."""
 
-    def write(self, name: str, value: Any) -> None:
-        file = self.folder / name
+    directory: Path
+
+    def get(self, table: str, key: str) -> object:
+        file = self.directory / table / quote(key, safe="")
+        return pickle.loads(file.read_bytes()) if file.exists() else None
+
+    def put(self, table: str, key: str, value: object) -> None:
+        file = self.directory / table / quote(key, safe="")
         file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(json.dumps(value), "utf-8")
+        # The tasks of other hosts may be reading the table.
+        partial = self.directory / f"{table}.{file.name}.partial"
+        partial.write_bytes(pickle.dumps(value))
+        partial.replace(file)
 
-    def forget(self, name: str) -> None:
-        path = self.folder / name
-        if path.is_dir():
-            shutil.rmtree(path)
-        else:
-            path.unlink(missing_ok=True)
+    def keys(self, table: str) -> list[str]:
+        return sorted(unquote(file.name) for file in self.directory.glob(f"{table}/*"))
 
-    @contextmanager
-    def alone(self) -> Iterator[None]:
-        """Tasks of other hosts wait meanwhile."""
-        with open(self.folder / "lock", "w", encoding="utf-8") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)
-            yield
+
+@dataclass(frozen=True)
+class Table(Generic[Value]):
+    """Values of one type, usually by host."""
+
+    store: Store
+    name: str
+
+    def get(self, key: str = "value") -> Value | None:
+        return cast("Value | None", self.store.get(self.name, key))
+
+    def put(self, value: Value, key: str = "value") -> None:
+        self.store.put(self.name, key, value)
+
+    def names(self) -> list[str]:
+        return self.store.keys(self.name)
+
+    def all(self) -> dict[str, Value]:
+        return {key: cast("Value", self.store.get(self.name, key)) for key in self.names()}

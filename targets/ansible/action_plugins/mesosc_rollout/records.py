@@ -1,160 +1,152 @@
-"""Compares what the machines keep of their services with what the plan expects, and copies it beside the project."""
+"""Records: the configuration of one service on one host, as a line of JSON. docs/records.md describes the format."""
 
 from __future__ import annotations
 
 import json
-import os
 import re
-from datetime import date
-from pathlib import Path
-from typing import Any, Callable, Dict, List, Tuple
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 
-Record = Dict[str, Any]
-# What the machines have, by address and service.
-Copy = Dict[Tuple[str, str], Record]
+Test = Callable[[object], bool]
 
-
-def places(said: Dict[str, str], project: str) -> Dict[str, Dict[str, Any]]:
-    """How far each service is on each machine: the number of the plan's configurations that it has behind it.
-
-    It is null for a service with another configuration, or without any. `names` are the settings that differ from the last one it
-    should have.
-    """
-    plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
-    found: Dict[str, Dict[str, Any]] = {host: {} for host in said}
-    told = {host: told_by(answer) for host, answer in said.items()}
-    is_gone = endings(said, plan["nodes"])
-    for group in plan["groups"]:
-        service, files = group["service"], [*group["files"], ""]
-        for host in [host for host in group["members"] if host in said]:
-            record = told[host].get(service)
-            if record is None:
-                same = service in lines_with("same", said[host])
-                is_missing = not same and host in group["before"] and is_gone(host, service)
-                found[host][service] = {"at": len(files) if same else None if is_missing else 0, "names": []}
-                continue
-            known = [record_in(project, host, path, service) for path in files]
-            behind = [count for count, each in enumerate(known, 1) if not differences(record, each)]
-            names = differences(record, record_in(project, host, "former" if plan["isKnown"] else "", service))
-            is_former = names == [] or not plan["isKnown"]
-            found[host][service] = {"at": behind[-1] if behind else 0 if is_former else None, "names": names}
-    return found
+FORMAT = 2
+SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
+"""The digest of a secret, in two parts: the fingerprint of the key, and the digest itself."""
 
 
-def refresh_copy(project: str, said: Dict[str, str], foreign: List[List[str]], gone: str = "", is_limited: bool = False) -> None:
-    """Writes down what all machines have. `foreign` has the hosts and services of other clusters."""
-    plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
-    nodes = plan["nodes"]
-    is_gone = endings(said, nodes)
-    records = read_copy(project)
-    for host, answer in said.items():
-        # The machine may have had another address.
-        address = nodes.get(host, host)
-        # Before its first rollout, a machine of the cluster keeps nothing.
-        there = [line.split()[0] for word in ("record", "left") for line in lines_with(word, answer)]
-        new = {name: record_in(project, host, "", name) for name in lines_with("same", answer)}
-        new.update(told_by(answer))
-        ended = [name for where, name in records if where == address and name not in there and is_gone(host, name)]
-        others = [name for where, name in foreign if where == host]
-        for name in {*new, *ended, *others}:
-            records.pop((address, name), None)
-        own = {name: each for name, each in new.items() if each and name not in others}
-        records.update({(address, name): placed(each, address, plan) for name, each in own.items()})
-    for key in list(records):
-        if key[0] in gone.split(","):
-            del records[key]
-        elif key[0] not in nodes.values() and key[0] not in said and not is_limited:
-            # It left, and may come back.
-            records[key].setdefault("unreached", date.today().isoformat())
-    write_copy(project, records)
+@dataclass(frozen=True)
+class Record:
+    fields: Mapping[str, object]
+    service: Mapping[str, object]
+
+    @property
+    def name(self) -> str:
+        return str(self.service["name"])
+
+    @property
+    def address(self) -> str:
+        return str(self.fields.get("address", self.fields["node"]))
+
+    @property
+    def instance(self) -> str:
+        """Imported containers of one program can have the same service name."""
+        return str(self.service.get("instance", ""))
+
+    @property
+    def line(self) -> str:
+        return json.dumps({**self.fields, "service": self.service}, separators=(",", ":"), ensure_ascii=False)
+
+    def with_fields(self, **fields: str) -> Record:
+        return Record({**self.fields, **fields}, self.service)
+
+    def with_drift(self) -> Record:
+        """Makes `mesosc plan` report the restart that corrects the files."""
+        return Record(self.fields, {**self.service, "files": "drifted"})
+
+    @staticmethod
+    def parse(line: str) -> Record:
+        """Raises ValueError with the reason."""
+        try:
+            fields = json.loads(line)
+        except (ValueError, RecursionError):
+            is_conflict = line.startswith(("<<<<<<<", "|||||||", "=======", ">>>>>>>"))
+            raise ValueError("unresolved merge conflict" if is_conflict else "not a complete line of JSON") from None
+        if "\ufffd" in line:
+            raise ValueError("not text in UTF-8, or in UTF-16 with a byte-order mark")
+        _validate(fields)
+        return Record({name: value for name, value in fields.items() if name != "service"}, fields["service"])
 
 
-def update_copy(project: str, news: Dict[str, Dict[str, str]]) -> None:
-    """`news` has, by host and service, the folder whose files it has now. If there are none for it, it has stopped."""
-    plan = json.loads(Path(project, "plan.json").read_text("utf-8"))
-    records = read_copy(project)
-    for host, services in news.items():
-        address = plan["nodes"].get(host, host)
-        for service, files in services.items():
-            record = record_in(project, host, files, service)
-            if record:
-                records[address, service] = placed(record, address, plan)
-            else:
-                records.pop((address, service), None)
-    write_copy(project, records)
+def _validate(fields: object) -> None:
+    """Ignores unknown fields."""
+    if not isinstance(fields, dict):
+        raise ValueError("not a JSON object")
+    version, service = fields.get("format", FORMAT), fields.get("service")
+    if isinstance(version, int) and version > FORMAT:
+        raise ValueError("written by a newer version of mesosc")
+    if not isinstance(service, dict) or "node" not in fields or "name" not in service or "program" not in service:
+        raise ValueError("the node, the service or its program is missing")
+    for values, types in ((fields, LINE_FIELDS), (service, SERVICE_FIELDS)):
+        for name in [name for name in types if name in values and not types[name](values[name])]:
+            raise ValueError(f"`{name}` has a wrong value")
 
 
-def placed(record: Record, address: str, plan: Dict[str, Any]) -> Record:
-    """The service may have belonged to another cluster before."""
-    return {**record, "address": address, "cluster": plan["cluster"]}
+def _is_string(value: object) -> bool:
+    return isinstance(value, str)
 
 
-def read_copy(project: str) -> Copy:
-    records = [json.loads(line) for line in lines_of(f"{project}.deployed")]
-    return {(each.get("address", each["node"]), each["service"]["name"]): each for each in records}
+def _is_integer(value: object) -> bool:
+    return isinstance(value, int) and not isinstance(value, bool)
 
 
-def write_copy(project: str, records: Copy) -> None:
-    """A line of JSON for each service. `mesosc plan` never finds a part of them."""
-    text = "".join(f"{json.dumps(each, separators=(',', ':'), ensure_ascii=False)}\n" for each in records.values())
-    file, part = Path(f"{project}.deployed"), Path(f"{project}.deployed.{os.getpid()}")
-    if file.is_file() and file.read_text("utf-8") == text:
-        return
-    try:
-        part.write_text(text, "utf-8")
-        part.chmod(0o644)
-        part.replace(file)
-    finally:
-        part.unlink(missing_ok=True)
+def _is_date(value: object) -> bool:
+    return isinstance(value, str) and re.fullmatch(r"\d{4}-\d\d-\d\d", value) is not None
 
 
-def endings(said: Dict[str, str], nodes: Dict[str, str]) -> Callable[[str, str], bool]:
-    """Tells whether a service isn't on a host any more: somebody stopped it, or the machine was installed anew."""
-    listed = {line.split()[-1] for answer in said.values() for line in lines_with("machine", answer)}
-
-    def is_gone(host: str, service: str) -> bool:
-        # Each rollout leaves a list of all machines on each of them.
-        is_blank = nodes.get(host) in listed and not lines_with("machine", said[host])
-        return host not in nodes or is_blank or service in lines_with("ended", said[host])
-
-    return is_gone
+def _is_text(value: object) -> bool:
+    return isinstance(value, str) or (isinstance(value, dict) and isinstance(value.get("secret"), str))
 
 
-def record_in(project: str, host: str, path: str, service: str) -> Record:
-    """What a compile wrote for a service in a folder, or in the file `former`. Empty if there is nothing."""
-    name = path if path == "former" else f"{path}records"
-    records = [json.loads(line) for line in lines_of(f"{project}/{host}/.services/{name}")]
-    return next((each for each in records if each["service"]["name"] == service), {})
+def _is_list(value: object, is_item: Test = _is_text) -> bool:
+    return isinstance(value, list) and all(map(is_item, value))
 
 
-def told_by(answer: str) -> Dict[str, Record]:
-    """What a machine keeps of its services, if that isn't what the cluster file says."""
-    records = [json.loads(line) for line in lines_with("told", answer) if line]
-    return {each["service"]["name"]: each for each in records}
+def _is_map(value: object, is_item: Test = _is_string) -> bool:
+    return isinstance(value, dict) and all(map(is_item, value.values()))
 
 
-def lines_with(word: str, answer: str) -> List[str]:
-    return [line[len(word) + 1 :] for line in answer.splitlines() if line.startswith(f"{word} ")]
+def _is_option(value: object) -> bool:
+    if not isinstance(value, dict) or "secret" in value:
+        return _is_text(value) or _is_list(value)
+    is_address = _is_string(value.get("host")) and _is_string(value.get("ports"))
+    return is_address or _is_map(value.get("parts")) or _is_list(value.get("servers"), _is_string)
 
 
-def lines_of(path: str) -> List[str]:
-    return Path(path).read_text("utf-8").splitlines() if Path(path).exists() else []
+LINE_FIELDS: dict[str, Test] = {
+    **dict.fromkeys(("node", "address", "os", "cluster"), _is_string),
+    **dict.fromkeys(("unreached", "ended"), _is_date),
+    "format": _is_integer,
+}
+SERVICE_FIELDS: dict[str, Test] = {
+    **dict.fromkeys(
+        ("name", "program", "role", "instance", "release", "packaging", "init", "user", "files"), _is_string
+    ),
+    "id": _is_integer,
+    "limits": _is_map,
+    "options": lambda value: _is_map(value, _is_option),
+    "environment": lambda value: _is_map(value, _is_text),
+    "jvm": _is_list,
+}
 
 
-def differences(left: Record, right: Record) -> List[str]:
-    """The names of settings that differ, without secrets, and without what only one release of mesosc writes down."""
-    if not right:
-        return ["everything"]
-    found = []
-    for name in (left["service"].keys() & right["service"].keys()) - {"role"}:
-        old, now = left["service"][name], right["service"][name]
-        if isinstance(old, dict) and isinstance(now, dict):
-            found += [each for each in {**old, **now} if plain(old.get(each)) != plain(now.get(each))]
-        elif plain(old) != plain(now):
-            found.append(name)
-    return sorted(found)
+def differences(left: Record, right: Record) -> list[str]:
+    """The names of the settings that are known to differ. `incomparable_secrets` has those that may differ."""
+    return [name for name, old, new in _pairs(left, right) if _compare(old, new) is False]
 
 
-def plain(value: Any) -> str:
-    """Digests of secrets depend on a key."""
-    return re.sub(r'\{"secret": "[^"]*"\}', "a secret", json.dumps(value, sort_keys=True))
+def incomparable_secrets(left: Record, right: Record) -> list[str]:
+    """The names of the settings whose secrets have digests with different keys."""
+    return [name for name, old, new in _pairs(left, right) if _compare(old, new) is None]
+
+
+def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
+    """Leaves out the fields that only one version of mesosc writes, and those that aren't settings."""
+    pairs: list[tuple[str, object, object]] = []
+    for field in sorted((left.service.keys() & right.service.keys()) - {"role", "files"}):
+        old, new = left.service[field], right.service[field]
+        if isinstance(old, dict) and isinstance(new, dict):
+            pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]
+        else:
+            pairs.append((field, old, new))
+    return pairs
+
+
+def _compare(left: object, right: object) -> bool | None:
+    """Whether two values are equal; None if that is unknown."""
+    if left == right:
+        return True
+    old, new = json.dumps(left, sort_keys=True), json.dumps(right, sort_keys=True)
+    if SECRET.sub("{}", old) != SECRET.sub("{}", new):
+        return False
+    secrets = zip(SECRET.findall(old), SECRET.findall(new))
+    return False if any(one[0] == other[0] and one[1] != other[1] for one, other in secrets) else None

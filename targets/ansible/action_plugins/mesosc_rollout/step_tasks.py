@@ -1,174 +1,166 @@
-"""The tasks of a step."""
+"""The disruptive actions. Each of them requires a permit from the gate."""
 
 from __future__ import annotations
 
-import time
-from shlex import quote
-from typing import Any, Dict, Sequence
+import base64
+from collections.abc import Callable
+from hashlib import sha256
 
-from . import records, steps
-from .task import SKIPPED, Failure, Result, Task
+from . import gate, registration
+from .connection import Command, Reply
+from .errors import RolloutError
+from .host import ANY_SERVICE
+from .notes import Table
+from .plan import Action
+from .report import parse_report, words_after
+from .run import Done, Run
+from .task import Result, Task
+from .turn import Batch
 
+STOP_SECONDS = 600
+"""The deadline for stopping a service and exchanging its files."""
+MOVE_SECONDS = 3600
+"""The deadline for copying its data."""
 
-def note(task: Task, name: str) -> str:
-    """The name of a note about the task's step."""
-    return f"step/{task.ansible.variable('index')}/{name}"
-
-
-def step_of(task: Task) -> steps.Step:
-    step: steps.Step = task.notes.read("survey")["steps"][int(task.ansible.variable("index"))]
-    return step
-
-
-def is_unchecked(task: Task, step: steps.Step) -> bool:
-    return step["service"] in task.ansible.variable("unchecked").split(",")
-
-
-def ask(task: Task) -> Result:
-    """Asks a service how it is."""
-    step = step_of(task)
-    if not step["asks"]:
-        return SKIPPED
-    ran = task.service(step["service"], "settled" if step["settles"] else "state", unchecked=is_unchecked(task, step))
-    task.notes.write(note(task, f"state/{task.node}"), ran.checked().answer)
-    return {}
+ROLLED_BACK, BROKEN = 1, 3
+"""The exit statuses of `change` for a service that didn't become healthy."""
 
 
-def order(task: Task) -> Result:
-    """Gives the step's play its hosts, in their order."""
-    found, index = task.notes.read("survey"), int(task.ansible.variable("index"))
-    plays, heard = task.notes.read(note(task, "plays")), task.notes.read_all(note(task, "state"))
-    states = {host: heard[host] for host in plays["asked"] if host in heard}
-    done = [list(task.notes.read_all(f"step/{earlier}/done")) for earlier in range(index)]
-    step = steps.turn(states, found["steps"], index, done)
-    if step["problem"]:
-        raise Failure(f"{step['problem']} It was not changed anywhere in this step.")
-    task.notes.write(note(task, "plays"), {**plays, **step, "registrar": next(iter(found["registrar"]["nodes"]), "")})
-    return {"msg": step["waits"]}
+def step_name(run: Run, index: int) -> str:
+    """The name of a play whose step is only known after the survey; empty if there is nothing to do."""
+    return run.step(index).text if run.survey.get() is not None and run.step(index).hosts else ""
 
 
-def finish(task: Task, changed: Sequence[str] = (), files: str = "") -> Result:
-    """Notes that the node has taken the step, in which these services got the files of a folder, or stopped."""
-    task.notes.write(note(task, f"done/{task.node}"), True)
-    if changed:
-        task.notes.write(f"news/{task.node}", {service: files for service in changed})
+def title(run: Run, index: int) -> str:
+    """The name of the task `act`, which Ansible shows while the task runs."""
+    if run.survey.get() is None or run.is_halted(index):
+        return "Skipped, because the rollout has stopped"
+    batch = Batch(run, index)
+    step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
+    verb = {"copy": "Copy the data of", "pause": "Stop", "rollback": "Roll back"}.get(
+        step.action, step.action.capitalize()
+    )
+    text = f"{verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}"
+    probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
+    known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
+    leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")
+    if leader:
+        text += f" (leader: {leader})"
+    if step.starts_service and step.ends_healthy:
+        text += f", and wait up to {run.options.timeout} s until {batch.group.until or 'it is running'}"
+    return text
+
+
+def act(task: Task) -> Result:
+    """Takes the step on one host."""
+    run, batch = task.run, Batch(task.run, task.step)
+    install(task, probes_host=not batch.is_probed_together)
+    began = run.controller.now()
+    permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
+    done, lines = ACTIONS[batch.step.action](task, batch, permit)
+    run.done(task.step).put(done, task.host.name)
+    outcome = done.report.describe(task.host.name) if done.report else f"{task.host.name} is done"
+    if batch.step.starts_service and batch.step.wait == "each" and batch.step.action != "rollback":
+        run.controller.sleep(run.options.pause)
+    return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
+
+
+def install(task: Task, *, probes_host: bool = False) -> Result:
+    batch, host = Batch(task.run, task.step), task.host
+    installed: Table[bool] = Table(task.run.store, f"installed{task.step}")
+    line = task.host_options.install_command(batch.step.service) if batch.needs_installation(host.name) else ""
+    if not line or installed.get(host.name):
+        return {}
+    host.install(_pass_gate(task, batch, probes_host=probes_host), line)
+    installed.put(True, host.name)
     return {"changed": True}
-
-
-def conclude(task: Task) -> Result:
-    """Updates the copy of what the machines have, once for all nodes that changed together. Then a failure ends the run."""
-    with task.notes.alone():
-        news = task.notes.read_all("news")
-        if news:
-            records.update_copy(task.project, news)
-            task.notes.forget("news")
-    failure: Result = task.notes.read(note(task, f"failure/{task.node}"), {})
-    return failure
-
-
-def change(task: Task) -> Result:
-    """Brings the files of a service to a node, restarts it, and waits until it works."""
-    if task.is_dry:
-        return SKIPPED
-    step = step_of(task)
-    variables: Dict[str, Any] = {
-        "expects": "runs" if step["wait"] == "later" else "works",
-        "fresh": step["joins"],
-        "tries": task.ansible.variable("tries", 300),
-        "unchecked": is_unchecked(task, step),
-    }
-    ran = task.service(step["files"] + step["service"], "change", task.notes.read("survey")["owner"], **variables)
-    if ran.status != 0:
-        task.notes.write(note(task, f"failure/{task.node}"), {"failed": True, "rc": ran.status, "msg": ran.lines})
-        return {"msg": "It does not work. The next task says why."}
-    return {**finish(task, [step["service"]], step["files"]), "msg": ran.output.strip().splitlines()}
-
-
-def pause(task: Task) -> Result:
-    """Stops a service until it gets its new files."""
-    if task.is_dry:
-        return SKIPPED
-    task.service(step_of(task)["service"], "pause").checked()
-    return finish(task)
-
-
-def stop(task: Task) -> Result:
-    """Stops the services that leave a machine, and removes their files."""
-    step, owner = step_of(task), task.notes.read("survey")["owner"]
-    services = [step["service"]] if step["service"] else step["leaving"][task.node]
-    if task.is_dry:
-        return {"changed": True, "msg": f"{', '.join(services)} would stop, and lose its files"}
-    script = "".join(task.text(f"tasks/{name}.sh") for name in ("look", "init", "files", "change", "commands"))
-    words = " ".join(f"{quote(service)} {quote(owner)}" for service in services)
-    task.ansible.command(f"bash -c {quote(script)} change stop {words}").checked()
-    return finish(task, services, step["files"])
 
 
 def hand_over(task: Task) -> Result:
-    """Stops the only old service, which prints a script that gives its state to the new ones."""
-    if task.is_dry:
-        return SKIPPED
-    output = "\n".join(task.service(step_of(task)["service"], "hand_over").checked().output.splitlines())
-    # A shell can print lines of its own before the script.
-    task.notes.write(note(task, "script"), output[output.index("set -e") :] + "\n")
+    """Stops the only member, and reads its data for the new ones."""
+    batch, host = Batch(task.run, task.step), task.host
+    command = Command(host.script(batch.step.service), ("hand_over",), seconds=MOVE_SECONDS, has_secret_output=True)
+    reply = host.disrupt(_pass_gate(task, batch, probes_host=False), command)
+    if reply.status != 0 or "end" not in reply.lines:
+        messages = [line for line in reply.lines if not line.startswith("data ")]
+        raise RolloutError("\n".join([f"The data of {batch.step.service} on {host.name} can't be read:", *messages]))
+    _copied_data(task.run).put(base64.b64decode("".join(words_after("data", reply.lines))))
     return {"changed": True}
 
 
-def take_over(task: Task) -> Result:
-    """Gives a new service that state."""
-    if task.is_dry:
-        return SKIPPED
-    # The package may have started it already.
-    task.service(step_of(task)["service"], "stop_now")
-    task.ansible.script(task.notes.read(note(task, "script")).encode(), [], {}).checked()
-    return finish(task)
+def forget_copied_data(run: Run) -> None:
+    """A run that is killed later would leave the data on the controller."""
+    if _copied_data(run).names():
+        _copied_data(run).put(b"")
 
 
-def forget_state(task: Task) -> Result:
-    """It has all the data of the service, and a run that is killed would leave it on this computer."""
-    task.notes.forget(note(task, "script"))
-    return {}
+def _pass_gate(task: Task, batch: Batch, *, probes_host: bool) -> gate.Permit:
+    host = task.host
+    return gate.permit(batch.facts(host.name, batch.probe(host) if probes_host else None), host.name)
 
 
-def asks_master(task: Task) -> bool:
-    """Whether the leading master has to list the agents after their restart."""
-    return not task.is_dry and task.notes.read("survey")["registrar"]["nodes"] != [] and not is_unchecked(task, step_of(task))
+Outcome = tuple[Done, list[str]]
 
 
-def clock(task: Task) -> Result:
-    """Asks the leading master for the time. Older registrations don't count."""
-    if not asks_master(task):
-        return SKIPPED
-    answer = task.service(task.notes.read("survey")["registrar"]["service"], "clock").answer
-    task.notes.write(note(task, "clock"), answer if answer.isdigit() else "0")
-    return {}
+def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    """Puts the new files in place, or those from before the step, and restarts the service."""
+    run, host, step = task.run, task.host, batch.step
+    owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.action == "rollback"
+    new_id = sha256(f"{owner} {step.group}".encode()).hexdigest()[:12]
+    variables = {
+        "tries": str(timeout),
+        "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
+        "fresh": str(step.is_fresh(host.name)),
+        "resync": str(host.name in step.resync),
+        "identifies": str(bool(registration.registrar_for(run, step))),
+        "data_id": permit.data_id or new_id,
+    }
+    words = ("revert",) if is_rollback else ("change", owner)
+    # A service that fails is rolled back, and gets the same time again.
+    seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
+    reply = host.disrupt(permit, Command(host.script(step.service, step.files), words, variables, seconds))
+    now = run.controller.now()
+    report = parse_report(step.service, reply.lines, now)
+    messages = [line for line in reply.lines if line and not line.startswith("report ")]
+    if reply.status != 0 or report is None:
+        unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
+        raise RolloutError("\n".join([f"{host.name}:", *(messages or [f"exit status {reply.status}"])]), unhealthy)
+    return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines), messages
 
 
-def identify(task: Task) -> Result:
-    """Asks an agent who it is. A new one waits for its id from the master."""
-    if not asks_master(task):
-        return SKIPPED
-    service = step_of(task)["service"]
-    for _ in range(60):
-        ran = task.service(service, "identity")
-        if ran.answer:
-            task.notes.write(note(task, f"identity/{task.node}"), ran.checked().answer)
-            return {}
-        time.sleep(1)
-    raise Failure(f"{service} has no id after a minute. The others were not changed. To go on without asking, add -e unchecked={service}")
+def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    command = Command(task.host.script(batch.step.service), ("pause",), seconds=STOP_SECONDS)
+    return _finish(task, batch, task.host.disrupt(permit, command))
 
 
-def await_registered(task: Task) -> Result:
-    """What an agent says about itself is true as soon as it has found a master, also if that refuses it."""
-    if not asks_master(task):
-        return SKIPPED
-    ids = [task.notes.read(note(task, f"identity/{host}")) for host in task.ansible.variable("ansible_play_batch")]
-    master, since = task.notes.read("survey")["registrar"]["service"], task.notes.read(note(task, "clock"))
-    ran = task.service(master, "registered", since, *ids, tries=task.ansible.variable("tries", 300))
-    if ran.status == 0:
-        return {}
-    if ran.status == 1:
-        problem = f"The leading master does not list these agents: {', '.join(ran.output.splitlines())}."
-    else:
-        problem = f"{ran.output.strip()} So nobody knows whether the agents are registered."
-    raise Failure(f"{problem} The others were not changed. To go on without asking, add -e unchecked={step_of(task)['service']}")
+def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    step, host = batch.step, task.host
+    services = (step.service,) if step.service else step.leftovers[host.name]
+    command = Command(ANY_SERVICE, ("stop", task.run.rollout.ownership.owner, *services), seconds=STOP_SECONDS)
+    return _finish(task, batch, host.disrupt(permit, command))
+
+
+def _take_over(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    data = _copied_data(task.run).get() or b""
+    command = Command(task.host.script(batch.step.service), ("take_over",), seconds=MOVE_SECONDS, input=data)
+    return _finish(task, batch, task.host.disrupt(permit, command))
+
+
+def _finish(task: Task, batch: Batch, reply: Reply) -> Outcome:
+    lines = task.host.checked(reply, "The step failed")
+    return Done(task.run.controller.now(), batch.turn), [line for line in lines if line]
+
+
+def _copied_data(run: Run) -> Table[bytes]:
+    return Table(run.store, "copied-data")
+
+
+ACTIONS: dict[Action, Callable[[Task, Batch, gate.Permit], Outcome]] = {
+    "start": _change,
+    "restart": _change,
+    "replace": _change,
+    "rollback": _change,
+    "copy": _take_over,
+    "pause": _pause,
+    "stop": _stop,
+}

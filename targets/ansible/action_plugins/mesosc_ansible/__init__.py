@@ -1,0 +1,1 @@
+"""Connects the executor to Ansible. All uses of its private methods are here."""

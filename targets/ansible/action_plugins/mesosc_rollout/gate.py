@@ -1,0 +1,309 @@
+"""The gate that every disruptive action passes: stopping or restarting a service, moving its data, installing its package.
+
+Each rule returns why the action is refused, or None. A rule only counts on facts that are known and fresh.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import combinations
+
+from .errors import RolloutError
+from .plan import Group, Step
+from .report import NOT_RUNNING, Report
+from .wording import COMPILE_AGAIN, listed
+
+MAX_AGE = 45
+"""The seconds for which a probe counts."""
+
+UNREACHED = Report("unreachable")
+
+
+@dataclass(frozen=True)
+class Permit:
+    """Proof that a host has passed the gate."""
+
+    expires: tuple[str, int]
+    """A boot ID and an uptime of that host. A command that was stuck in the network or in a frozen host is refused."""
+    data_id: str
+    """The ID of the data that the group shares; empty if no member has stored one."""
+    is_group_down: bool
+
+
+@dataclass(frozen=True)
+class Turn:
+    """Everything that the rules decide on."""
+
+    step: Step
+    group: Group
+    batch: tuple[str, ...]
+    """The hosts that take the step now."""
+    hosts: tuple[str, ...]
+    """Those of them that this verdict is about."""
+    probes: Sequence[tuple[str, Report]]
+    """The probes of this step, in their order."""
+    reports: Mapping[str, Report]
+    """The latest probe of each host in this turn."""
+    previous: Mapping[str, Report | None]
+    """The hosts that took the step earlier and must still be healthy, with their report at that time."""
+    unfinished: Sequence[str]
+    """The hosts whose turn has passed without a result."""
+    joining: frozenset[str]
+    """The members that haven't joined yet. A service on these hosts was started by its package, or by another cluster."""
+    missing: Sequence[str]
+    """The unreachable members that this membership change requires."""
+    excluded: Sequence[str]
+    """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
+    forks: int
+    timeout: int
+    now: float
+
+    def report(self, host: str) -> Report:
+        return self.reports.get(host, UNREACHED)
+
+    def describe(self, hosts: Sequence[str]) -> str:
+        return "; ".join(self.report(host).describe(host) for host in hosts)
+
+    def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
+        return [host for host in hosts if host != without and host not in self.joining and self.report(host).is_serving]
+
+    def holds_history(self, host: str) -> bool:
+        """Whether the host's data is meant to be the group's."""
+        is_discarded = host in self.batch and self.step.action == "stop"
+        return host not in self.joining and host not in self.step.resync and not is_discarded
+
+    @property
+    def data_ids(self) -> dict[str, str]:
+        return {host: each.data_id for host, each in self.reports.items() if each.data_id and self.holds_history(host)}
+
+
+def permit(turn: Turn, host: str) -> Permit:
+    """Raises RolloutError if a rule refuses."""
+    for rule in RULES:
+        refusal = rule(turn)
+        if refusal is not None:
+            raise RolloutError(
+                f"{refusal}\n{listed(turn.hosts)} {'was' if len(turn.hosts) == 1 else 'were'} not changed.",
+                _relapsed(turn),
+            )
+    boot, uptime = turn.report(host).clock
+    # With fewer forks than hosts, some start when the first ones are healthy.
+    seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
+    is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
+    return Permit((boot, uptime + seconds), next(iter(turn.data_ids.values()), ""), is_group_down)
+
+
+def lock_is_held(turn: Turn) -> str | None:
+    lost = [host for host, report in turn.reports.items() if report.is_reached and not report.has_lock]
+    return f"This run has lost its lock on {listed(lost)}: another run has taken over." if lost else None
+
+
+def hosts_are_ready(turn: Turn) -> str | None:
+    service = turn.step.service
+    for host in turn.hosts:
+        report = turn.report(host)
+        if report.status in ("unreachable", "busy"):
+            return f"{report.describe(host)}."
+        if report.status == "refused" and turn.step.starts_service and not turn.step.is_fresh(host):
+            return (
+                f"{service} on {report.describe(host)}, so its health is unknown. "
+                f"To restart it without health checks, add -e mesosc_unchecked={service}"
+            )
+    return None
+
+
+def previous_hosts_are_healthy(turn: Turn) -> str | None:
+    if turn.unfinished:
+        return f"{listed(turn.unfinished)} didn't finish this step."
+    for host, then in turn.previous.items():
+        problem = relapse(host, then, turn.report(host))
+        if problem is not None:
+            return f"{turn.step.service} was healthy after its restart, but now {problem}."
+    return None
+
+
+def data_is_in_place(turn: Turn) -> str | None:
+    """A member that had data and has none now is not a new member."""
+    step = turn.step
+    for host in turn.hosts if step.starts_service or step.action == "copy" else ():
+        report, subject = turn.report(host), f"{step.service} on {host}"
+        if report.data == "unmounted":
+            return f"{subject} keeps its data on {report.data_detail}, which is not mounted. Mount it."
+        if report.data == "unknown":
+            return f"The data of {subject} can't be checked: {report.data_detail}"
+        is_fresh = step.is_fresh(host) or (step.action == "copy" and host != step.source)
+        if not is_fresh and (report.data == "lost" or (report.data == "none" and not report.is_empty)):
+            return (
+                f"{subject} is a member, but has no data in {report.data_detail}. If its disk is missing, restore it. "
+                f"If the data is lost, stop the service and add -e mesosc_resync={host} to copy it from the other members."
+            )
+    return None
+
+
+def no_empty_majority(turn: Turn) -> str | None:
+    """Members without data must not be able to elect a leader, if another member has data."""
+    step, group = turn.step, turn.group
+    for host in [host for host in turn.hosts if host in step.resync]:
+        if len(turn.healthy(group.voters, without=host)) < group.quorum:
+            others = [each for each in group.voters if each != host]
+            return (
+                f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters. "
+                f"{turn.describe(others) or 'It has no peers'}."
+            )
+    fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
+    holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
+    if len(fresh) >= group.quorum and holders:
+        return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. {COMPILE_AGAIN}"
+    return None
+
+
+def port_is_owned(turn: Turn) -> str | None:
+    for host in turn.hosts:
+        if turn.report(host).intruder:
+            return (
+                f"On {host}, {turn.report(host).intruder}, which is not part of the service {turn.step.service}. "
+                "Stop that process, on this host only, and run the playbook again."
+            )
+    return None
+
+
+def members_share_one_history(turn: Turn) -> str | None:
+    """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
+    service, advice = turn.step.service, "Stop the service where it has other data, and add -e mesosc_resync=HOST"
+    if not turn.group.voters:
+        return None
+    ids = turn.data_ids
+    if len(set(ids.values())) > 1:
+        found = ", ".join(f"{host} has {ids[host]}" for host in sorted(ids))
+        return f"The members of {service} have the data of different clusters: {found}. {advice}"
+    leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
+    if len(leaders) > 1 and turn.step.needs_count > 0:
+        return f"{service} has leaders on {listed(leaders)}, each with its own data. {advice}"
+    positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
+    for (one, earlier), (other, later) in combinations(positions, 2):
+        if later < earlier:
+            return (
+                f"{service} on {one} and {other} don't share their data: {one} was at transaction {earlier:#x}, "
+                f"and then {other} was at {later:#x}. {advice}"
+            )
+    return None
+
+
+def membership_change_reaches_all(turn: Turn) -> str | None:
+    """Members that miss a change of the voters could form a quorum of their own."""
+    if not turn.missing:
+        return None
+    return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
+
+
+def quorum_remains(turn: Turn) -> str | None:
+    step, group = turn.step, turn.group
+    if step.action == "pause" or (step.wait == "together" and not step.changes_membership):
+        return None
+    for host in turn.hosts:
+        healthy = turn.healthy(step.needs_of, without=host)
+        if len(healthy) >= step.needs_count or _is_expendable(turn, host):
+            continue
+        others = [each for each in step.needs_of if each != host and each not in healthy]
+        problem = (
+            f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
+            f"but {turn.describe(others)}."
+        )
+        if step.changes_membership or step.action != "restart" or turn.healthy(group.members):
+            return problem
+        return (
+            f"{problem} If {step.service} is down, a rolling restart can't help. "
+            f"To restart all members at once, add -e mesosc_full_restart={step.service}"
+        )
+    return None
+
+
+def downtime_will_end(turn: Turn) -> str | None:
+    """A step with downtime only begins if enough voters can finish it."""
+    step, group = turn.step, turn.group
+    if turn.excluded:
+        return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without --limit."
+    if step.wait != "together" or not group.voters:
+        return None
+    required = min(group.quorum, len(turn.batch))
+    if turn.forks < required:
+        return f"{required} members of {step.service} have to start at the same time. Add --forks {required}"
+    unreachable = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
+    if len(group.voters) - len(unreachable) < group.quorum:
+        return f"{step.service} would have no quorum after this step: {turn.describe(unreachable)}."
+    return None
+
+
+def host_can_rejoin(turn: Turn) -> str | None:
+    """Open connections outlive an expired certificate or a wrong host name. A restart ends them."""
+    step = turn.step
+    override = f"To skip the health checks, add -e mesosc_unchecked={step.service}"
+    for host in turn.hosts if step.action == "restart" else ():
+        report = turn.report(host)
+        if report.obstacle:
+            return (
+                f"{step.service} on {host} couldn't rejoin after a restart: {report.obstacle}. Correct that. {override}"
+            )
+        if step.wait != "each" or report.is_serving is False:
+            continue
+        for peer in [peer for peer in turn.healthy(turn.group.voters) if peer in report.peer_obstacles]:
+            return (
+                f"{step.service} on {host} couldn't rejoin {peer} after a restart: {report.peer_obstacles[peer]}. "
+                f"If this rollout corrects that, restart all members at once with -e mesosc_full_restart={step.service}"
+            )
+    return None
+
+
+def facts_are_fresh(turn: Turn) -> str | None:
+    if turn.step.wait == "together":
+        return None
+    counted = {*turn.healthy(turn.step.needs_of), *(turn.previous if turn.group.voters else ())}
+    stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
+    if not stale:
+        return None
+    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. Run the playbook again."
+
+
+RULES: list[Callable[[Turn], str | None]] = [
+    lock_is_held,
+    hosts_are_ready,
+    previous_hosts_are_healthy,
+    membership_change_reaches_all,
+    port_is_owned,
+    data_is_in_place,
+    members_share_one_history,
+    no_empty_majority,
+    quorum_remains,
+    downtime_will_end,
+    host_can_rejoin,
+    facts_are_fresh,
+]
+
+
+def relapse(host: str, then: Report | None, now: Report) -> str | None:
+    """Why a service that was healthy after its restart doesn't count as healthy now."""
+    if not now.is_serving:
+        return now.describe(host)
+    if then is not None and then.pid and now.pid and then.pid != now.pid:
+        return f"{host} has exited and was started again"
+    return None
+
+
+def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
+    return now.is_serving is not None and relapse(host, then, now) is not None
+
+
+def _relapsed(turn: Turn) -> list[str]:
+    return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
+
+
+def _is_expendable(turn: Turn, host: str) -> bool:
+    """Whether the host is known to serve no clients, so that the step can only help."""
+    step, group, report = turn.step, turn.group, turn.report(host)
+    if step.action == "stop":
+        return report.status in NOT_RUNNING
+    if step.changes_membership or report.is_serving is not False:
+        return False
+    # Among members that are all down, it can't become healthy on its own.
+    return step.action == "rollback" or len(group.voters) < 2 or bool(turn.healthy(group.voters))

@@ -1,0 +1,85 @@
+"""The commands that the executor runs on a host."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from .connection import Command, Connection, Reply
+from .errors import RolloutError, UnreachableError
+from .facts import Facts, parse_facts
+from .gate import Permit
+from .report import Report, parse_report
+from .run import Run
+
+ANY_SERVICE = "tasks/host.sh"
+"""The scripts without the facts and files of a service."""
+
+COMMAND_SECONDS = 90
+"""The deadline for a command that doesn't wait for anything."""
+INSTALL_SECONDS = 1800
+
+
+@dataclass(frozen=True)
+class Host:
+    run: Run
+    name: str
+    connection: Connection
+
+    def gather(self, replaces: str) -> Facts:
+        """Takes the lock, unless a run other than `replaces` holds it."""
+        plan = self.run.plan
+        own = self.run.controller.read(f"{self.name}/.services/look").decode() if self.name in plan.nodes else ""
+        stopping = sorted({step.service for step in plan.steps if step.action == "stop"})
+        words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
+        try:
+            reply = self.call("", "look", *words, wait=60, variables={"replaces": replaces})
+        except UnreachableError as error:
+            return Facts(unreachable=str(error))
+        return parse_facts(self.name, reply.lines, self.run.controller.now())
+
+    def probe(self, service: str, patience: float = 0, stable: int = 0, *, rejoin: bool = False) -> Report:
+        """Waits up to `patience` seconds until the service is healthy, and has stayed so for `stable` seconds."""
+        variables = {"patience": str(round(patience)), "stable": str(stable), "rejoin": "True" if rejoin else ""}
+        try:
+            reply = self.call(service, "probe", service, wait=patience + stable, variables=variables)
+        except UnreachableError as error:
+            return Report("unreachable", self.run.controller.now(), str(error))
+        now = self.run.controller.now()
+        return parse_report(service, reply.lines, now) or Report("unreachable", now, " ".join(reply.lines)[-200:])
+
+    def disrupt(self, permit: Permit, command: Command) -> Reply:
+        """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""
+        boot, deadline = permit.expires
+        variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
+        return self.connection.run(
+            Command(command.script, command.words, variables, command.seconds, command.input, command.has_secret_output)
+        )
+
+    def install(self, _permit: Permit, line: str) -> None:
+        """Some packages restart their service."""
+        self.checked(self.connection.shell(line, INSTALL_SECONDS), "The installation failed")
+
+    def call(self, service: str, *words: str, wait: float = 0, variables: Mapping[str, str] | None = None) -> Reply:
+        """Runs a command that leaves services alone."""
+        command = Command(self.script(service), words, {**self._common(), **(variables or {})}, COMMAND_SECONDS + wait)
+        return self.connection.run(command)
+
+    def checked(self, reply: Reply, failure: str) -> Sequence[str]:
+        if reply.status != 0:
+            raise RolloutError(
+                "\n".join([f"{failure} on {self.name} (exit status {reply.status}):", *reply.lines[-20:]])
+            )
+        return reply.lines
+
+    def script(self, service: str, files: str = "") -> str:
+        """The project has no program for a service that leaves a host. The facts that the host has stored apply then."""
+        is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
+        return f"{self.name}/.services/{files}{service}.sh" if is_member else ANY_SERVICE
+
+    def _common(self) -> dict[str, str]:
+        return {
+            "holder": "" if self.run.is_check_mode else str(self.run.holder),
+            "unchecked": " ".join(self.run.options.names("unchecked")),
+        }

@@ -1,0 +1,209 @@
+"""The types of plan.json. src/operations/plan/playbook-plan.ts writes that file, and documents its fields."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Literal, TypedDict
+
+Action = Literal["start", "restart", "replace", "copy", "pause", "stop", "rollback"]
+Wait = Literal["each", "together", "later"]
+
+
+class NeedsJson(TypedDict):
+    of: list[str]
+    count: int
+
+
+class StepJson(TypedDict):
+    text: str
+    textForOne: str
+    action: Action
+    wait: Wait
+    service: str
+    group: str
+    nodes: list[str]
+    needs: NeedsJson
+    isWhole: bool
+    installs: list[str]
+    source: str
+    settles: bool
+    joins: bool
+    files: str
+    mayInstall: bool
+    movesData: bool
+    clients: str
+
+
+class GroupJson(TypedDict):
+    name: str
+    service: str
+    inventoryGroup: str
+    members: list[str]
+    before: list[str]
+    voters: list[str]
+    isBatched: bool
+    registers: bool
+    until: str
+    stableSeconds: int
+    files: list[str]
+    watched: list[str]
+    watchedOn: dict[str, list[str]]
+    inAdvance: dict[str, list[StepJson]]
+
+
+class PlanJson(TypedDict):
+    cluster: str
+    inventory: str
+    nodes: dict[str, str]
+    left: dict[str, str]
+    isKnown: bool
+    registrar: str
+    problems: list[str]
+    steps: list[StepJson]
+    groups: list[GroupJson]
+
+
+@dataclass(frozen=True)
+class Step:
+    action: Action
+    text: str = ""
+    text_for_one: str = ""
+    wait: Wait = "each"
+    service: str = ""
+    group: str = ""
+    nodes: tuple[str, ...] = ()
+    needs_of: tuple[str, ...] = ()
+    needs_count: int = 0
+    changes_membership: bool = False
+    installs: tuple[str, ...] = ()
+    source: str = ""
+    settles: bool = False
+    joins: bool = False
+    files: str = ""
+    may_install: bool = False
+    moves_data: bool = False
+    clients: str = ""
+
+    # The survey fills in the rest.
+    hosts: tuple[str, ...] = ()
+    """The reachable hosts that still have to take the step."""
+    unreachable: tuple[str, ...] = ()
+    resync: tuple[str, ...] = ()
+    """The hosts whose data is moved aside at the operator's request."""
+    is_full_restart: bool = False
+    leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """For the last step, which has no service: the services to remove, by host."""
+
+    @property
+    def starts_service(self) -> bool:
+        return self.action in ("start", "restart", "replace", "rollback")
+
+    @property
+    def ends_healthy(self) -> bool:
+        """Whether the plan promises a working service after the step."""
+        return self.wait != "later" and self.action not in ("copy", "pause")
+
+    def is_fresh(self, host: str) -> bool:
+        """Whether the service starts there without data."""
+        return self.joins or host in self.resync
+
+    @staticmethod
+    def parse(step: StepJson) -> Step:
+        return Step(
+            action=step["action"],
+            text=step["text"],
+            text_for_one=step["textForOne"],
+            wait=step["wait"],
+            service=step["service"],
+            group=step["group"],
+            nodes=tuple(step["nodes"]),
+            needs_of=tuple(step["needs"]["of"]),
+            needs_count=step["needs"]["count"],
+            changes_membership=step["isWhole"],
+            installs=tuple(step["installs"]),
+            source=step["source"],
+            settles=step["settles"],
+            joins=step["joins"],
+            files=step["files"],
+            may_install=step["mayInstall"],
+            moves_data=step["movesData"],
+            clients=step["clients"],
+        )
+
+
+@dataclass(frozen=True)
+class Group:
+    name: str = ""
+    service: str = ""
+    inventory_group: str = ""
+    members: tuple[str, ...] = ()
+    before: tuple[str, ...] = ()
+    voters: tuple[str, ...] = ()
+    is_batched: bool = False
+    registers: bool = False
+    until: str = ""
+    stable_seconds: int = 0
+    files: tuple[str, ...] = ()
+    watched: tuple[str, ...] = ()
+    watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+
+    @property
+    def quorum(self) -> int:
+        return len(self.voters) // 2 + 1
+
+    @staticmethod
+    def parse(group: GroupJson) -> Group:
+        return Group(
+            name=group["name"],
+            service=group["service"],
+            inventory_group=group["inventoryGroup"],
+            members=tuple(group["members"]),
+            before=tuple(group["before"]),
+            voters=tuple(group["voters"]),
+            is_batched=group["isBatched"],
+            registers=group["registers"],
+            until=group["until"],
+            stable_seconds=group["stableSeconds"],
+            files=tuple(group["files"]),
+            watched=tuple(group["watched"]),
+            watched_on=group["watchedOn"],
+            in_advance={counts: tuple(map(Step.parse, steps)) for counts, steps in group["inAdvance"].items()},
+        )
+
+
+@dataclass(frozen=True)
+class Plan:
+    cluster: str
+    inventory: str
+    nodes: Mapping[str, str]
+    """Addresses by name. A node's name is its host's name in the inventory."""
+    left: Mapping[str, str]
+    """The same for nodes that were removed from the cluster file. Their hosts are named by address."""
+    is_known: bool
+    registrar: str
+    problems: tuple[str, ...]
+    steps: tuple[Step, ...]
+    groups: tuple[Group, ...]
+
+    def group(self, name: str) -> Group:
+        """A group that was removed from the cluster file has no members."""
+        return next((group for group in self.groups if group.name == name), Group(name))
+
+    def address(self, host: str) -> str:
+        return self.nodes.get(host, host)
+
+    @staticmethod
+    def parse(plan: PlanJson) -> Plan:
+        return Plan(
+            cluster=plan["cluster"],
+            inventory=plan["inventory"],
+            nodes=plan["nodes"],
+            left=plan["left"],
+            is_known=plan["isKnown"],
+            registrar=plan["registrar"],
+            problems=tuple(plan["problems"]),
+            steps=tuple(map(Step.parse, plan["steps"])),
+            groups=tuple(map(Group.parse, plan["groups"])),
+        )

@@ -1,0 +1,84 @@
+"""The two entry points that rollout.yml uses: its tasks, and the lookups that give its plays their hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from . import checkpoint, finish_tasks, prepare, registration, schedule, start_tasks, step_tasks, turn
+from .checkpoint import Checkpoint
+from .errors import RolloutError, UnreachableError
+from .run import Run
+from .task import Call, Result, Task
+from .turn import Batch
+
+Function = Callable[[Task], Result]
+
+BEFORE_STEPS: dict[str, Function] = {
+    "gather": start_tasks.gather,
+    "gather_late": start_tasks.gather_late,
+    "survey": start_tasks.survey,
+    "prepare": prepare.prepare,
+}
+IN_STEPS: dict[str, Function] = {
+    "probe": turn.probe,
+    "read_clock": registration.read_clock,
+    "await_registered": registration.await_registered,
+    "install": step_tasks.install,
+    "hand_over": step_tasks.hand_over,
+    "act": step_tasks.act,
+}
+BETWEEN_STEPS: dict[str, Function] = {
+    "check": checkpoint.check,
+    "check_registered": checkpoint.check_registered,
+    "evaluate": checkpoint.evaluate,
+}
+AT_THE_END: dict[str, Function] = {
+    "release": finish_tasks.release,
+    "note_release": finish_tasks.note_release,
+    "report": finish_tasks.report,
+}
+TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AT_THE_END}
+
+
+def perform(name: str, task: Task) -> Result:
+    """Runs a task. A failure is noted, and halts the later tasks.
+
+    Ansible's own handling of failures can't be relied on: an unreachable host doesn't end a play, and a failed one would skip
+    the release of the lock.
+    """
+    run, host = task.run, task.host.name
+    if name not in AT_THE_END and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
+        return {}
+    try:
+        return TASKS[name](task)
+    except UnreachableError as error:
+        failure = RolloutError(
+            f"The connection to {host} was lost ({error}). The state of its services is unknown. "
+            "When it is back, run the playbook again."
+        )
+    except RolloutError as error:
+        failure = error
+    if name == "report":
+        return {"failed": True, "msg": str(failure).splitlines()}
+    step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
+    run.fail(host, failure, step)
+    return {"msg": ["Failed. The summary at the end has the details."]}
+
+
+def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:
+    return [call._asdict() for call in calls]
+
+
+LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
+    "departed_hosts": lambda run, _: start_tasks.departed_hosts(run),
+    "gather_calls": lambda run, _: _calls(start_tasks.gather_calls(run)),
+    "prepare_hosts": lambda run, _: prepare.hosts(run),
+    "checkpoint_hosts": lambda run, index: Checkpoint(run, index).hosts(),
+    "checkpoint_calls": lambda run, index: _calls(Checkpoint(run, index).calls()),
+    "step_hosts": schedule.hosts_for,
+    "step_serial": schedule.batch_sizes,
+    "step_name": lambda run, index: [step_tasks.step_name(run, index)],
+    "step_calls": lambda run, index: _calls(Batch(run, index).calls()),
+    "step_title": lambda run, index: [step_tasks.title(run, index)],
+    "release_calls": lambda run, _: _calls(finish_tasks.release_calls(run)),
+}

@@ -1,0 +1,106 @@
+"""What a probe found out about one service on one host. tasks/probe.sh prints it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+HEALTHY = ("working", "leading", "sole")
+NOT_RUNNING = ("new", "stopped", "paused")
+NOT_SERVING = (*NOT_RUNNING, "restarting", "starting")
+
+DESCRIPTIONS = {
+    "working": "is healthy",
+    "leading": "is the leader",
+    "sole": "is the leader",
+    "new": "is not running",
+    "stopped": "is stopped",
+    "paused": "is stopped",
+    "restarting": "has exited",
+    "starting": "is running but not ready",
+    "refused": "rejects the health check's credentials",
+    "unknown": "doesn't answer the health check",
+    "busy": "is being changed by another process",
+    "unreachable": "can't be reached",
+}
+
+
+@dataclass(frozen=True)
+class Report:
+    status: str
+    """A key of DESCRIPTIONS."""
+    time: float = 0
+    """When the probe ended, by the controller's clock."""
+    error: str = ""
+    """Why the host can't be reached."""
+    has_lock: bool = False
+    clock: tuple[str, int] = ("", 0)
+    """The host's boot ID and uptime."""
+    pid: str = ""
+    position: int | None = None
+    """The last transaction, read after one of the probe's own."""
+    identity: str = ""
+    is_empty: bool = False
+    """Whether it serves, and has no data that clients wrote."""
+    data: str = "unknown"
+    """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
+    data_detail: str = ""
+    data_id: str = ""
+    intruder: str = ""
+    """A process outside the service that holds its port."""
+    obstacle: str = ""
+    """Why its peers couldn't connect to it after a restart."""
+    peer_obstacles: Mapping[str, str] = field(default_factory=dict)
+    """Why it couldn't connect to a peer after a restart, by peer."""
+
+    @property
+    def is_serving(self) -> bool | None:
+        """None if that is unknown."""
+        if self.status in HEALTHY:
+            return True
+        return False if self.status in NOT_SERVING else None
+
+    @property
+    def is_leader(self) -> bool:
+        return self.status in ("leading", "sole")
+
+    @property
+    def is_reached(self) -> bool:
+        return self.status != "unreachable"
+
+    def describe(self, host: str) -> str:
+        return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
+
+
+def words_after(keyword: str, lines: Sequence[str]) -> list[str]:
+    """The rest of each line that starts with the keyword. A login shell can print other lines."""
+    return [line[len(keyword) + 1 :].strip() for line in lines if line == keyword or line.startswith(f"{keyword} ")]
+
+
+def parse_report(service: str, lines: Sequence[str], time: float) -> Report | None:
+    """None if the lines have no complete report on the service."""
+    own = words_after(f"report {service}", lines)
+
+    def fact(name: str) -> str:
+        return next(iter(words_after(name, own)), "")
+
+    if fact("status") not in DESCRIPTIONS or "end" not in own:
+        return None
+    boot, _, uptime = fact("clock").partition(" ")
+    data, _, detail = fact("data").partition(" ")
+    return Report(
+        status=fact("status"),
+        time=time,
+        has_lock=fact("lock") == "held",
+        clock=(boot, int(uptime or 0)),
+        pid=fact("pid"),
+        position=int(fact("position"), 0) if fact("position") else None,
+        identity=fact("identity"),
+        is_empty="empty" in own,
+        data=data or "unknown",
+        data_detail=detail,
+        data_id=fact("data-id"),
+        intruder=fact("intruder"),
+        obstacle=fact("obstacle"),
+        peer_obstacles={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},
+    )

@@ -1,0 +1,172 @@
+"""The state of one run of the playbook, which all its tasks share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Protocol
+
+from .errors import RolloutError
+from .facts import Facts
+from .lock import Holder
+from .notes import Store, Table
+from .options import Options
+from .ownership import Ownership
+from .plan import Plan, Step
+from .project import Project
+from .report import Report
+
+ROLLBACK = -1
+"""The index of the step that rolls back a failed one."""
+
+
+class Controller(Protocol):
+    """What the executor requires of the host that runs Ansible."""
+
+    def variable(self, name: str) -> object:
+        """None if it isn't set. Raises ValueError if it can't be evaluated."""
+        ...
+
+    def read(self, path: str) -> bytes:
+        """A file of the project, which may be encrypted with ansible-vault."""
+        ...
+
+    def now(self) -> float: ...
+
+    def sleep(self, seconds: float) -> None: ...
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """The result of the survey."""
+
+    ownership: Ownership
+    steps: tuple[Step, ...]
+    reached: frozenset[str]
+    selected: tuple[str, ...]
+    """The nodes that --limit leaves in the run."""
+    unrecorded: frozenset[str]
+    """The hosts that haven't stored the address of each node."""
+    warnings: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class Done:
+    """A host has taken a step."""
+
+    time: float
+    turn: str
+    """A turn is named after the first host of its batch."""
+    report: Report | None = None
+    """The state of the service afterwards, if the step started it."""
+    can_roll_back: bool = False
+
+
+@dataclass(frozen=True)
+class Failure:
+    time: float
+    message: str
+    step: int | None = None
+    unhealthy: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Probe:
+    """A probe by the gate."""
+
+    turn: str
+    host: str
+    report: Report
+
+
+class Run:
+    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder) -> None:
+        self.project, self.store, self.controller, self.holder = project, store, controller, holder
+        self.options = Options(controller.variable)
+        self.began: Table[float] = Table(store, "began")
+        self.facts: Table[Facts] = Table(store, "facts")
+        self.survey: Table[Rollout] = Table(store, "survey")
+        self.health: Table[Mapping[tuple[str, str], Report]] = Table(store, "health")
+        """The reports from before the current step, by host and service."""
+        self.failures: Table[Failure] = Table(store, "failures")
+        self.released: Table[bool] = Table(store, "released")
+
+    @property
+    def plan(self) -> Plan:
+        return self.project.plan
+
+    @cached_property
+    def rollout(self) -> Rollout:
+        rollout = self.survey.get()
+        if rollout is None:
+            raise RolloutError("This playbook has to run from its first task. It skips completed steps by itself.")
+        return rollout
+
+    @property
+    def is_check_mode(self) -> bool:
+        return self.controller.variable("ansible_check_mode") is True
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.failures.names())
+
+    def names(self, variable: str) -> tuple[str, ...]:
+        """A list that Ansible provides."""
+        value = self.controller.variable(variable)
+        return tuple(map(str, value)) if isinstance(value, (list, tuple)) else ()
+
+    def step(self, index: int) -> Step:
+        return self._rollback() if index == ROLLBACK else self.rollout.steps[index]
+
+    def done(self, index: int) -> Table[Done]:
+        return Table(self.store, f"done{index}")
+
+    def probes(self, index: int) -> Table[Sequence[Probe]]:
+        """In the order in which they ran, one after the other."""
+        return Table(self.store, f"probes{index}")
+
+    def remaining(self, index: int) -> list[str]:
+        done = set(self.done(index).names())
+        return [host for host in self.step(index).hosts if host not in done]
+
+    def report(self, host: str, service: str) -> Report | None:
+        return self._health.get((host, service))
+
+    def is_halted(self, index: int) -> bool:
+        """After a failure, only the rollback goes on."""
+        if index == ROLLBACK:
+            return any(failure.step == ROLLBACK for failure in self.failures.all().values())
+        return self.has_failed
+
+    def fail(self, host: str, error: RolloutError, step: int | None) -> None:
+        failure = Failure(self.controller.now(), str(error), step, error.unhealthy)
+        self.failures.put(failure, f"{host} {step} {len(self.failures.names())}")
+
+    @cached_property
+    def _health(self) -> Mapping[tuple[str, str], Report]:
+        return self.health.get() or {}
+
+    def failed_step(self) -> int | None:
+        """The step after which a service was unhealthy."""
+        steps = [each.step for each in self.failures.all().values() if each.unhealthy and each.step != ROLLBACK]
+        return next(iter(steps), None)
+
+    def _rollback(self) -> Step:
+        """Restores the hosts that the failed step has changed, the unhealthy ones first.
+
+        Only a rolling restart can be undone safely. Agents are left alone: one that fails says little about the others.
+        """
+        index = self.failed_step()
+        step = None if index is None else self.step(index)
+        if index is None or step is None or not _is_reversible(step) or self.plan.group(step.group).is_batched:
+            return Step("rollback")
+        unhealthy = {host for each in self.failures.all().values() if each.step == index for host in each.unhealthy}
+        changed = {host: done.time for host, done in self.done(index).all().items() if done.can_roll_back}
+        hosts = sorted(changed, key=lambda host: (host not in unhealthy, -changed[host]))
+        text = f"{step.service}: roll back"
+        return replace(step, action="rollback", text=text, hosts=tuple(hosts), resync=(), may_install=False, clients="")
+
+
+def _is_reversible(step: Step) -> bool:
+    return step.action == "restart" and step.wait == "each" and not step.changes_membership and not step.installs

@@ -1,0 +1,68 @@
+"""Decides when a step can run, and in which order its hosts take it."""
+
+from __future__ import annotations
+
+from .report import Report
+from .run import ROLLBACK, Run
+from .wording import listed
+
+
+def hosts_for(run: Run, index: int) -> list[str]:
+    """Hosts that are known to be down go first, and the leader goes last. Empty if the step can't run."""
+    if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
+        return []
+    step = run.step(index)
+    if index == ROLLBACK:
+        return list(step.hosts)
+    if not step.hosts or waits_for(run, index):
+        return []
+    reports = {host: run.report(host, step.service) or Report("unknown") for host in step.hosts}
+    rank = {False: 0, None: 1, True: 2}
+    return sorted(step.hosts, key=lambda host: rank[reports[host].is_serving] + reports[host].is_leader)
+
+
+def batch_sizes(run: Run, index: int) -> list[int | str]:
+    """For Ansible's `serial`."""
+    if run.survey.get() is None:
+        return [1]
+    step = run.step(index)
+    if step.wait == "together" or step.action == "copy":
+        return ["100%"]
+    # If the canary fails, the others are left alone.
+    return [1, "10%"] if run.plan.group(step.group).is_batched else [1]
+
+
+def waits_for(run: Run, index: int) -> str:
+    """Why a step is left for a later run; empty if it isn't."""
+    for earlier, step in enumerate(run.rollout.steps[:index]):
+        remaining = run.remaining(earlier)
+        if remaining:
+            return f"--limit or --tags left out {listed(remaining)} in an earlier step. Run the playbook again without them."
+        if step.clients and step.hosts:
+            return f"Now {step.clients}. Change them, and run this playbook again: it goes on from here."
+    return ""
+
+
+def pending_groups(run: Run) -> set[str]:
+    """The groups with a step that some host hasn't taken."""
+    return {step.group for index, step in enumerate(run.rollout.steps) if run.remaining(index)}
+
+
+def joining_hosts(run: Run, group: str) -> frozenset[str]:
+    """The members whose first start is still to come."""
+    steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]
+    starts = [(index, step) for index, step in steps if step.action == "start"]
+    # Hosts that start together join together.
+    joining = {host for index, step in starts for host in run.remaining(index) if step.wait != "together"}
+    joining.update(
+        host for index, step in starts if step.wait == "together" and run.remaining(index) for host in step.hosts
+    )
+    # After a copy, its source starts together with the new members.
+    return frozenset(joining - {step.source for _, step in steps})
+
+
+def last_batch(run: Run, index: int, before: str = "") -> list[str]:
+    """The hosts that finished a step in its latest turn, other than the turn `before`."""
+    done = {host: each for host, each in run.done(index).all().items() if each.turn != before}
+    latest = max(done.values(), key=lambda each: each.time, default=None)
+    return [host for host, each in done.items() if latest and each.turn == latest.turn]

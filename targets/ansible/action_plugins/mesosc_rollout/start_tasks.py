@@ -1,0 +1,191 @@
+"""The tasks before the first step: gather facts, take the lock, and refuse a plan that doesn't fit the hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from . import deployed, state_file
+from .errors import RolloutError
+from .facts import Facts
+from .lock import Lock
+from .ownership import Ownership, conflicts, ownership
+from .plan import Step
+from .run import Rollout, Run
+from .summary import health_lines
+from .survey import Survey
+from .task import Call, Result, Task
+from .wording import listed
+
+
+def gather_late(task: Task) -> Result:
+    """After all hosts of the play."""
+    return gather(task, has_seen_others=True)
+
+
+def gather(task: Task, *, has_seen_others: bool = False) -> Result:
+    run, host = task.run, task.host
+    if run.began.get(host.name) is None:
+        run.began.put(run.controller.now(), host.name)
+    if host.name in run.plan.nodes and task.inventory != run.plan.inventory:
+        problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
+        run.facts.put(Facts(problem=problem), host.name)
+        return {}
+    facts = host.gather("any" if run.options.flag("unlock") else "")
+    if facts.lock and _is_stale(run, facts.lock, run.facts.all() if has_seen_others else {}):
+        facts = host.gather(facts.lock.holder)
+    run.facts.put(facts, host.name)
+    return {"msg": [f"{host.name} can't be reached: {facts.unreachable}"]} if facts.unreachable else {}
+
+
+def departed_hosts(run: Run) -> list[dict[str, object]]:
+    """For Ansible's `add_host`. Connection settings often come from the groups that a node was in."""
+    if not run.facts.names() or run.has_failed:
+        return []
+    try:
+        state = state_file.read(state_file.path_for(run.project.directory))
+    except RolloutError:
+        # The survey reports it.
+        return []
+    hosts: list[dict[str, object]] = []
+    for address in _departed(run, _ownership(run)):
+        groups = [each for each in run.plan.groups if state.find(address, each.service)] or run.plan.groups
+        hosts.append({"name": address, "groups": [each.inventory_group for each in groups]})
+    return hosts
+
+
+def gather_calls(run: Run) -> list[Call]:
+    """The hosts that aren't in the play, and those whose lock turned out to be stale."""
+    facts = run.facts.all()
+    if not facts or run.has_failed:
+        return []
+    left_out = [host for host in run.plan.nodes if host not in facts]
+    stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
+    departed = [str(host["name"]) for host in departed_hosts(run)]
+    return [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
+
+
+def survey(task: Task) -> Result:
+    run = task.run
+    try:
+        rollout = _survey(run)
+    except RolloutError as error:
+        raise RolloutError(f"{error}\nNothing was changed.") from error
+    run.survey.put(rollout)
+    todo = [f"To do: {step.text}" for step in rollout.steps if step.hosts]
+    return {"msg": [*health_lines(run), *(todo or ["No changes."])]}
+
+
+def _survey(run: Run) -> Rollout:
+    _check_variables(run)
+    state_file.read(state_file.path_for(run.project.directory))
+    plan, facts, found = run.plan, deployed.reached_facts(run), _ownership(run)
+    if not any(host in facts for host in plan.nodes):
+        raise RolloutError("No host can be reached.")
+    for problem in [*_host_problems(facts), *conflicts(plan, facts, found)]:
+        raise RolloutError(problem)
+    deployed.save_facts(run, found)
+    found = replace(found, departed=tuple(_departed(run, found)))
+    steps = Survey(run.project, facts, found, run.options).steps()
+    _require_leavers_down(run, steps)
+    blockers = _blockers(run, facts, steps)
+    if blockers and not run.is_check_mode:
+        raise RolloutError(blockers)
+    run.health.put({(host, service): report for host in facts for service, report in facts[host].reports.items()})
+    nodes = set(plan.nodes.values())
+    return Rollout(
+        ownership=found,
+        steps=tuple(steps),
+        reached=frozenset(facts) - found.aliases,
+        selected=run.names("ansible_play_hosts_all"),
+        unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
+        warnings=(*([f"A rollout would stop: {blockers}"] if blockers else []), *_warnings(run, facts, found, steps)),
+    )
+
+
+def _ownership(run: Run) -> Ownership:
+    return ownership(run.plan, deployed.reached_facts(run), run.options.names("adopt"), run.holder.token[:8])
+
+
+def _departed(run: Run, found: Ownership) -> list[str]:
+    return [address for address in found.departed if address not in run.options.names("gone")]
+
+
+def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
+    """A run only renews its lock on the hosts that it is working with, so all of its locks have to be expired."""
+    if run.holder.has_outlived(lock.holder) or any(lock.holder in each.released for each in others.values()):
+        return True
+    locks = [each.lock for each in others.values() if each.lock and each.lock.holder == lock.holder]
+    return bool(others) and all(each.is_expired for each in (lock, *locks))
+
+
+def _check_variables(run: Run) -> None:
+    """A misspelled name would have no effect. Variables without the prefix may be another playbook's."""
+    plan = run.plan
+    known = {
+        "restart": [group.service for group in plan.groups],
+        "full_restart": [group.service for group in plan.groups if not group.is_batched],
+        "resync": [host for group in plan.groups if group.voters for host in group.members],
+    }
+    for variable, names in known.items():
+        given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
+        if given and not any(name in names for name in given):
+            choices = listed(dict.fromkeys(names)) or "nothing"
+            raise RolloutError(f"mesosc_{variable} is {', '.join(given)}, but in this cluster it applies to {choices}.")
+    # These raise for a value of the wrong type.
+    _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
+
+
+def _host_problems(facts: Mapping[str, Facts]) -> list[str]:
+    locks = [each.lock.describe(host) for host, each in facts.items() if each.lock]
+    return [*locks, *(each.problem for each in facts.values() if each.problem)]
+
+
+def _require_leavers_down(run: Run, steps: Sequence[Step]) -> None:
+    """A voter that still runs with the old members can form a second quorum with those that haven't changed yet."""
+    confirmed = (*run.options.names("down"), *run.options.names("gone"))
+    for index, step in enumerate(steps):
+        follows = any(each.group == step.group and each.hosts for each in steps[index:])
+        hosts = [host for host in step.unreachable if host not in confirmed]
+        if step.action == "stop" and step.changes_membership and follows and hosts:
+            raise RolloutError(
+                f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
+                f"If it is powered off or disconnected, add -e mesosc_down={','.join(hosts)}"
+            )
+
+
+def _blockers(run: Run, facts: Mapping[str, Facts], steps: Sequence[Step]) -> str:
+    """Why the change requires manual action; empty if it doesn't."""
+    is_changing = any(host in run.plan.nodes for step in steps if step.service for host in step.hosts)
+    users = [
+        f"{service} runs tasks as {user}, an account that {host} doesn't have."
+        for host in facts
+        for service, user in facts[host].missing_users
+    ]
+    problems = [*run.plan.problems, *users[:5]]
+    if not problems or not is_changing or run.options.flag("unsafe"):
+        return ""
+    return f"{' '.join(problems)} To go on anyway, add -e mesosc_unsafe=true"
+
+
+def _warnings(run: Run, facts: Mapping[str, Facts], found: Ownership, steps: Sequence[Step]) -> list[str]:
+    warnings = []
+    nodes = [host for host in run.plan.nodes if host not in facts]
+    if nodes:
+        warnings.append(
+            f"{listed(nodes)} can't be reached, and was left out. Run the playbook again after the repair. "
+            "If a host is gone for good, remove its node from the cluster file, or give the node a new address."
+        )
+    departed = [address for address in found.departed if address not in facts]
+    if departed:
+        warnings.append(
+            f"{listed(departed)} has left the cluster and can't be reached, so its services may come back. "
+            f"If it is gone for good, add -e mesosc_gone={','.join(departed)}"
+        )
+    for step in steps:
+        if step.hosts and step.installs and not run.options.install_command(step.service):
+            needed = f"{step.service} {' and '.join(step.installs)}"
+            warnings.append(
+                f"This change requires {needed}. Install it first, or put a command for that in mesosc_install."
+            )
+    return warnings

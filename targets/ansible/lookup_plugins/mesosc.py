@@ -1,0 +1,38 @@
+"""`query('mesosc', NAME, STEP)` gives a play its hosts, or a task its calls. `mesosc_rollout.playbook` lists the names."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from ansible import context
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+
+# Ansible loads each plugin as a single file.
+sys.path.append(str(Path(__file__).parent.parent / "action_plugins"))
+
+from mesosc_ansible.controller import AnsibleController, current_run
+from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.playbook import LOOKUPS
+from mesosc_rollout.run import Run
+
+
+class LookupModule(LookupBase):  # type: ignore[misc]
+    def run(self, terms: Sequence[object], variables: Mapping[str, object], **_: object) -> list[object]:
+        run = current_run(AnsibleController(variables, self._templar, self._loader))
+        name, index = str(terms[0]), int(str(terms[1])) if len(terms) > 1 else 0
+        try:
+            return [_inventory_group(run, variables)] if name == "nodes" else list(LOOKUPS[name](run, index))
+        except RolloutError as error:
+            raise AnsibleError(str(error)) from error
+
+
+def _inventory_group(run: Run, variables: Mapping[str, object]) -> str:
+    """A play that matches no host would succeed."""
+    groups, name = variables.get("groups"), run.plan.inventory
+    if isinstance(groups, Mapping) and name not in groups and not context.CLIARGS.get("syntax"):
+        inventory = run.project.directory / "inventory.yml"
+        raise RolloutError(f"This playbook requires its own inventory. Add -i {inventory} beside yours.")
+    return name

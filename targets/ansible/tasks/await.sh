@@ -1,0 +1,75 @@
+# Waits for a service that has just started. If a function fails, $outcome says why.
+
+# Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its state.
+await() {
+  local first now started=$SECONDS
+  first=$(process)
+  while :; do
+    sleep 0.2
+    is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
+    now=$(state)
+    if is_healthy "$now"; then
+      if { is_asked || stays_up "$first"; } && has_identity "$1"; then reached=$now && return; fi
+    elif [ "${expects-}" = runs ] && stays_up "$first"; then
+      reached=$now && return
+    fi
+    [ $((SECONDS - started)) -lt "${tries:-300}" ] || break
+  done
+  outcome="After ${tries:-300} s, $(describe "$now")"
+  return 1
+}
+
+# Whether the process that `process` has described still runs. The init system would start another one again and again.
+is_alive() {
+  case $1 in
+    "running "?*) [ -e "/proc/${1#* }" ] ;;
+    running* | unknown) [[ $(process) =~ ^(running|unknown) ]] ;;
+    *) return 1 ;;
+  esac
+}
+
+# A service without a health check has to run for some seconds.
+stays_up() {
+  local _
+  for _ in {1..10}; do
+    sleep 0.5
+    is_alive "$1" || return
+  done
+  is_running
+}
+
+# With `identifies`, a new agent waits for its ID from the master.
+has_identity() {
+  if [ -n "$1" ]; then [ "$(identity)" = "$1" ]; else [ "${identifies-}" != True ] || [ -n "$(identity)" ]; fi
+}
+
+# Whether an upgrade has started the new version. A service that doesn't report its version passes.
+has_release() {
+  local answer page release
+  release=$(print_release)
+  [ "$(as_deployed print_release)" != "$release" ] || return 0
+  for page in ${release_pages-}; do
+    answer=$(ask "$page")
+    if [ -z "$answer" ] && is_asked && [ "${expects-}" != runs ]; then outcome="It doesn't report its version."; return 1; fi
+    matches "$release_field\"?: *\"?[0-9]" || continue
+    ! matches "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
+    outcome="It still runs the previous version, because $release isn't installed on this host."
+    advice="Install it, or put a command for that in mesosc_install. Then run this playbook again."
+    return 1
+  done
+}
+
+# Without what a package adds to it.
+print_release() {
+  sed -nE 's/.*"release":"([0-9.]+).*/\1/p' <<<"${record-}"
+}
+
+describe() {
+  case $1 in
+    starting) echo "it was running but not ready." ;;
+    refused) echo "it rejected the credentials or the certificate of the health check." ;;
+    sole | leading | working) echo "it was healthy, but didn't have the expected ID." ;;
+    unknown) echo "it didn't answer the health check." ;;
+    *) echo "it wasn't running." ;;
+  esac
+}

@@ -1,0 +1,74 @@
+# The lock that keeps two rollouts apart: /var/lib/mesosc/rollout has its holder, and since when. Each gate renews it.
+
+records=/var/lib/mesosc
+
+# Prints `unknown` for a file without a holder, and nothing if there is no lock.
+lock_holder() {
+  local current
+  [ -e "$records/rollout" ] || return 0
+  read -r current _ <"$records/rollout"
+  echo "${current:-unknown}"
+}
+
+# Takes the lock if it is free, or if $replaces is its holder or `any`. Otherwise, says why not.
+take_lock() (
+  local current since problem
+  problem=$({ mkdir -p "$records" && chmod 700 "$records"; } 2>&1) || lock_failed
+  exec 8<"$records"
+  problem=$(flock -w 20 8 2>&1) || lock_failed
+  current=$(lock_holder)
+  if [ -n "$current" ] && [ "$current" != "$holder" ] && [ "$current" != "${replaces-}" ] && [ "${replaces-}" != any ]; then
+    read -r _ since <"$records/rollout"
+    echo "locked ${since:-unknown} $current $(($(date +%s) - $(stat -c %Y "$records/rollout")))"
+    exit 1
+  fi
+  problem=$(store "$records/rollout" echo "$holder $(date +%FT%T)" 2>&1) || lock_failed
+)
+
+lock_failed() {
+  rm -f "$records/rollout.part"
+  echo "problem the lock in $records can't be written: ${problem##*: }"
+  exit 1
+}
+
+holds_lock() {
+  [ -n "${holder-}" ] && [ "$(lock_holder)" = "$holder" ] && touch -c "$records/rollout"
+}
+
+drop_lock() (
+  exec 8<"$records"
+  flock -w 20 8 && { [ "$(lock_holder)" != "$holder" ] || rm -f "$records/rollout"; }
+)
+
+# For the next run, which may find this one's lock on a host that can't be reached now.
+note_release() {
+  store "$records/released" released_holders
+}
+
+released_holders() {
+  print "$records/released" | tail -n 49 && echo "$holder"
+}
+
+# Whether another process is changing a service. Waits up to $1 seconds for its end.
+is_busy() {
+  [ -e "$records/lock" ] && ! flock -s -w "$1" "$records/lock" true
+}
+
+# The host's boot ID, and its uptime in seconds.
+host_clock() {
+  local boot uptime
+  read -r boot </proc/sys/kernel/random/boot_id && read -r uptime _ </proc/uptime && echo "$boot ${uptime%.*}"
+}
+
+# The host's part of the gate: the run still has the lock, and the facts that the gate decided on are still fresh.
+check_permit() {
+  local now
+  [ -n "${permit-}" ] || return 0
+  now=$(host_clock)
+  if ! holds_lock; then echo "This run has lost its lock: another run has taken over. Nothing was changed here."
+  elif [ "${now% *}" != "${permit% *}" ]; then echo "The host has rebooted since the health checks. Nothing was changed here."
+  elif [ "${now#* }" -gt "${permit#* }" ]; then echo "The command arrived too long after the health checks. Nothing was changed here."
+  else return 0
+  fi
+  exit 2
+}

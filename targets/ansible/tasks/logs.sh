@@ -1,0 +1,34 @@
+# Finds the messages that explain why a service didn't start.
+
+log_files() {
+  echo "/var/log/upstart/$service.log" "/var/log/$service.log"
+}
+
+# Prints where the log ends now, for `log_since`.
+log_position() {
+  local log
+  if has_systemd; then journalctl --no-pager --quiet --lines=1 --show-cursor 2>/dev/null | sed -n 's/^-- cursor: //p'; return; fi
+  for log in $(log_files); do stat -c %s "$log" 2>/dev/null || echo 0; done
+}
+
+log_since() {
+  local log size
+  if has_systemd; then
+    # The journal can lag behind a process that has just exited.
+    sleep 0.5
+    journalctl --no-pager --quiet --output=cat --unit="$service" "${1:+--after-cursor=}${1:---lines=200}"
+    return
+  fi
+  for log in $(log_files); do
+    read -r size
+    [ ! -s "$log" ] || tail -c "+$((size + 1))" "$log"
+  done <<<"$1"
+}
+
+# The first errors since a position, or else the last messages. The first error is usually the cause of the others.
+first_errors() {
+  local messages
+  messages=$(log_since "$1" | grep -vE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' | cut -c 1-300)
+  grep -iE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' -B 1 --no-group-separator <<<"$messages" ||
+    tail -n 8 <<<"$messages"
+}

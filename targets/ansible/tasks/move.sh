@@ -1,0 +1,71 @@
+# Gives a service files that name other data directories, and moves its data there.
+#
+# The data is complete in both places while the files are exchanged, so the service finds it wherever the power fails. But it may
+# then boot and accept writes in either place. So SERVICE.change/switch lists both copies, and the next run finds the one that was used.
+
+# Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
+bring() {
+  local result
+  if [ "$2" = "$3" ]; then place "$1"; return; fi
+  stop_surely || return
+  each_part copy_part "$2" "$3" && begin_switch "$@" && place "$1"
+  result=$?
+  case $result in
+    0) ! end_switch "$3" || each_part remove_part "$2" "$3" ;;
+    99) ;;
+    *) ! rm -rf "$work/switch" || each_part remove_part "$3" "$2" ;;
+  esac
+  return $result
+}
+
+begin_switch() {
+  local part=$work/switch.part
+  rm -rf "$part" "$work/switch" && mkdir "$part" && cp "$1" "$part/files.tar" || return
+  printf '%s\n' "$2" >"$part/from" && printf '%s\n' "$3" >"$part/to" || return
+  each_part list_part "$2" "$3" >"$part/from.list" && each_part list_part "$3" "$2" >"$part/to.list" || return
+  sync && mv -T "$part" "$work/switch"
+}
+
+# The files must be on the disk before the old copy goes.
+end_switch() {
+  sync && store "$work/directories" printf '%s\n' "$1" && forget_marker && sync && rm -rf "$work/switch.part" &&
+    mv -T "$work/switch" "$work/switch.part"
+}
+
+# A service that has run has created files, even if it gave them the names of earlier ones.
+list_part() {
+  local -a found
+  [ ! "$1" -ef "$2" ] || return 0
+  find_data "$1" "$3"
+  [ ${#found[@]} = 0 ] || stat -c '%i %n' "${found[@]}"
+}
+
+# Completes or abandons the switch of an interrupted run.
+settle_switch() {
+  local from to old new switch=$work/switch
+  # Version 0.4 recorded only the directories, so any data counts as new.
+  if [ -e "$work/from" ] && [ -e "$work/directories" ]; then
+    mkdir -p "$switch" && : >"$switch/from.list" && : >"$switch/to.list" && cp "$work/directories" "$switch/to" &&
+      mv "$work/from" "$switch/from" || return
+  fi
+  [ -e "$switch/from" ] || return 0
+  stop_surely && from=$(<"$switch/from") && to=$(<"$switch/to") || return
+  old=$(each_part list_part "$from" "$to") && new=$(each_part list_part "$to" "$from") || return
+  if has_new_lines "$old" "$switch/from.list" && has_new_lines "$new" "$switch/to.list"; then
+    echo "Moving the data was interrupted, and $service has used both copies since: ${from%%$'\n'*} and ${to%%$'\n'*}."
+    echo "Move the outdated one away."
+    return 98
+  elif has_new_lines "$old" "$switch/from.list" || { ! has_new_lines "$new" "$switch/to.list" && [ "$new" != "$(<"$switch/to.list")" ]; }; then
+    store "$work/directories" printf '%s\n' "$from" && rm -rf "$switch"
+  else
+    { [ ! -e "$switch/files.tar" ] || place "$switch/files.tar"; } && end_switch "$to" && each_part remove_part "$from" "$to"
+  fi
+}
+
+has_new_lines() {
+  local line
+  while IFS= read -r line; do
+    [ -z "$line" ] || grep -qxF -e "$line" "$2" || return 0
+  done <<<"$1"
+  return 1
+}

@@ -1,0 +1,110 @@
+# Gives a service its previous files again.
+
+advice="Correct the cluster file or the host, compile, and run this playbook again."
+
+# The service isn't healthy with its new files.
+go_back() {
+  echo "$service is not healthy with its new files. $outcome"
+  say_messages "Its first errors:" "$(first_errors "$since")"
+  if roll_back; then echo "$advice"; exit 1; fi
+  echo "$advice"
+  exit 3
+}
+
+# Undoes a change that has succeeded on this host, because the step has failed elsewhere.
+revert() {
+  local problem kind work=$service.change began before who joined former stopped="" since="" outcome=""
+  trap '' HUP PIPE
+  open_records
+  # From here on, this looks like an interrupted change to the next run.
+  problem=$(rm -rf "$work" 2>&1 && mv -T "$service.undo" "$work" 2>&1) || { explain "$service can't be rolled back:" "$problem"; exit 2; }
+  for kind in tar files facts; do
+    if [ -e "$work/records/$kind" ]; then store "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
+  done
+  read_beginning
+  former=$(as_deployed print_directories)
+  roll_back || exit 3
+  report "$(current_state)"
+}
+
+# Fails unless the service is as it was before the change.
+roll_back() {
+  local other result=0
+  stop_now
+  if ! problem=$(take_back 2>&1); then
+    restart
+    explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
+    return 1
+  fi
+  ! changes_user || as_deployed give_data
+  for other in $stopped; do service=$other restart; done
+  case $before in
+    new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;
+    sole | leading | working) await_previous || result=1 ;;
+    *)
+      restart
+      echo "Rolled back; the service wasn't known to be healthy before either."
+      result=1
+      ;;
+  esac
+  forget_attempt
+  return $result
+}
+
+take_back() {
+  if [ "${fresh-}" != True ]; then bring "$work/former.tar" "$directories" "$former"; return; fi
+  place "$work/former.tar" && undo_start_empty
+}
+
+await_previous() {
+  since=$(log_position)
+  if restart >/dev/null 2>&1 && outcome=$(identifies='' as_deployed print_outcome await "$who"); then
+    echo "Rolled back; the service is healthy."
+    return
+  fi
+  echo "Rolled back, but the service is not healthy with its previous files either. $outcome"
+  say_messages "Its first errors since the rollback:" "$(first_errors "$since")"
+  return 1
+}
+
+print_outcome() {
+  "$@" || { echo "$outcome"; return 1; }
+}
+
+# The new files aren't in place. $1 is 99 if the previous ones aren't complete either, and 98 if the service must stay stopped.
+give_up() {
+  local now=""
+  explain "The new files of $service could not be put in place:" "$problem"
+  [ "${1-}" != 98 ] || exit 4
+  case $before in
+    new | stopped | paused) now=" $service is stopped, as before." ;;
+    ?*)
+      is_running || restart
+      now=" $service runs as before."
+      ;;
+  esac
+  if [ "${1-}" = 99 ]; then
+    echo "Some of its previous files could not be put back. They are in $records/$work/former.tar"
+    echo "Correct what is wrong on this host, and run this playbook again."
+    exit 3
+  fi
+  echo "Nothing was changed.$now Correct what is wrong on this host, and run this playbook again."
+  [ -n "$resumed" ] || forget_attempt
+  exit 4
+}
+
+# The host is as it was.
+forget_attempt() {
+  rm -f "$work/former.tar" && rm -rf "$work" "new/$service.tar"
+  [ -e "$service.files" ] || rm -f "$service.owner" "$service.program"
+}
+
+# Prints a sentence, and the output of a command below it.
+explain() {
+  echo "$1"
+  printf '  %s\n' "${2//$'\n'/$'\n'  }"
+}
+
+say_messages() {
+  [ -z "$2" ] || explain "$@"
+}
