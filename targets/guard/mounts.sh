@@ -26,8 +26,8 @@ mount_check() (
   timeout 30 ls -d -- "$1/." >/dev/null 2>&1
   [ $? != 124 ] || { echo "the file system of $1 didn't respond within 30 seconds"; return 2; }
   directory=$(readlink -m -- "$1") || { echo "can't resolve the symbolic links in $1"; return 2; }
-  holder=$(mount_holding "$directory") || { echo "can't read /proc/self/mountinfo"; return 2; }
-  case $holder in "autofs "*) printf '%s\n' "${holder#* }"; return 0 ;; esac
+  mount=$(mount_holding "$directory") || { echo "can't read /proc/self/mountinfo"; return 2; }
+  case $mount in "autofs "*) printf '%s\n' "${mount#* }"; return 0 ;; esac
 
   # A here-document would need a writable /tmp in bash.
   set -f
@@ -41,8 +41,8 @@ mount_check() (
       "$point"/*) ;;
       *) case $1/ in "$written"/*) ;; *) continue ;; esac ;;
     esac
-    holder=$(mount_holding "$point") || { echo "can't read /proc/self/mountinfo"; return 2; }
-    if [ "${holder#* }" != "$point" ] || [ "${holder%% *}" = autofs ]; then printf '%s\n' "$written"; return 0; fi
+    mount=$(mount_holding "$point") || { echo "can't read /proc/self/mountinfo"; return 2; }
+    if [ "${mount#* }" != "$point" ] || [ "${mount%% *}" = autofs ]; then printf '%s\n' "$written"; return 0; fi
 
     # A bind mount of a directory on a missing disk succeeds, and shows the empty directory below the disk's mount point.
     source=$(printf %b "${entry#*:}")

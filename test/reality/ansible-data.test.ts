@@ -38,7 +38,7 @@ rm -rf /var/lib/mesosc /srv
 # Another thread of the client prints the connection event, before or after the answer.
 answer() { grep -v '^WATCHER::\\|^WatchedEvent\\|^$' | tail -n 1; }
 client() { java ${quickJava} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | answer; }
-roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^  /'; }
+roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^report \\|^  /'; }
 where() { (cd /srv && find . -type f -name '*.*' ! -name '.*' -printf '%h %f\\n' | sed 's/\\.[^.]*$//' | sort -u); }
 `;
 
@@ -91,7 +91,7 @@ service zookeeper stop; roll plain | sed 's/-2[.][-0-9]*/-2.DATE/'; client ls /;
     expect(await printedBy({ plain: 'dataDir = "/srv/zk"' }, text)).toBe(
       `zookeeper already runs here, and would lose its data as a new member of this cluster. It was not changed here.
 kept
-Data of an earlier service is in /srv/zk/version-2.DATE now. Remove it if nobody needs it.
+The earlier data was moved to /srv/zk/version-2.DATE. Remove it if you don't need it.
 [zookeeper]`,
     );
   });

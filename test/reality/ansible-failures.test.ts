@@ -98,9 +98,9 @@ echo $?; grep -c "${reason}" /changed; tail -n 1 /changed; rm ${place}/fill; now
 
   test("that meets a read-only file system leaves the service as it was, and so does its end", async () => {
     const steps = `roll a quorum; mount --bind /etc/t /etc/t; mount -o remount,ro,bind /etc/t; roll a quorum port; echo $?
-bash /node.sh stop a 'c 1' | head -n 1; now; ls /running-a; umount /etc/t; roll a quorum port; echo $?; now`;
+bash /node.sh stop 'c 1' a | head -n 1; now; ls /running-a; umount /etc/t; roll a quorum port; echo $?; now`;
     expect(await printedBy(steps)).toBe(`4
-a is still on this machine, because its files could not be removed:
+a is still on this host, because its files could not be removed:
 ./quorum
 /running-a
 0
@@ -109,20 +109,18 @@ a is still on this machine, because its files could not be removed:
 
   test("says whether the former files work", async () => {
     const steps = `touch /broken; roll a port; echo $?; cat /changed; rm /broken; roll a port; touch /broken; roll a quorum; echo $?; cat /changed`;
-    expect(await printedBy(steps)).toBe(`1
-a did not work with its new files. It doesn't run.
-It has its former files again, and is stopped, as before.
-Correct the cluster file, compile it, and run this playbook again.
+    expect((await printedBy(steps)).replace(/after \d+ s/g, "after 0 s")).toBe(`1
+a is not healthy with its new files. It exited after 0 s.
+Rolled back; the service is stopped, as before.
+Correct the cluster file or the host, compile, and run this playbook again.
 3
-a did not work with its new files. It doesn't run.
-It has its former files again, and doesn't work with them either. It doesn't run.
-Correct the cluster file, compile it, and run this playbook again.`);
+a is not healthy with its new files. It exited after 0 s.
+Rolled back, but the service is not healthy with its previous files either. It exited after 0 s.
+Correct the cluster file or the host, compile, and run this playbook again.`);
   });
 
   test("needs root", async () => {
     const steps = `pack a port; su nobody -s /bin/bash -c 'bash /programs/a.sh change c'; echo $?`;
-    expect(await printedBy(steps)).toBe(
-      "nobody can't change services on this machine, so nothing was changed. Log in as root, or add --become.\n2",
-    );
+    expect(await printedBy(steps)).toBe("problem nobody can't manage services. Log in as root, or add --become.\n2");
   });
 });

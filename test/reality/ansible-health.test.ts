@@ -110,22 +110,22 @@ framework marathon on n { disable_http = true  ssl_keystore_path = "/etc/ks.jks"
     expect(await stateOf("marathon", marathon, "mesos = 1.8.0")).toBe("working");
   });
 
-  test("serves nobody if it says its mode, but no client gets a session", async () => {
+  test("is unknown if it reports its mode, but no client gets a session", async () => {
     const server = createTcp((socket) => {
       socket.on("data", (data) => (String(data) === "srvr" ? socket.end("Mode: follower\n") : undefined));
     });
     await serve(server, 2181);
     expect(await stateOf("zookeeper", "# mesosc: allow ensemble-single it is a test\nensemble main on n")).toBe(
-      "starting",
+      "unknown",
     );
   });
 
-  test("that never answers is not healthy", async () => {
-    rmSync(join(folder, "timeout"));
+  test("that never answers is unknown, not down", async () => {
+    writeFileSync(join(folder, "timeout"), '#!/bin/sh\nshift\nexec /usr/bin/timeout 2 "$@"\n');
     await serve(
       createTcp(() => {}),
       5050,
     );
-    expect(await stateOf("mesos-master", masters())).toBe("new");
+    expect(await stateOf("mesos-master", masters())).toBe("unknown");
   });
 });

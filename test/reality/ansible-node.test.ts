@@ -21,7 +21,7 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar"))("the files of a
     ],
     ["can become a directory", "roll a cpus; roll a cpus/ cpus/all; now", "./cpus/all"],
     ["can stop being a directory", "roll a cpus/ cpus/all; roll a cpus; now", "./cpus"],
-    ["go with the service", "roll a zk quorum; roll b zk; bash /node.sh stop a 'c 1'; now", "./zk"],
+    ["go with the service", "roll a zk quorum; roll b zk; bash /node.sh stop 'c 1' a; now", "./zk"],
     [
       "are the former ones if it doesn't work",
       "echo mine >/etc/t/quorum; touch /broken; roll a quorum port; now; cat /etc/t/quorum",
@@ -32,7 +32,7 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar"))("the files of a
       "roll a quorum; cd /var/lib/mesosc; tar -C / -cf a.former.tar etc/t/quorum; touch /etc/t/port /broken; echo etc/t/port >>a.files; roll a port; now",
       "./quorum",
     ],
-    ["stay if the service belongs to another cluster", "roll a quorum; bash /node.sh stop a 'd 2'; now", "./quorum"],
+    ["stay if the service belongs to another cluster", "roll a quorum; bash /node.sh stop 'd 2' a; now", "./quorum"],
   ])("%s", async (_, steps, files) => {
     expect(await printedBy(steps)).toBe(files);
   });
@@ -64,22 +64,31 @@ Replaced files that mesosc didn't write. To get them back: tar -xf /var/lib/meso
   });
 
   test("are the former ones if an upgrade has no new program", async () => {
-    const server = `mkdir /web; echo '{"version":"1.0.0"}' >/web/version; cd /web; python3 -m http.server 8099 --bind 127.0.0.1 >/dev/null 2>&1 & server=$!
-until exec 3<>/dev/tcp/127.0.0.1/8099; do :; done 2>/dev/null; exec 3>&-`;
+    const server = `mkdir /web; echo '{"version":"1.0.0"}' >/web/version
+cat >/usr/local/sbin/service <<'END'
+#!/bin/bash
+case $2 in
+  start)
+    python3 -m http.server 8099 --bind 127.0.0.1 --directory /web >/dev/null 2>&1 & echo $! >/pid
+    until exec 3<>/dev/tcp/127.0.0.1/8099; do /bin/sleep 0.1; done 2>/dev/null ;;
+  stop) kill -KILL "$(</pid)"; while kill -0 "$(</pid)" && [ -e "/proc/$(</pid)/fd/0" ]; do :; done; rm /pid ;;
+  status) [ -e /pid ] ;;
+esac
+END`;
     const steps = `roll a quorum; release=1.1.0; roll a quorum port; now; cat /changed
-echo '{"version":"1.1.0"}' >/web/version; roll a quorum port; now; cat /changed; kill $server`;
+echo '{"version":"1.1.0"}' >/web/version; roll a quorum port; now; cat /changed; service a stop`;
     expect(await printedBy(`${server}\n${steps}`)).toMatchInlineSnapshot(`
       "./quorum
-      a still has its former release, because 1.1.0 isn't installed on this machine.
-      It has its former files again, and works.
-      Install it, or give the playbook a command in \`install\`. Then run this playbook again.
+      a is not healthy with its new files. It still runs the previous version, because 1.1.0 isn't installed on this host.
+      Rolled back; the service is healthy.
+      Install it, or put a command for that in mesosc_install. Then run this playbook again.
       ./port ./quorum"
     `);
   });
 
   test("belong to jobs of upstart, which `service` doesn't know on Enterprise Linux 6", async () => {
-    const initctl = `echo 'echo "$*" >>/said; [ "$1" != status ] || echo "a start/running"' >/usr/local/sbin/initctl
-chmod +x /usr/local/sbin/initctl; mkdir -p /etc/init; touch /etc/init/a.conf; roll a port; grep -vE "status|version" /said`;
+    const initctl = `echo 'echo "$*" >>/said; case $1 in start) echo start/running >/job ;; stop) echo stop/waiting >/job ;; status) cat /job ;; esac' >/usr/local/sbin/initctl
+echo stop/waiting >/job; chmod +x /usr/local/sbin/initctl; mkdir -p /etc/init; touch /etc/init/a.conf; roll a port; grep -vE "status|version" /said`;
     expect(await printedBy(initctl)).toBe("stop a\nreload-configuration\nstart a");
   });
 });

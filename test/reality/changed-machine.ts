@@ -1,15 +1,10 @@
 // Runs what the playbook does for a service on a copy of this machine, with a `service` that only notes what it is told.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect } from "vitest";
+import { ansibleFiles } from "../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../src/operations/plan/ansible-project.ts";
 import { runOverRoot } from "../kit/overlay.ts";
 
-const tasks = join(import.meta.dirname, "../../targets/ansible/tasks");
-
-/** The scripts in the program of each service, in their order. */
-const names = ["health", "look", "init", "files", "data", "compare", "change", "commands"];
-
-export const joinedScripts = names.map((name) => readFileSync(join(tasks, `${name}.sh`), "utf8")).join("\n");
+export const joinedScripts = hostScript(ansibleFiles());
 
 /**
  * `roll SERVICE FILE…` rolls out a service with these files below /etc/t, `pack` only makes its program, /programs/SERVICE.sh,
@@ -34,6 +29,8 @@ cat >"$root/steps" <<'END'
 set -u
 export PATH=/usr/local/sbin:$PATH tries=1
 rm -rf /var/lib/mesosc
+# The mounts of this machine aren't mounted in its copy.
+rm -f /etc/fstab
 mkdir -p /etc/t /made /programs
 pack() {
   service=$1
@@ -56,12 +53,13 @@ pack() {
 }
 roll() {
   pack "$@"
-  bash "/programs/$service.sh" change 'c 1' >/changed
+  bash "/programs/$service.sh" change 'c 1' >/reply
+  set -- $?
+  grep -v '^report ' /reply >/changed
+  return $1
 }
 look() {
-  sed '/^command=/,$d' /node.sh >/look.sh
-  echo 'look "$@"' >>/look.sh
-  bash /look.sh '' "$1" "$(sha256sum <"/programs/$1.tar" | cut -d' ' -f1)" '' "\${winning-}" '' | head -n 1
+  bash /node.sh look "$1" "$(sha256sum <"/programs/$1.tar" | cut -d' ' -f1)" '' "\${winning-}" '' | head -n 1
 }
 now() { (cd /etc/t && echo $(find . -type f | sort)); }
 END

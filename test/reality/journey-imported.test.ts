@@ -87,9 +87,9 @@ describe.skipIf(!canTravel() || !needsProgram("curl") || newest?.isThere !== tru
     const refusal = "2i grep -qs 9days /etc/mesos-slave/gc_delay && { echo No room for 9 days; exit 1; }";
     await a1.run("sed", "-i", refusal, "/usr/bin/mesos-init-wrapper");
     const withDelay = written().replace("\n  attributes", "\n  on a1 { gc_delay = 9d }$&");
-    const output = await journey.rollOut(withDelay, `-e tries=${secondsHere(10)}`);
+    const output = await journey.rollOut(withDelay);
     expect(output).toContain("No room for 9 days");
-    expect(output).toContain("It has its former files again, and works.");
+    expect(output).toContain("Rolled back; the service is healthy.");
     expect(await registeredAgent(lab, a1)).toBe(id);
     await journey.succeed(withDelay.replace("9d", "2d"));
     expect(await said(a1, "cat", "/etc/mesos-slave/gc_delay")).toBe("2days");

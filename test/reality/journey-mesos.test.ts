@@ -33,7 +33,7 @@ framework chronos on z1
 /** Kills the command after it while that changes the first node. */
 const killHalfWay = `kill_half_way() {
   setsid "$@" >log 2>&1 &
-  until grep -q "Put the files in place" log || ! kill -0 $!; do sleep 0.2; done
+  until grep -q "and wait up to" log || ! kill -0 $!; do sleep 0.2; done
   sleep 1
   kill -KILL -- -$!
   cat log
@@ -92,7 +92,9 @@ describe.skipIf(!canTravel())("the playbook", () => {
       "ANSIBLE_DIFF_ALWAYS=true",
     );
     expect(output).toContain("\n+/etc/zookeeper/conf/zoo.cfg: maxClientCnxns=99\n");
-    expect(output).toContain("zookeeper only works on z1 and z3. Before it stops on z1, 2 others have to work.");
+    expect(output).toContain(
+      "Before zookeeper changes on z1, 2 of the other members must be healthy, but z2 is stopped.",
+    );
     expect(await said(z1, "grep", "-c", "maxClientCnxns", "/etc/zookeeper/conf/zoo.cfg")).toBe("0");
     await z2.run("systemctl", "start", "zookeeper");
     await untilModes(lab, [z1, z2, z3], ["leader", "follower", "follower"]);
@@ -102,16 +104,10 @@ describe.skipIf(!canTravel())("the playbook", () => {
     const { z1, z2 } = journey.nodes;
     const refusal = "2i grep -qs 9days /etc/mesos-slave/gc_delay && { echo No room for 9 days; exit 1; }";
     await z1.run("sed", "-i", refusal, "/usr/bin/mesos-init-wrapper");
-    // The refused run before this one has left its lock.
-    const holder = () => said(z1, "cat", "/var/lib/mesosc/rollout");
-    const former = await holder();
-    const output = await journey.rollOut(
-      cluster(three, "", "z2").replace("= 2d", "= 9d"),
-      `-e tries=${secondsHere(5)}`,
-    );
-    expect(output).toMatch(/^fatal: \[z1\][^]*It has its former files again[^]*No room for 9 days/m);
+    const output = await journey.rollOut(cluster(three, "", "z2").replace("= 2d", "= 9d"));
+    expect(output).toMatch(/^fatal: \[z1\][^]*No room for 9 days[^]*Rolled back; the service is healthy/m);
     expect(await said(z1, "cat", "/etc/mesos-slave/gc_delay")).toBe("2days");
-    expect(await holder()).not.toBe(former);
+    expect(await said(z1, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);
     expect(await said(z2, "systemctl", "is-active", "marathon")).not.toBe("active");
     await untilRegistered(lab, await leadingMaster(lab, [z1, z2, journey.nodes.z3]), everybody);
   });
@@ -124,7 +120,7 @@ describe.skipIf(!canTravel())("the playbook", () => {
     expect(output).toContain("\n-/etc/mesos-slave/gc_delay: 2days\n");
     const changing = output.split("\nPLAY ").filter((play) => /^changed: /m.test(play));
     expect(changing.map((play) => /^\[(.*?)\] \*/.exec(play)?.[1])).toEqual([
-      "Show what changes, and stop if it would do harm",
+      "Compare the files, and record the rollout",
       "step 1 of 3: mesos-slave: restart z1, and wait until it has registered",
       "step 2 of 3: marathon: start z2, and wait until it answers /ping",
       "step 3 of 3: marathon: stop z1",

@@ -89,7 +89,7 @@ describe.skipIf(!canTravel() || newest?.isThere !== true)("the playbook", () => 
     const before = await stateOf(nodes.old1);
     const output = await rollOut("lab", cluster("lab", "lab1", "old1"));
     expect(output).toContain("zookeeper on old1 belongs to cluster old, and cluster lab needs it too");
-    expect(output).toContain("-e adopt=old1");
+    expect(output).toContain("-e mesosc_adopt=old1");
     expect(output).not.toMatch(/changed=[1-9]/);
     expect(await stateOf(nodes.old1)).toBe(before);
   });

@@ -11,20 +11,12 @@ import { eventually, makeProcesses } from "./doubles/rig/processes.ts";
 import { hasZooKeeper } from "./doubles/rig/zookeeper.ts";
 import { startCluster } from "./loopback/cluster.ts";
 
-const tasks = join(import.meta.dirname, "../../targets/ansible/tasks");
-
 /** Writes what runs on the machines of masters: the facts about them, and the functions that read these. */
 async function writeScripts(folder: string, nodes: readonly string[]): Promise<readonly string[]> {
   const words = ["compile", "c.mesos", "-o", "ansible", "--format", "ansible", "--force"];
   const { exitCode, messages } = await mesosc(words, { folder });
   if (exitCode !== 0) throw new Error(messages);
-  const functions = ["health.sh", "registered.sh"].map((name) => readFileSync(join(tasks, name), "utf8"));
-  return nodes.map((node) => {
-    const compiled = readFileSync(join(folder, `ansible/${node}/.services/mesos-master.sh`), "utf8");
-    const script = join(folder, `${node}.sh`);
-    writeFileSync(script, [compiled.replace(/# End of the facts.*/s, ""), ...functions, '"$@"\n'].join("\n"));
-    return script;
-  });
+  return nodes.map((node) => join(folder, `ansible/${node}/.services/mesos-master.sh`));
 }
 
 async function registered(script: string, tries: number, ...words: readonly string[]) {
@@ -81,7 +73,7 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])("the leading master o
           join(folder, `ansible/${node}/.services/${service}.sh`),
           "identity",
         ]);
-        return /"([^"]*\d)"/.exec(stdout) === null ? undefined : stdout.trim();
+        return /"([^"]*\d)"/.exec(stdout)?.[1];
       }),
     ),
   );
@@ -95,9 +87,9 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])("the leading master o
   await cluster.stop("a2", service);
   writeFileSync(unit, readFileSync(unit, "utf8").replace(/ "?--credential=\S+/, ""));
   cluster.start("a2", service);
-  expect(await registered(scripts[1] ?? "", 3, time.trim(), ids[1] ?? "")).toEqual({
+  expect(await registered(scripts[1] ?? "", 3, time.replace("clock", "").trim(), ids[1] ?? "")).toEqual({
     status: 1,
-    text: /:"([^"]+)"/.exec(ids[1] ?? "")?.[1],
+    text: ids[1],
   });
 });
 

@@ -3,6 +3,7 @@ import type { Running } from "../../compiler/generate/node-drafts.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
+import { applies } from "../../compiler/model/conditions.ts";
 import { effectiveText } from "../../compiler/model/effective-text.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { accountOf } from "../../compiler/model/service-settings.ts";
@@ -50,7 +51,9 @@ function dataFacts(member: Member): Facts {
   const paths: string[] = [];
   const contents: string[] = [];
   for (const option of rollout.drained === true ? [] : stateDirectories) {
-    const { directory = ".", files = ["*"], unset: fallback = "" } = rollout.data?.[option] ?? {};
+    const facts = rollout.data?.[option];
+    if (facts !== undefined && !applies(facts, member)) continue;
+    const { directory = ".", files = ["*"], unset: fallback = "" } = facts ?? {};
     paths.push(effectiveText(member, option) ?? effectiveText(member, fallback) ?? "");
     contents.push([directory, ...files].join(" "));
   }

@@ -53,7 +53,7 @@ lines() {
 }
 
 lines_of() {
-  local line
+  local line content
   if [ -L "$1" ]; then echo "$1 → $(readlink "$1")"
   elif [ ! -f "$1" ]; then return
   elif grep -qxF "$1: (not shown)" <<<"$new"; then
@@ -61,7 +61,12 @@ lines_of() {
   elif [ $((0$(stat -c %a "$1") & 077)) = 0 ] || [[ $known != *$'\n'"$1: "* ]]; then echo "$1: (not shown)"
   elif [ ! -s "$1" ]; then echo "$1: "
   else
-    while IFS= read -r line || [ -n "$line" ]; do printf '%s: %s\n' "$1" "$(without_secrets "$1" "$line")"; done <"$1"
+    mapfile -t content <"$1"
+    for line in "${content[@]}"; do
+      printf '%s: ' "$1"
+      without_secrets "$1" "$line"
+      echo
+    done
   fi
 }
 

@@ -12,22 +12,25 @@ lock_holder() {
 
 # Takes the lock if it is free, or if $replaces is its holder or `any`. Otherwise, says why not.
 take_lock() (
-  local current since problem
-  problem=$({ mkdir -p "$records" && chmod 700 "$records"; } 2>&1) || lock_failed
+  local current since
+  for_lock install -d -m 700 "$records"
   exec 8<"$records"
-  problem=$(flock -w 20 8 2>&1) || lock_failed
+  for_lock flock -w 20 8
   current=$(lock_holder)
   if [ -n "$current" ] && [ "$current" != "$holder" ] && [ "$current" != "${replaces-}" ] && [ "${replaces-}" != any ]; then
     read -r _ since <"$records/rollout"
     echo "locked ${since:-unknown} $current $(($(date +%s) - $(stat -c %Y "$records/rollout")))"
     exit 1
   fi
-  problem=$(store "$records/rollout" echo "$holder $(date +%FT%T)" 2>&1) || lock_failed
+  for_lock store "$records/rollout" echo "$holder $(date +%FT%T)"
 )
 
-lock_failed() {
+# Runs a command that the lock depends on.
+for_lock() {
+  local error
+  error=$("$@" 2>&1) && return
   rm -f "$records/rollout.part"
-  echo "problem the lock in $records can't be written: ${problem##*: }"
+  echo "problem the lock in $records can't be written: ${error##*: }"
   exit 1
 }
 

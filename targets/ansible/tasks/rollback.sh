@@ -58,7 +58,7 @@ take_back() {
 
 await_previous() {
   since=$(log_position)
-  if restart >/dev/null 2>&1 && outcome=$(identifies='' as_deployed print_outcome await "$who"); then
+  if outcome=$(identifies='' as_deployed start_previous); then
     echo "Rolled back; the service is healthy."
     return
   fi
@@ -67,8 +67,8 @@ await_previous() {
   return 1
 }
 
-print_outcome() {
-  "$@" || { echo "$outcome"; return 1; }
+start_previous() {
+  { start_anew && await "$who"; } || { echo "$outcome"; return 1; }
 }
 
 # The new files aren't in place. $1 is 99 if the previous ones aren't complete either, and 98 if the service must stay stopped.

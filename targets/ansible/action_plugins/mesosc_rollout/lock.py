@@ -80,7 +80,9 @@ def _user() -> str:
 
 def _process_space() -> str:
     try:
-        return _digest(Path("/proc/sys/kernel/random/boot_id").read_text("ascii") + str(Path("/proc/self/ns/pid").readlink()))
+        return _digest(
+            Path("/proc/sys/kernel/random/boot_id").read_text("ascii") + str(Path("/proc/self/ns/pid").readlink())
+        )
     except OSError:
         return _digest(f"{socket.gethostname()} {uuid.getnode()}")
 

@@ -62,7 +62,7 @@ def perform(name: str, task: Task) -> Result:
         return {"failed": True, "msg": str(failure).splitlines()}
     step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
     run.fail(host, failure, step)
-    return {"msg": ["Failed. The summary at the end has the details."]}
+    return {"msg": ["FAILED. The rollout stops; its summary has the details.", str(failure).partition("\n")[0]]}
 
 
 def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:

@@ -124,7 +124,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     messages = [line for line in reply.lines if line and not line.startswith("report ")]
     if reply.status != 0 or report is None:
         unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
-        raise RolloutError("\n".join([f"{host.name}:", *(messages or [f"exit status {reply.status}"])]), unhealthy)
+        raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
     return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines), messages
 
 
