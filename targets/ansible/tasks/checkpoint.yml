@@ -1,10 +1,10 @@
 # Checks that the cluster works after a step, and finds the leader for the next one.
 
 - name: Wait until the services are healthy
-  ansible.legacy.mesosc: { do: check, step: "{{ mesosc_step }}" }
+  mesosc: { do: check, step: "{{ mesosc_step }}" }
 
 - name: Evaluate the health checks # noqa: run-once[task]
-  ansible.legacy.mesosc: { do: "{{ item.do }}", node: "{{ item.node }}", step: "{{ mesosc_step }}" }
+  mesosc: { do: "{{ item.do }}", node: "{{ item.node }}", step: "{{ mesosc_step }}" }
   loop: "{{ query('mesosc', 'checkpoint_calls', mesosc_step) }}"
   loop_control: { label: "{{ item.do }}" }
   delegate_to: "{{ item.node }}"

@@ -1,7 +1,7 @@
 # Compares each host with the last rollout, and works out what is left to do. It changes nothing but the lock.
 
 - name: Gather facts
-  ansible.legacy.mesosc: { do: gather }
+  mesosc: { do: gather }
 
 - name: Find hosts that have left the cluster # noqa: run-once[task]
   ansible.builtin.add_host:
@@ -13,12 +13,12 @@
   run_once: true
 
 - name: Gather facts from hosts outside this play # noqa: run-once[task]
-  ansible.legacy.mesosc: { do: "{{ item.do }}", node: "{{ item.node }}" }
+  mesosc: { do: "{{ item.do }}", node: "{{ item.node }}" }
   loop: "{{ query('mesosc', 'gather_calls') }}"
   loop_control: { label: "{{ item.do }}" }
   delegate_to: "{{ item.node }}"
   run_once: true
 
 - name: Check that the plan fits the hosts # noqa: run-once[task]
-  ansible.legacy.mesosc: { do: survey }
+  mesosc: { do: survey }
   run_once: true
