@@ -1,5 +1,4 @@
 // Runs a shell script in its own mount namespace, where `$root` is a copy-on-write view of the machine's root folder.
-import { patientTimeout } from "./patience.ts";
 import { runAside, type Ran } from "./real.ts";
 
 /** Accounts that the packages create. */
@@ -17,8 +16,6 @@ for account in ${accounts.join(" ")}; do
   grep -q "^$account:" "$root/etc/group" || echo "$account:x:7001:" >>"$root/etc/group"
 done
 umask 022
-printf %s '${patientTimeout}' >"$root/usr/local/bin/timeout"
-chmod 755 "$root/usr/local/bin/timeout"
 `;
 
 /** `words` become `$1` and so on. Changes under `$root` are lost afterwards, and remaining processes are killed. */

@@ -12,10 +12,3 @@ export function secondsHere(seconds: number): number {
   const load = Math.max(...loadavg().slice(0, 2)) / availableParallelism();
   return Math.ceil(seconds * Math.max(1, load / ownLoad));
 }
-
-/** A script in place of `timeout`. The playbook gives a service a second to answer: too little for one of twenty that share a core. */
-export const patientTimeout = `#!/bin/sh
-seconds=$1
-shift
-exec /usr/bin/timeout $((seconds * 10)) "$@"
-`;

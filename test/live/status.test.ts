@@ -330,7 +330,7 @@ test("a ZooKeeper server that is cut off serves only read-only clients", async (
 test("machines that left and couldn't be reached", () => {
   const machine = { name: "z2", address: "10.0.0.2", since: "2026-12-20" };
   expect(printUnreached([machine], plain)).toBe(
-    "warning: z2 at 10.0.0.2 left the cluster on 2026-12-20, but couldn't be reached: its services may come back. Each rollout looks for it, until one has -e gone=10.0.0.2\n",
+    "warning: z2 at 10.0.0.2 left the cluster on 2026-12-20, but couldn't be reached: its services may come back. Each rollout looks for it, until one has -e mesosc_gone=10.0.0.2\n",
   );
 });
 

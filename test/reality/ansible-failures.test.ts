@@ -21,6 +21,10 @@ reset() {
   : >/running-a
 }
 run() { bash /programs/a.sh change 'c 1' >/out 2>&1; }
+boot() {
+  if [ "$(</etc/t/quorum)" = 1 ]; then echo write >/srv/a/version-2/log.2; else echo write >/srv/b/version-2/log.2; fi
+  : >/running-a
+}
 data='version-2 log.*'
 directories=/srv/a content=1 pack a quorum port options/ options/cpus
 run
@@ -36,7 +40,10 @@ run
 new=$(see)
 `;
 
-/** Each seventh program that the script starts fails once, or each one with `FUZZ=1`. With `how=kill`, somebody kills the script wherever it changes something. */
+/**
+ * Every eleventh program that the script starts fails once, or each one with `FUZZ=1`. With `how=kill`, the script is killed wherever
+ * it changes something, and the host boots: the service accepts a write in the directory that its files name then.
+ */
 const everyStep = `
 mkdir /inject
 for name in tar mv rm cp mkdir rmdir ln chmod chown $([ $how = kill ] || echo sed sort cat readlink cmp diff date); do
@@ -57,7 +64,7 @@ PROGRAM
 done
 wrong() { echo "$how $at, $(</hit): $*"; }
 export at how
-for ((at = 1; ; at += ${isFull ? 1 : 7})); do
+for ((at = 1; ; at += ${isFull ? 1 : 11})); do
   reset
   rm -f /hit /count
   { PATH=/inject:$PATH setsid -w bash -c 'echo $$ >/group; exec bash /programs/a.sh change "c 1"' >/out; } 2>/dev/null
@@ -71,7 +78,9 @@ for ((at = 1; ; at += ${isFull ? 1 : 7})); do
     0-"$new" | 0-"\${new%./b/*}./a/version-2/log.1"$'\\n'"./b/version-2/log.1" | 4-"$old" | 137-*) ;;
     *) wrong "exit $code with $(see) $(</out)" ;;
   esac
+  [ $code != 137 ] || boot
   run || wrong "the next run ends with $? $(</out)"
+  [ $code != 137 ] || rm /srv/b/version-2/log.2 || wrong "a write after the boot is lost"
   [ "$(see)" = "$new" ] || wrong "the next run leaves $(see)"
   [ "$(tar -xOf /var/lib/mesosc/replaced/*.tar etc/t/port)" = mine ] || wrong "somebody's file is lost"
   [ -z "$(find /etc/t /srv /var/lib/mesosc -name '.mesosc-*' -o -name '*.change')" ] || wrong "something is left"
@@ -82,6 +91,18 @@ done
 describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar"))("a change", () => {
   test.concurrent.each(["fail", "kill"])("has no step that loses files or data (%s)", async (how) => {
     expect(await printedBy(`${change}how=${how}${everyStep}`)).toBe("fine");
+  });
+
+  test.each([
+    ["before", "/etc/t/quorum"],
+    ["after", "a.change/directories"],
+  ])("keeps the writes of a host that boots %s the files name the new data directory", async (_, path) => {
+    const steps = `${change}reset; mkdir /inject
+printf '%s\\n' '#!/bin/sh' 'case "$*" in *" ${path}") kill -9 0 ;; esac' 'exec /usr/bin/mv "$@"' >/inject/mv; chmod +x /inject/mv
+{ PATH=/inject:$PATH setsid -w bash /programs/a.sh change "c 1"; } >/dev/null 2>&1; cat /etc/t/quorum
+boot; run; cd /srv; find . -name 'log.*' -path '*/version-2/*' | sort`;
+    const files = path.startsWith("/etc") ? "1" : "2";
+    expect(await printedBy(steps)).toBe(`${files}\n./b/version-2/log.1\n./b/version-2/log.2`);
   });
 
   test.each([

@@ -6,9 +6,8 @@ import { createServer as createHttps } from "node:https";
 import { createServer as createTcp, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
-import { patientTimeout } from "../kit/patience.ts";
 import { needsProgram, runAside } from "../kit/real.ts";
 
 const address = "127.8.1.1";
@@ -60,8 +59,6 @@ describe.skipIf(!needsProgram("openssl", "timeout"))("a service", () => {
   });
 
   afterAll(() => rmSync(folder, { recursive: true }));
-
-  beforeEach(() => writeFileSync(join(folder, "timeout"), patientTimeout, { mode: 0o755 }));
 
   afterEach(() => {
     for (const server of servers.splice(0)) server.close();

@@ -40,11 +40,14 @@ pack() {
     mkdir -p "/made/etc/t/$(dirname "$file")"
     case $file in */) mkdir -p "/made/etc/t/$file" ;; *) echo "\${content-$service}" >"/made/etc/t/$file" ;; esac
   done
-  (cd /made && tar --no-recursion -cf "/programs/$service.tar" \\
+  mkdir -p /made/var/lib/mesosc
+  (cd /made && grep -r '' etc/t | sed 's|^|/|; s|:|: |' >"var/lib/mesosc/$service.lines")
+  (cd /made && tar --no-recursion -cf "/programs/$service.tar" \${with_lines:+var/lib/mesosc/$service.lines} \\
     $(find etc/t -mindepth 1 -type f | sort) $(for file; do case $file in */) echo "etc/t/$file" ;; esac; done))
   {
     printf '%s\\n' "service=$service" program=mesos-master "winning='\${winning-}'" "user=\${user-root}" \\
       "directories='\${directories-}'" "data='\${data-}'" "record='{\\"release\\":\\"\${release-1.0.0}\\"}'" \\
+      "secret_digests='\${secret_digests-}'" log_noise=Processing \\
       address=127.0.0.1 port=8099 login= release_pages=/version release_field=version '# End of the facts'
     cat /node.sh
     printf 'exit\\n# The archive\\n'

@@ -22,7 +22,7 @@ export function unreachedMachines({ nodes }: ClusterRecord): readonly UnreachedM
 export function printUnreached(machines: readonly UnreachedMachine[], palette: Palette): string {
   return machines
     .map(({ name, address, since }) => {
-      const text = `${name} at ${address} left the cluster on ${since}, but couldn't be reached: its services may come back. Each rollout looks for it, until one has -e gone=${address}`;
+      const text = `${name} at ${address} left the cluster on ${since}, but couldn't be reached: its services may come back. Each rollout looks for it, until one has -e mesosc_gone=${address}`;
       return `${palette.warning("warning")}: ${visible(text)}\n`;
     })
     .join("");

@@ -7,7 +7,7 @@ export default declare<{ readonly problem: string; readonly first: string | unde
   title: "change that interrupts services on its way",
   why: `A change restarts one service after the other, so for some time, old and new ones run together. \`mesosc plan\` and the playbook know settings that help meanwhile, such as \`portUnification\` while servers get TLS. For this change, there are none: the cluster works before and after it, but not in between.
 
-The playbook stops before such a change. Take a way in several steps, each with a rollout of its own, or accept the interruption: with a comment in the cluster file, or with \`-e unsafe=true\`.`,
+The playbook stops before such a change. Take a way in several steps, each with a rollout of its own, or accept the interruption: with a comment in the cluster file, or with \`-e mesosc_unsafe=true\`.`,
   bad: `cluster c { versions { mesos = 1.4.1 } }
 agents on a*
 `,

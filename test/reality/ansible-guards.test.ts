@@ -1,0 +1,94 @@
+// The host's side of a rollout that fails closed: the lock, permits, data checks, secrets and log excerpts.
+import { describe, expect, test } from "vitest";
+import { needsProgram, needsRoot } from "../kit/real.ts";
+import { printedBy } from "./changed-machine.ts";
+
+const take = (holder: string, replaces = ""): string =>
+  `holder=${holder} replaces=${replaces} bash /node.sh look | grep -E '^(locked|problem)' | cut -d ' ' -f 1,3`;
+
+const permit = (boot: string, seconds: number): string =>
+  `permit="${boot} $(($(cut -d . -f 1 /proc/uptime) + ${String(seconds)}))"`;
+
+const thisBoot = "$(</proc/sys/kernel/random/boot_id)";
+
+describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar", "flock"))("a host", () => {
+  test("gives its lock to one run, until that releases it or another one replaces it", async () => {
+    const steps = [take("one"), take("two"), "holder=two bash /node.sh release", take("two", "other")];
+    steps.push(take("two", "one"), take("one"), "holder=two bash /node.sh release", take("one"), "echo free");
+    expect(await printedBy(steps.join("\n"))).toBe("locked one\nlocked one\nlocked two\nfree");
+  });
+
+  test("reports an empty lock as held, and leaves none behind on a full disk", async () => {
+    const steps = `mkdir /var/lib/mesosc; mount -t tmpfs -o size=8k none /var/lib/mesosc; : >/var/lib/mesosc/rollout
+${take("one")}; rm /var/lib/mesosc/rollout; head -c 9k /dev/zero >/var/lib/mesosc/fill 2>/dev/null
+holder=one bash /node.sh look | head -n 1; ls /var/lib/mesosc`;
+    expect(await printedBy(steps)).toBe(
+      "locked unknown\nproblem the lock in /var/lib/mesosc can't be written: No space left on device\nfill",
+    );
+  });
+
+  test.each([
+    ["the run has lost its lock", `holder=two ${permit(thisBoot, 600)}`, "This run has lost its lock"],
+    ["it has rebooted", `holder=one ${permit("another-boot", 600)}`, "The host has rebooted"],
+    ["the command is late", `holder=one ${permit(thisBoot, -1)}`, "The command arrived too long after"],
+  ])("refuses every disruptive command if %s", async (_, variables, message) => {
+    const steps = `roll a quorum; ${take("one")}; pack a port; rm /said
+for command in change revert pause hand_over take_over stop; do ${variables} bash /programs/a.sh $command 'c 1' a </dev/null; done
+now; cat /said 2>/dev/null`;
+    const lines = (await printedBy(steps)).split("\n");
+    expect(lines).toEqual([...Array.from({ length: 6 }, () => expect.stringContaining(message)), "./quorum"]);
+  });
+
+  test("undoes a successful change, with its data move and its records", async () => {
+    const steps = `data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; cp /programs/a.tar /first
+directories=/srv/b; roll a port; grep -c revertible /reply; bash /programs/a.sh revert | grep -v ^report
+now; find /srv -type f; cp /first /programs/a.tar; look a`;
+    expect(await printedBy(steps)).toBe("1\nRolled back; the service is healthy.\n./quorum\n/srv/a/log/x\nsame a");
+  });
+
+  test.each([
+    ["is in place", "true", "present"],
+    ["has vanished", "echo /srv/a/log >/var/lib/mesosc/a.data; rm /srv/a/log/*", "lost /srv/a/log"],
+    ["was never seen", "rm -r /srv/a", "none /srv/a/log"],
+    ["is on a missing disk", "echo '/dev/none /srv/a ext4 nofail 0 0' >/etc/fstab", "unmounted /srv/a"],
+  ])("reports data that %s", async (_, change, state) => {
+    const steps = `data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; ${change}
+bash /programs/a.sh probe a | sed -n 's/^report a data //p'`;
+    expect(await printedBy(steps)).toBe(state);
+  });
+
+  test("reports a process outside the service that holds its port, and never takes it for the service", async () => {
+    const steps = `python3 -m http.server 8099 --bind 127.0.0.1 >/dev/null 2>&1 & server=$!
+until exec 3<>/dev/tcp/127.0.0.1/8099; do /bin/sleep 0.1; done 2>/dev/null; exec 3>&-
+pack a port; bash /programs/a.sh probe a | grep -E 'status|intruder'; roll a port; echo $?; kill $server`;
+    expect(await printedBy(steps)).toMatch(
+      /^report a status unknown\nreport a intruder port 8099 is held by PID \d+ \(python3\)\n3$/,
+    );
+  });
+
+  test("shows the first errors since the restart, without the health checks", async () => {
+    const steps = `roll a quorum; echo 'ERROR from yesterday' >/var/log/a.log; touch /broken
+sed -i '/start)/s|start)|start) { echo "Processing failed srvr"; echo "ERROR no such option"; seq 30; } >>/var/log/a.log;|' /usr/local/sbin/service
+roll a port; sed -n 2,4p /changed`;
+    expect(await printedBy(steps)).toMatch(/^Its first errors:\n {2}ERROR no such option\nRolled back/);
+  });
+
+  test("hides what mesosc didn't write in a diff, except numbers for its own keys", async () => {
+    const steps = `with_lines=yes winning=/etc/t/extra.conf content=limit=1; roll a main
+printf '%s\\n' limit=2 limit=hunter2 pin=1234 hunter2 >>/etc/t/main; echo Environment=PASSWORD=hunter2 >/etc/t/extra.conf
+bash /programs/a.sh lines`;
+    expect(await printedBy(steps)).toBe(`old /etc/t/extra.conf: (not shown)
+old /etc/t/main: limit=1
+old /etc/t/main: limit=2
+old /etc/t/main: limit=(not shown)
+old /etc/t/main: pin=(not shown)
+old /etc/t/main: (not shown)
+new /etc/t/main: limit=1`);
+  });
+
+  test("compares secrets with the deployed ones", async () => {
+    const steps = `secret_digests=$'users 11\\npassword 22'; roll a main
+secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compare_secrets`;
+    expect(await printedBy(steps)).toBe("equal password");
+  });
+});
