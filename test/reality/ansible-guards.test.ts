@@ -58,11 +58,11 @@ bash /programs/a.sh probe a | sed -n 's/^report a data //p'`;
   });
 
   test("reports a process outside the service that holds its port, and never takes it for the service", async () => {
-    const steps = `python3 -m http.server 8099 --bind 127.0.0.1 >/dev/null 2>&1 & server=$!
-until exec 3<>/dev/tcp/127.0.0.1/8099; do /bin/sleep 0.1; done 2>/dev/null; exec 3>&-
+    const steps = `port=8098; python3 -m http.server 8098 --bind 127.0.0.1 >/dev/null 2>&1 & server=$!
+until exec 3<>/dev/tcp/127.0.0.1/8098; do /bin/sleep 0.1; done 2>/dev/null; exec 3>&-
 pack a port; bash /programs/a.sh probe a | grep -E 'status|intruder'; roll a port; echo $?; kill $server`;
     expect(await printedBy(steps)).toMatch(
-      /^report a status unknown\nreport a intruder port 8099 is held by PID \d+ \(python3\)\n3$/,
+      /^report a status unknown\nreport a intruder port 8098 is held by PID \d+ \(python3\)\n3$/,
     );
   });
 

@@ -64,7 +64,7 @@ Replaced files that mesosc didn't write. To get them back: tar -xf /var/lib/meso
   });
 
   test("are the former ones if an upgrade has no new program", async () => {
-    const server = `mkdir /web; echo '{"version":"1.0.0"}' >/web/version
+    const server = `port=8099; mkdir /web; echo '{"version":"1.0.0"}' >/web/version
 cat >/usr/local/sbin/service <<'END'
 #!/bin/bash
 case $2 in
