@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from ansible import context
-from ansible.errors import AnsibleError
+from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
 
 # Ansible loads each plugin as a single file.
@@ -26,7 +26,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]
         try:
             return [_inventory_group(run, variables)] if name == "nodes" else list(LOOKUPS[name](run, index))
         except RolloutError as error:
-            raise AnsibleError(str(error)) from error
+            raise AnsibleLookupError(str(error)) from error
 
 
 def _inventory_group(run: Run, variables: Mapping[str, object]) -> str:

@@ -8,6 +8,7 @@ from .run import Run
 from .step_tasks import forget_copied_data
 from .summary import summary
 from .task import Call, Result, Task
+from .wording import START_AT_THE_TOP
 
 
 def release(task: Task) -> Result:
@@ -63,11 +64,7 @@ def report(task: Task) -> Result:
         except RolloutError as error:
             run.fail(task.host.name, error, None)
     if run.survey.get() is None and not run.has_failed:
-        run.fail(
-            task.host.name,
-            RolloutError("This playbook has to run from its first task. It skips completed steps by itself."),
-            None,
-        )
+        run.fail(task.host.name, RolloutError(START_AT_THE_TOP), None)
     would_change = run.is_check_mode and not run.has_failed and any(step.hosts for step in run.rollout.steps)
     return {"failed": run.has_failed, "changed": would_change, "msg": summary(run)}
 

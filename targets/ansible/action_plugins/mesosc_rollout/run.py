@@ -16,6 +16,7 @@ from .ownership import Ownership
 from .plan import Plan, Step
 from .project import Project
 from .report import Report
+from .wording import START_AT_THE_TOP
 
 ROLLBACK = -1
 """The index of the step that rolls back a failed one."""
@@ -100,7 +101,7 @@ class Run:
     def rollout(self) -> Rollout:
         rollout = self.survey.get()
         if rollout is None:
-            raise RolloutError("This playbook has to run from its first task. It skips completed steps by itself.")
+            raise RolloutError(START_AT_THE_TOP)
         return rollout
 
     @property

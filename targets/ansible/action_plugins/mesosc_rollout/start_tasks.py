@@ -15,7 +15,7 @@ from .run import Rollout, Run
 from .summary import health_lines
 from .survey import Survey
 from .task import Call, Result, Task
-from .wording import listed
+from .wording import START_AT_THE_TOP, listed
 
 
 def gather_late(task: Task) -> Result:
@@ -77,6 +77,8 @@ def survey(task: Task) -> Result:
 
 
 def _survey(run: Run) -> Rollout:
+    if not run.facts.names():
+        raise RolloutError(START_AT_THE_TOP)
     _check_variables(run)
     state_file.read(state_file.path_for(run.project.directory))
     plan, facts, found = run.plan, deployed.reached_facts(run), _ownership(run)
