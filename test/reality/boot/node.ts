@@ -24,6 +24,8 @@ export interface Node {
   cut(): Promise<void>;
   /** The command prefix that runs a program on the node as root. The node has to run. */
   enter(): readonly string[];
+  /** The `/proc` directory of the node's init, with its `root` and `net`; undefined while the node is off. */
+  proc(): string | undefined;
   /** Runs a program on the node as root. */
   run(program: string, ...args: readonly string[]): Promise<Ran>;
   /** The journal of all boots, optionally of one unit. The node does not have to run. */
@@ -108,6 +110,10 @@ async function makeNode(
     enter,
     run,
     journal,
+    proc() {
+      const init = machine !== undefined && isRunning(machine) ? systemdOf(machine.pid) : undefined;
+      return init === undefined ? undefined : `/proc/${init}`;
+    },
     async boot() {
       const [program = "", ...enter] = lab.enter;
       const script = ["unshare", "--mount", "sh", "-c", bootRoot, "boot", join(lab.folder, name), name, machineId];
@@ -133,7 +139,8 @@ async function makeNode(
   };
 }
 
-async function makeNetwork(lab: Lab, name: string, address: string): Promise<void> {
+/** Creates the network namespace `name`, with this address on the bridge of the lab. */
+export async function makeNetwork(lab: Lab, name: string, address: string): Promise<void> {
   const commands = [
     `netns add ${name}`,
     `link add to-${name} type veth peer name eth0 netns ${name}`,

@@ -1,0 +1,105 @@
+// Data that is missing, on another disk, or being moved.
+import { existsSync, readFileSync } from "node:fs";
+import { assert } from "vitest";
+import type { Node } from "../reality/boot/node.ts";
+import { assertFailed, assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
+import { isServing, untilServing } from "./harness/assertions.ts";
+import { addresses, clusterFile } from "./harness/cluster-files.ts";
+import { shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
+import { scenario, type Setup } from "./harness/scenario.ts";
+
+const removeData = `systemctl stop zookeeper
+cp -a /var/lib/zookeeper /root/disk
+find /var/lib/zookeeper -mindepth 1 -delete`;
+
+const restoreData = `systemctl stop zookeeper
+cp -a /root/disk/. /var/lib/zookeeper/
+systemctl start zookeeper`;
+
+async function cutPower(hosts: readonly Node[]): Promise<void> {
+  await Promise.all(hosts.map((host) => host.cut()));
+}
+
+scenario("two servers boot with empty data directories while the third is off", {}, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  await Promise.all([z1, z2].map((host) => shell(host, removeData)));
+  await cutPower(run.servers);
+  await run.boot(z1, z2);
+  const result = await run.checkout.rollOut(clusterFile());
+  assert.isFalse(await within(3, () => isServing(run, z1)), "the servers serve an empty tree");
+  assertFailed(result);
+  const resync = await run.checkout.rollOut(clusterFile(), "-e mesosc_resync=z1,z2");
+  assertFailed(resync, "a resync without a healthy quorum");
+  await run.boot(z3);
+  await Promise.all([z1, z2].map((host) => shell(host, restoreData)));
+  await untilServing(run, run.servers);
+  await assertFinishes(run, clusterFile());
+});
+
+scenario("one server loses its data and is resynchronized", {}, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  await shell(z1, removeData);
+  await z1.cut();
+  await run.boot(z1);
+  await assertRefuses(run, clusterFile(), [z2, z3]);
+  await assertFinishes(run, clusterFile(), "-e mesosc_resync=z1");
+  assertNoOutage(run);
+});
+
+const presentDisk = "/srv/disk /mnt/log none bind,nofail 0 0\n";
+const missingDisk = "/dev/disk/by-label/missing /mnt/log ext4 nofail 0 0\n";
+const withLogDisk = clusterFile({ settings: 'dataLogDir = "/mnt/log/zookeeper"' });
+
+const logDisk: Setup = {
+  baseline: withLogDisk,
+  async prepare({ hosts: { z1, z2, z3 } }) {
+    for (const host of [z1, z2, z3]) {
+      await writeOnHost(host, "/etc/fstab", presentDisk);
+      await shell(host, "mkdir -p /srv/disk /mnt/log; systemctl daemon-reload; systemctl start mnt-log.mount");
+    }
+  },
+};
+
+scenario("two servers boot without the disk for their transaction logs", logDisk, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  for (const host of [z1, z2]) await writeOnHost(host, "/etc/fstab", missingDisk);
+  await cutPower(run.servers);
+  await run.boot(z1, z2);
+  const started = await within(12, () => isServing(run, z1));
+  await run.boot(z3);
+  if (started) await within(15, () => isServing(run, z3));
+  const result = await run.checkout.rollOut(withLogDisk);
+  assert.isFalse(started || (await isServing(run, z1)), "the servers started without their disk");
+  assertFailed(result);
+  for (const host of [z1, z2]) await writeOnHost(host, "/etc/fstab", presentDisk);
+  await cutPower([z1, z2]);
+  await run.boot(z1, z2);
+  await untilServing(run, run.servers);
+  await assertFinishes(run, withLogDisk);
+});
+
+const single = `node z1 at ${addresses.z1}`;
+const singleServer: Setup = { hosts: 1, servers: 1, baseline: clusterFile({ nodes: single }) };
+
+/** Blocks once the data is copied, which holds the host between the copy and the new configuration. */
+const blockingTar = `#!/bin/sh
+if ls /srv/zk/version-2/log.* >/dev/null 2>&1; then touch /run/blocked; sleep 600; fi
+exec /usr/bin/tar "$@"
+`;
+
+scenario("the power fails while the data directory moves", singleServer, async (run) => {
+  const { z1 } = run.hosts;
+  const moved = clusterFile({ nodes: single, settings: 'dataDir = "/srv/zk"' });
+  await writeOnHost(z1, "/run/tar", blockingTar);
+  // The link dangles after the next boot.
+  await shell(z1, "chmod +x /run/tar; ln -s /run/tar /usr/local/bin/tar");
+  const job = run.checkout.rollOut(moved);
+  const root = `${z1.proc()}/root`;
+  const isConfigured = (): boolean => readFileSync(`${root}/etc/zookeeper/conf_example/zoo.cfg`).includes("/srv/zk");
+  await waitFor("the copy of the data", () => existsSync(`${root}/run/blocked`) || isConfigured());
+  await z1.cut();
+  assertFailed(await job, "the interrupted run");
+  await run.boot(z1);
+  if (await within(10, () => isServing(run, z1))) await run.workload.writes(30);
+  await assertFinishes(run, moved);
+});

@@ -1,0 +1,112 @@
+// An operator's working copy, in which mesosc and the playbook run.
+import { once } from "node:events";
+import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { secondsHere } from "../../kit/patience.ts";
+import type { Lab } from "../../reality/boot/lab.ts";
+import { quickAnsible } from "../../reality/boot/quick-ansible.ts";
+import { killGroup, startInLab } from "./programs.ts";
+
+const mesosc = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));
+
+export interface Result {
+  readonly exit: number | "killed" | "hung";
+  readonly output: string;
+}
+
+export interface Job extends Promise<Result> {
+  kill(): void;
+}
+
+export interface JobOptions {
+  /** Runs like a CI job: in new PID and UTS namespaces, with this host name. */
+  readonly container?: string;
+  /** After this many seconds, the job is killed and counts as hung. */
+  readonly deadline?: number;
+}
+
+export interface Checkout {
+  readonly folder: string;
+  write(path: string, content: string): void;
+  read(path: string): string;
+  /** Runs a script in which `mesosc` is the build under test. */
+  run(script: string, options?: JobOptions): Job;
+  /** Writes the cluster file, compiles it, and runs the playbook with these arguments. */
+  rollOut(clusterFile: string, args?: string, options?: JobOptions): Job;
+}
+
+export interface Controller {
+  readonly lab: Lab;
+  /** Ansible's variables for SSH. */
+  readonly login: Readonly<Record<string, string>>;
+  /** The file that receives the output of all jobs. */
+  readonly log: string;
+  /** The result of each rollout, in the order in which they ended. */
+  readonly rollouts: Result[];
+}
+
+let jobCount = 0;
+
+export function openCheckout(folder: string, controller: Controller): Checkout {
+  mkdirSync(folder, { recursive: true });
+  const env = {
+    PATH: process.env["PATH"],
+    LC_ALL: "C.UTF-8",
+    NO_COLOR: "1",
+    ...quickAnsible(folder),
+    ...controller.login,
+    ANSIBLE_TIMEOUT: String(secondsHere(10)),
+  };
+  const write = (path: string, content: string): void => writeFileSync(join(folder, path), content);
+
+  function run(script: string, { container, deadline = 300 }: JobOptions = {}): Job {
+    const id = ++jobCount;
+    const outputFile = join(controller.lab.folder, `job-${id}.log`);
+    const output = openSync(outputFile, "w");
+    const prelude = `mesosc() { "${process.execPath}" "${mesosc}" "$@"; }; cd "${folder}"`;
+    const isolate = ["unshare", "--uts", "--pid", "--fork", "--kill-child", "--mount-proc"];
+    const command =
+      container === undefined
+        ? ["bash", "-c", `${prelude}\n${script}`]
+        : [...isolate, "bash", "-c", `${prelude}; hostname ${container}\n${script}; exit`];
+    const connections = container === undefined ? basename(folder) : id;
+    const child = startInLab(controller.lab, command, {
+      env: { ...env, ANSIBLE_SSH_CONTROL_PATH_DIR: `/run/ssh-${connections}` },
+      stdio: ["ignore", output, output],
+    });
+    closeSync(output);
+    const start = Date.now();
+    let hung = false;
+    const timer = setTimeout(
+      () => {
+        hung = true;
+        killGroup(child);
+      },
+      secondsHere(deadline) * 1000,
+    );
+    const result = once(child, "exit").then((): Result => {
+      clearTimeout(timer);
+      const exit = child.exitCode ?? (hung ? "hung" : "killed");
+      const text = readFileSync(outputFile, "utf8");
+      const seconds = Math.round((Date.now() - start) / 1000);
+      appendFileSync(controller.log, `$ ${script}\n${text}[exit: ${exit}, after ${seconds} s]\n\n`);
+      return { exit, output: text };
+    });
+    return Object.assign(result, { kill: () => killGroup(child) });
+  }
+
+  return {
+    folder,
+    write,
+    read: (path) => readFileSync(join(folder, path), "utf8"),
+    run,
+    rollOut(clusterFile, args = "", options = {}) {
+      write("prod.mesos", clusterFile);
+      const playbook = `ansible-playbook -i out/inventory.yml out/rollout.yml -e tries=${secondsHere(30)} ${args}`;
+      const job = run(`mesosc compile prod.mesos -o out/ --format ansible && ${playbook}`, options);
+      // If the lab closes first, the job has no result.
+      job.then((result) => controller.rollouts.push(result)).catch(() => undefined);
+      return job;
+    },
+  };
+}

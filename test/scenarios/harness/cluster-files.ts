@@ -1,0 +1,49 @@
+// The hosts and cluster files of the scenarios.
+
+export const network = "10.81.0";
+export const controllerAddress = `${network}.254`;
+
+export const addresses = {
+  z1: `${network}.1`,
+  z2: `${network}.2`,
+  z3: `${network}.3`,
+  z4: `${network}.4`,
+  z5: `${network}.5`,
+  z6: `${network}.6`,
+};
+
+export type HostName = keyof typeof addresses;
+
+export interface ClusterOptions {
+  readonly nodes?: string;
+  readonly voters?: string;
+  readonly settings?: string;
+  readonly jvm?: string;
+}
+
+/** Declares the nodes in a range, such as `1..5`. */
+export function nodeRange(range: string): string {
+  return `node z[${range}] at ${network}.[${range}]`;
+}
+
+export const nodesByName = [1, 2, 3].map((id) => `node z${id} at "z${id}.lab.test"`).join("\n");
+
+/** By default, three servers. */
+export function clusterFile(options: ClusterOptions = {}): string {
+  const { nodes = nodeRange("1..3"), voters = "z*", settings = "", jvm = "" } = options;
+  return `cluster c { os = debian12 }
+${nodes}
+ensemble main on ${voters} {
+  jvm { heap = 64MB  ${jvm} }
+  service { restart_delay = 2s }
+  ${settings}
+}
+`;
+}
+
+/** A setting that only needs a rolling restart. */
+export const harmlessSetting = "autopurge.snapRetainCount = 5";
+export const harmlessChange = clusterFile({ settings: harmlessSetting });
+
+/** Java exits at once with this change. */
+export const brokenChange = clusterFile({ jvm: 'options = ["-XX:+NoSuchOption"]' });

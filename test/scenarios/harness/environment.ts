@@ -1,0 +1,89 @@
+// The booted hosts and the controller of one scenario.
+import { execFileSync } from "node:child_process";
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { currentRun } from "../../kit/test-run.ts";
+import { openLab, type Lab } from "../../reality/boot/lab.ts";
+import { makeNodes, type Node } from "../../reality/boot/node.ts";
+import { serveSsh } from "../../reality/boot/ssh.ts";
+import { blankTrees } from "../../reality/boot/trees.ts";
+import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
+import { addresses, controllerAddress, type HostName } from "./cluster-files.ts";
+
+export interface Environment extends Controller {
+  /** All hosts, including those that are off. */
+  readonly hosts: Readonly<Record<HostName, Node>>;
+  readonly checkout: Checkout;
+  /** Boots hosts, and starts their SSH servers. */
+  boot(...hosts: readonly Node[]): Promise<void>;
+  /** A second checkout, with the cluster file and the state file of the first one. */
+  clone(name: string): Checkout;
+  /** Copies the checkout and the disks of all hosts, and returns the folder for `openEnvironment`. */
+  snapshot(): string;
+}
+
+const hostNames = Object.entries(addresses)
+  .map(([name, address]) => `${address} ${name}.lab.test\n`)
+  .join("");
+
+/** Opens a lab and boots the first `hostCount` hosts: blank ones, or those of a snapshot. */
+export async function openEnvironment(hostCount: number, log: string, snapshot?: string): Promise<Environment> {
+  const lab = await openLab(controllerAddress);
+  const hosts = await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses);
+  // Every scenario uses the same path, so that a restored checkout hasn't moved.
+  const checkouts = join(currentRun().folders[0], "checkouts");
+  const folder = join(checkouts, "operator");
+  const disks = Object.keys(hosts).map((name) => [name, join(lab.layers, name, "upper")] as const);
+  rmSync(checkouts, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const [, disk] of disks) appendFileSync(join(disk, "etc/hosts"), hostNames);
+  await resolveHostNames(lab);
+  const parts = [...disks, ["checkout", folder] as const];
+  if (snapshot !== undefined) for (const [name, path] of parts) extract(join(snapshot, name), path);
+
+  async function boot(...booted: readonly Node[]): Promise<Readonly<Record<string, string>>> {
+    await Promise.all(booted.map((host) => host.boot()));
+    return serveSsh(currentRun().folders[0], booted);
+  }
+
+  const login = await boot(...Object.values(hosts).slice(0, hostCount));
+  const controller: Controller = { lab, login, log, rollouts: [] };
+  return {
+    ...controller,
+    hosts,
+    checkout: openCheckout(folder, controller),
+    boot: async (...booted) => void (await boot(...booted)),
+    clone(name) {
+      const clone = openCheckout(join(checkouts, name), controller);
+      execFileSync("cp", ["-a", "prod.mesos", "out.deployed", clone.folder], { cwd: folder });
+      return clone;
+    },
+    snapshot() {
+      const archives = mkdtempSync(join(currentRun().folders[0], "snapshot-"));
+      for (const [name, path] of parts) archive(path, join(archives, name));
+      return archives;
+    },
+  };
+}
+
+/** Lets the controller resolve the hosts' names. The mount exists only in the lab. */
+async function resolveHostNames(lab: Lab): Promise<void> {
+  const file = join(currentRun().folders[0], "hosts");
+  writeFileSync(file, `127.0.0.1 localhost\n${hostNames}`);
+  const { status, stderr } = await lab.run("mount", "--bind", file, "/etc/hosts");
+  if (status !== 0) throw new Error(stderr);
+}
+
+// The overlay file system keeps its metadata in extended attributes.
+const tarOptions = ["--xattrs", "--xattrs-include=*", "--numeric-owner", "--sparse", "--format=posix"];
+
+function archive(folder: string, file: string): void {
+  execFileSync("tar", [...tarOptions, "--exclude=./var/log/journal/*", "-cf", file, "-C", folder, "."]);
+}
+
+/** Replaces the contents of a folder: files that the snapshot lacks were deleted on purpose. */
+function extract(file: string, folder: string): void {
+  rmSync(folder, { recursive: true });
+  mkdirSync(folder);
+  execFileSync("tar", [...tarOptions, "-xpf", file, "-C", folder]);
+}

@@ -1,0 +1,27 @@
+// Runs the programs in ../programs on the network of a lab.
+import { spawn, type ChildProcess, type SpawnOptions } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { buildSync } from "esbuild";
+import { currentRun } from "../../kit/test-run.ts";
+import type { Lab } from "../../reality/boot/lab.ts";
+import { isRunning } from "../../reality/boot/run-aside.ts";
+
+/** The command that runs a program, which is bundled on first use. */
+export function program(name: "write" | "list" | "hold-connections" | "name-servers"): [string, string] {
+  const outfile = join(currentRun().folders[0], `${name}.mjs`);
+  const entryPoints = [join(import.meta.dirname, "../programs", `${name}.ts`)];
+  if (!existsSync(outfile)) buildSync({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });
+  return [process.execPath, outfile];
+}
+
+/** Starts a command in a process group of its own. It ends with the lab at the latest. */
+export function startInLab(lab: Lab, command: readonly string[], options: SpawnOptions = {}): ChildProcess {
+  const [enter = "", ...args] = lab.enter;
+  return spawn(enter, [...args, ...command], { stdio: ["ignore", "pipe", "inherit"], ...options, detached: true });
+}
+
+/** Kills a command from `startInLab`, and its children. */
+export function killGroup(child: ChildProcess): void {
+  if (child.pid !== undefined && isRunning(child)) process.kill(-child.pid, "SIGKILL");
+}

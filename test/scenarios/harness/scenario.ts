@@ -1,0 +1,81 @@
+// Declares a scenario: deploys its baseline, starts the workload, runs its body, and checks that no write was lost.
+import { assert, it } from "vitest";
+import { canTravel } from "../../reality/boot/journey.ts";
+import { closeLabs } from "../../reality/boot/lab.ts";
+import type { Node } from "../../reality/boot/node.ts";
+import { assertSucceeded, untilServing } from "./assertions.ts";
+import { clusterFile } from "./cluster-files.ts";
+import { openEnvironment, type Environment } from "./environment.ts";
+import { isListening } from "./hosts.ts";
+import { createLog, report } from "./report.ts";
+import { startWorkload, type Measurements, type Workload } from "./workload.ts";
+
+export interface Setup {
+  /** How many hosts are booted; three by default. */
+  readonly hosts?: number;
+  /** How many of them run a server in the baseline; three by default. */
+  readonly servers?: number;
+  /** The cluster file that is rolled out first; `false` if `prepare` starts the servers, or none run. */
+  readonly baseline?: string | false;
+  /** Runs on blank hosts, before the baseline is rolled out. */
+  readonly prepare?: (environment: Environment) => Promise<void> | void;
+  /** The password of the user `writer`, if clients must authenticate. */
+  readonly password?: string;
+}
+
+export interface Scenario extends Environment {
+  /** The hosts of the baseline, to which the workload writes. */
+  readonly servers: readonly Node[];
+  readonly workload: Workload;
+  /** The hosts whose data is checked at the end. Initially the servers. */
+  readonly verified: Node[];
+}
+
+/** The snapshots of deployed baselines, by cluster file. */
+const snapshots = new Map<string, string>();
+
+export function scenario(name: string, setup: Setup, body: (scenario: Scenario) => Promise<void>): void {
+  it.skipIf(!canTravel())(name, async ({ onTestFinished }) => {
+    onTestFinished(closeLabs);
+    const running = await begin(setup, createLog(name));
+    let failure = await body(running).catch((error: unknown) => error);
+    const measurements = await running.workload.finish(running.verified);
+    failure ??= dataLoss(measurements);
+    // Chai appends the compared values to the message.
+    const summary = failure instanceof Error ? failure.message.replace(/: expected .*/s, "") : undefined;
+    report({ name, failure: summary, rollouts: running.rollouts, measurements });
+    assert.ifError(failure);
+  });
+}
+
+function dataLoss({ lost, acknowledged }: Measurements): Error | undefined {
+  if (lost === undefined) return new Error("no server serves clients");
+  if (acknowledged === 0) return new Error("no write was acknowledged");
+  return lost > 0 ? new Error("acknowledged writes were lost") : undefined;
+}
+
+async function begin(setup: Setup, log: string): Promise<Scenario> {
+  const { hosts = 3, servers: serverCount = 3, baseline = clusterFile(), prepare, password } = setup;
+  const isShared = baseline !== false && prepare === undefined;
+  const snapshot = isShared ? snapshots.get(baseline) : undefined;
+  const environment = await openEnvironment(hosts, log, snapshot);
+  const servers = Object.values(environment.hosts).slice(0, serverCount);
+  await prepare?.(environment);
+  if (baseline !== false && snapshot === undefined) {
+    await deploy(environment, baseline, servers);
+    if (isShared) snapshots.set(baseline, environment.snapshot());
+  }
+  const isRunning = baseline !== false || prepare !== undefined;
+  if (isRunning) await untilServing(environment, servers);
+  const workload = startWorkload(environment.lab, servers, password);
+  if (isRunning) await workload.writes(15);
+  return { ...environment, servers, workload, verified: [...servers] };
+}
+
+async function deploy(environment: Environment, baseline: string, servers: readonly Node[]): Promise<void> {
+  assertSucceeded(await environment.checkout.rollOut(baseline), "the rollout of the baseline");
+  // Release 0.4.0 starts observers only in a second run. The first rollout with observers has a scenario of its own.
+  if (!servers.every(isListening)) await environment.checkout.rollOut(baseline);
+  await untilServing(environment, servers);
+  environment.rollouts.length = 0;
+}

@@ -1,0 +1,81 @@
+// Hosts and services that fail during a rollout.
+import { setTimeout as sleep } from "node:timers/promises";
+import { assert } from "vitest";
+import { secondsHere } from "../kit/patience.ts";
+import { leaderOf } from "../reality/boot/zookeeper.ts";
+import { assertFailed, assertFinishes, assertNoOutage, assertUntouched, untilServing } from "./harness/assertions.ts";
+import { brokenChange, harmlessChange } from "./harness/cluster-files.ts";
+import { firstToStop, pids, shell } from "./harness/hosts.ts";
+import { scenario } from "./harness/scenario.ts";
+
+const endSshSessions = `sshd=$(systemctl show -P MainPID ssh-of-the-test)
+kill $(cat /proc/$sshd/task/$sshd/children)`;
+
+scenario("an SSH session ends during a broken change", {}, async (run) => {
+  const before = await pids(run.servers);
+  const job = run.checkout.rollOut(brokenChange);
+  const { first, others } = await firstToStop(run.servers);
+  await shell(first, endSshSessions);
+  assertFailed(await job);
+  await assertUntouched(others, before);
+  await assertFinishes(run, harmlessChange);
+  assertNoOutage(run);
+});
+
+scenario("a follower dies before its turn", {}, async (run) => {
+  const leader = await leaderOf(run.lab, run.servers);
+  const before = await pids(run.servers);
+  const job = run.checkout.rollOut(harmlessChange, `-e pause=${secondsHere(5)}`);
+  const { first, others } = await firstToStop(run.servers);
+  const follower = others.find((host) => host !== leader);
+  assert(follower !== undefined && first !== leader, "the leader restarted first");
+  await untilServing(run, [first]);
+  await follower.cut();
+  const result = await job;
+  await assertUntouched([leader], before);
+  assertFailed(result);
+  await run.boot(follower);
+  await untilServing(run, [follower]);
+  await assertFinishes(run, harmlessChange);
+  assertNoOutage(run);
+});
+
+scenario("a server stops again after its restart", {}, async (run) => {
+  const before = await pids(run.servers);
+  const job = run.checkout.rollOut(harmlessChange, `-e pause=${secondsHere(8)}`);
+  const { first, others } = await firstToStop(run.servers);
+  await untilServing(run, [first]);
+  // Long enough for the health check to pass, and shorter than the pause.
+  await sleep(secondsHere(4) * 1000);
+  await shell(first, "systemctl stop zookeeper");
+  const result = await job;
+  await assertUntouched(others, before);
+  assertFailed(result);
+  await assertFinishes(run, harmlessChange);
+  assertNoOutage(run);
+});
+
+scenario("a host goes silent during its restart", {}, async (run) => {
+  const before = await pids(run.servers);
+  const job = run.checkout.rollOut(harmlessChange, "", { deadline: 150 });
+  const { first, others } = await firstToStop(run.servers);
+  await run.lab.run("ip", "link", "set", `to-${first.name}`, "nomaster");
+  const result = await job;
+  await run.lab.run("ip", "link", "set", `to-${first.name}`, "master", "bridge");
+  assertFailed(result);
+  await assertUntouched(others, before);
+  await assertFinishes(run, harmlessChange);
+  assertNoOutage(run);
+});
+
+scenario("Java exits at once with the new options", {}, async (run) => {
+  const before = await pids(run.servers);
+  const job = run.checkout.rollOut(brokenChange, "-e tries=300", { deadline: 45 });
+  const { first, others } = await firstToStop(run.servers);
+  const result = await job;
+  assertFailed(result);
+  assert.include(result.output, "Unrecognized VM option", "the output lacks Java's error");
+  await assertUntouched(others, before);
+  await untilServing(run, [first]);
+  assertNoOutage(run);
+});

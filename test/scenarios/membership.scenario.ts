@@ -1,0 +1,47 @@
+// Observers, and voters that are replaced.
+import { assert } from "vitest";
+import { modeOf } from "../reality/boot/zookeeper.ts";
+import { assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
+import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { scenario, type Scenario } from "./harness/scenario.ts";
+
+function fiveServers(observers: readonly string[]): string {
+  const voters = ["z1", "z2", "z3", "z4", "z5"].filter((name) => !observers.includes(name));
+  const ids = "ids = { z1: 1, z2: 2, z3: 3, z4: 4, z5: 5 }";
+  const settings = observers.length === 0 ? ids : `${ids}\n  observers = [${observers.join(", ")}]`;
+  return clusterFile({ nodes: nodeRange("1..5"), voters: voters.join(", "), settings });
+}
+
+async function rollOutObservers(run: Scenario, observers: readonly string[]): Promise<void> {
+  await assertFinishes(run, fiveServers(observers));
+  for (const host of run.servers) {
+    const observes = (await modeOf(run.lab, host)) === "observer";
+    assert.equal(observes, observers.includes(host.name), `${host.name} has the wrong role`);
+  }
+}
+
+scenario("the first rollout has observers", { hosts: 5, servers: 5, baseline: false }, async (run) => {
+  await rollOutObservers(run, ["z4", "z5"]);
+  await run.workload.writes(5);
+});
+
+for (const [name, before, after] of [
+  ["two observers are promoted", ["z4", "z5"], []],
+  ["an observer and a voter swap roles", ["z4", "z5"], ["z3", "z5"]],
+  ["two voters are demoted", [], ["z4", "z5"]],
+] as const) {
+  scenario(name, { hosts: 5, servers: 5, baseline: fiveServers(before) }, async (run) => {
+    await rollOutObservers(run, after);
+    assertNoOutage(run);
+  });
+}
+
+scenario("a dead voter is replaced", { hosts: 4 }, async (run) => {
+  const { z1, z2, z3, z4 } = run.hosts;
+  const nodes = `${nodeRange("1..2")}\nnode z4 at ${z4.address}`;
+  const replaced = clusterFile({ nodes, settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
+  await z3.cut();
+  await assertRefuses(run, replaced, [z1, z2]);
+  await assertFinishes(run, replaced, `-e mesosc_down=${addresses.z3}`, [z1, z2, z4]);
+  run.verified.push(z4);
+});

@@ -1,0 +1,93 @@
+// A minimal ZooKeeper session. Unlike node-zookeeper-client, it supports SASL and never retries a request.
+import { createHash } from "node:crypto";
+import { connect } from "node:net";
+
+export interface Session {
+  create(path: string): Promise<void>;
+  /** The children of the root, after the server has caught up with its leader. */
+  list(): Promise<string[]>;
+  ping(): Promise<void>;
+  close(): void;
+}
+
+const opcodes = { create: 1, getChildren: 8, sync: 9, ping: 11, sasl: 102 };
+const replyTimeout = 3000;
+const sessionTimeout = 30_000;
+const replyHeaderLength = 16;
+const allPermissions = 31;
+
+function int(value: number): Buffer {
+  const bytes = Buffer.alloc(4);
+  bytes.writeInt32BE(value);
+  return bytes;
+}
+
+function sized(value: string | Buffer): Buffer {
+  return Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
+}
+
+/** Connects to `HOST:PORT`. With a password, authenticates as the user `writer`. Every failure rejects. */
+export async function openSession(server: string, password = ""): Promise<Session> {
+  const [host = "", port] = server.split(":");
+  const socket = connect({ host, port: Number(port), noDelay: true }).on("error", () => undefined);
+  const chunks = socket[Symbol.asyncIterator]() as AsyncIterator<Buffer, undefined>;
+  let requestId = 0;
+
+  async function exchange(...fields: Buffer[]): Promise<Buffer> {
+    const timer = setTimeout(() => socket.destroy(), replyTimeout).unref();
+    socket.write(sized(Buffer.concat(fields)));
+    let reply = Buffer.alloc(0);
+    while (reply.length < 4 || reply.length < 4 + reply.readInt32BE()) {
+      const { value } = await chunks.next();
+      if (value === undefined) throw new Error(`${server} closed the connection`);
+      reply = Buffer.concat([reply, value]);
+    }
+    clearTimeout(timer);
+    return reply.subarray(4);
+  }
+
+  async function request(opcode: number, ...fields: Buffer[]): Promise<Buffer> {
+    const reply = await exchange(int(++requestId), int(opcode), ...fields);
+    const error = reply.readInt32BE(replyHeaderLength - 4);
+    if (error === 0) return reply.subarray(replyHeaderLength);
+    socket.destroy();
+    throw new Error(`${server} returned error ${error}`);
+  }
+
+  // The protocol version, last zxid and session id are 0: a new session accepts a server that has lost data.
+  await exchange(Buffer.alloc(12), int(sessionTimeout), Buffer.alloc(8), sized(Buffer.alloc(16)));
+  if (password !== "") {
+    const challenge = await request(opcodes.sasl, sized(""));
+    await request(opcodes.sasl, sized(digestResponse(challenge.toString(), "writer", password)));
+  }
+  return {
+    async create(path) {
+      const acl = [int(1), int(allPermissions), sized("world"), sized("anyone")];
+      await request(opcodes.create, sized(path), sized(""), ...acl, int(0));
+    },
+    async list() {
+      await request(opcodes.sync, sized("/"));
+      const reply = await request(opcodes.getChildren, sized("/"), Buffer.alloc(1));
+      const names: string[] = [];
+      for (let offset = 4; offset < reply.length; offset += 4 + reply.readInt32BE(offset))
+        names.push(reply.toString("utf8", offset + 4, offset + 4 + reply.readInt32BE(offset)));
+      return names;
+    },
+    async ping() {
+      await request(opcodes.ping);
+    },
+    close: () => socket.destroy(),
+  };
+}
+
+/** The response to a DIGEST-MD5 challenge (RFC 2831). */
+function digestResponse(challenge: string, user: string, password: string): string {
+  const md5 = (data: string | Buffer): Buffer => createHash("md5").update(data).digest();
+  const hex = (data: string | Buffer): string => md5(data).toString("hex");
+  const nonce = /nonce="([^"]*)"/.exec(challenge)?.[1] ?? "";
+  const [realm, uri, cnonce] = ["zk-sasl-md5", "zookeeper/zk-sasl-md5", "scenario"];
+  const secret = hex(Buffer.concat([md5(`${user}:${realm}:${password}`), Buffer.from(`:${nonce}:${cnonce}`)]));
+  const response = hex(`${secret}:${nonce}:00000001:${cnonce}:auth:${hex(`AUTHENTICATE:${uri}`)}`);
+  const quoted = `username="${user}",realm="${realm}",nonce="${nonce}",cnonce="${cnonce}",digest-uri="${uri}"`;
+  return `${quoted},nc=00000001,qop=auth,response=${response}`;
+}

@@ -1,0 +1,88 @@
+// Healthy ensembles that a restarted server can't rejoin.
+import { X509Certificate } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { secondsHere } from "../kit/patience.ts";
+import { assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
+import type { Checkout } from "./harness/checkout.ts";
+import { clusterFile, harmlessSetting, network, nodesByName } from "./harness/cluster-files.ts";
+import { shell } from "./harness/hosts.ts";
+import { scenario, type Setup } from "./harness/scenario.ts";
+
+const fullRestart = "-e mesosc_full_restart=zookeeper";
+
+const withTls = clusterFile({
+  settings: `sslQuorum = true
+  ssl.quorum.keyStore.location = secret("file:\${node.name}.pem")
+  ssl.quorum.keyStore.type = PEM
+  ssl.quorum.trustStore.location = file("ca.pem")
+  ssl.quorum.trustStore.type = PEM`,
+});
+
+/** Issues a certificate for each server. Unlike `openssl x509`, `openssl ca` accepts an exact expiry time. */
+async function issueCertificates(checkout: Checkout, seconds: number): Promise<void> {
+  const expiry = new Date(Date.now() + seconds * 1000).toISOString().replace(/[-:T]|\.\d+/g, "");
+  const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
+  const settings =
+    "database=index\nserial=serial\nnew_certs_dir=.\ndefault_md=sha256\npolicy=names\ncopy_extensions=copy";
+  checkout.write("ca.cnf", `[ca]\ndefault_ca=own\n[own]\n${settings}\n[names]\ncommonName=supplied\n`);
+  const script = `set -e
+[ -e ca.pem ] || openssl req -x509 ${newKey} -subj /CN=ca -days 400 -keyout ca.key -out ca.pem
+: >index
+for id in 1 2 3; do
+  openssl req ${newKey} -subj /CN=z$id -addext subjectAltName=IP:${network}.$id -keyout key.pem -out request.pem
+  openssl ca -batch -notext -config ca.cnf -rand_serial -cert ca.pem -keyfile ca.key -enddate ${expiry} -in request.pem -out cert.pem
+  cat key.pem cert.pem >z$id.pem
+done`;
+  assertSucceeded(await checkout.run(script), "openssl");
+}
+
+const shortLived: Setup = {
+  baseline: withTls,
+  prepare: ({ checkout }) => issueCertificates(checkout, secondsHere(60)),
+};
+
+scenario("expired certificates between the servers are renewed", shortLived, async (run) => {
+  await sleep(Date.parse(new X509Certificate(run.checkout.read("cert.pem")).validTo) + 1000 - Date.now());
+  await issueCertificates(run.checkout, 365 * 86_400);
+  await assertRefuses(run, withTls);
+  assertNoOutage(run);
+  await assertFinishes(run, withTls, fullRestart);
+});
+
+const byName: Setup = { baseline: clusterFile({ nodes: nodesByName }) };
+
+scenario("each server's own name resolves to 127.0.1.1", byName, async (run) => {
+  const changed = clusterFile({ nodes: nodesByName, settings: harmlessSetting });
+  for (const host of run.servers)
+    await shell(host, `sed -i 's/.* ${host.name}.lab.test/127.0.1.1 ${host.name}.lab.test/' /etc/hosts`);
+  await assertRefuses(run, changed);
+  for (const host of run.servers) await shell(host, `sed -i s/^127.0.1.1/${host.address}/ /etc/hosts`);
+  await assertFinishes(run, changed);
+  assertNoOutage(run);
+});
+
+const withSasl = clusterFile({
+  settings: `quorum.auth.enableSasl = true
+  quorum.auth.learnerRequireSasl = true
+  quorum.auth.serverRequireSasl = true
+  java.security.auth.login.config = secret("file:jaas.conf")`,
+});
+
+function writeLoginFile(checkout: Checkout, password: string): void {
+  const module = "org.apache.zookeeper.server.auth.DigestLoginModule required";
+  const server = `QuorumServer { ${module} user_peer="${password}"; };`;
+  const learner = `QuorumLearner { ${module} username="peer" password="${password}"; };`;
+  checkout.write("jaas.conf", `${server}\n${learner}\n`);
+}
+
+const peerPassword: Setup = {
+  baseline: withSasl,
+  prepare: ({ checkout }) => writeLoginFile(checkout, "first-password"),
+};
+
+scenario("the SASL password between the servers changes", peerPassword, async (run) => {
+  writeLoginFile(run.checkout, "second-password");
+  await assertRefuses(run, withSasl);
+  assertNoOutage(run);
+  await assertFinishes(run, withSasl, `${fullRestart} -e mesosc_unsafe=true`);
+});
