@@ -1,14 +1,27 @@
 // Prints what mesosc costs, each figure beside its limit. Takes a few minutes; needs a machine that does nothing else.
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "./child.mjs";
 import { clusterOf, rolesOf } from "./cluster.mjs";
 import { measureKeystrokes } from "./editor.mjs";
-import { buildRelease, release } from "./release.mjs";
+import { buildRelease } from "./release.mjs";
+import { median, printRatio, printRow } from "./table.mjs";
 
 const project = join(import.meta.dirname, "..");
-const releasedProgram = buildRelease(project);
+const [part, ...partArguments] = process.argv.slice(2);
+if (part === "rollout") {
+  const command = ["--import=tsx", join(import.meta.dirname, "rollout/main.ts"), ...partArguments];
+  process.exit(spawnSync(process.execPath, command, { cwd: project, stdio: "inherit" }).status ?? 1);
+}
+if (part !== undefined) {
+  console.error("usage: npm run bench [-- rollout [restart | agents]]");
+  process.exit(2);
+}
+
+const release = "0.3.0";
+const releasedProgram = buildRelease(project, release);
 
 // It makes every start of Node slower.
 delete process.env.NODE_EXTRA_CA_CERTS;
@@ -44,14 +57,6 @@ function fileWith(name, text) {
   return join(folder, name);
 }
 
-function median(numbers) {
-  return numbers.toSorted((left, right) => left - right)[numbers.length >> 1];
-}
-
-function printRow(what, time, figure = "", limit = "", verdict = "") {
-  console.log(`${what.padEnd(58)}${time.padStart(9)}${figure.padStart(10)}${limit.padStart(9)}   ${verdict}`.trimEnd());
-}
-
 function inMilliseconds(times) {
   return `${Math.round(median(times)).toLocaleString("en")} ms`;
 }
@@ -70,8 +75,7 @@ async function compare(what, { rounds, limit }, measure) {
     times.push(now.milliseconds);
     ratios.push(now.milliseconds / before.milliseconds);
   }
-  const ratio = median(ratios);
-  printRow(what, inMilliseconds(times), `${ratio.toFixed(2)} ×`, `${limit.toFixed(2)} ×`, ratio > limit ? "OVER" : "");
+  printRatio(what, inMilliseconds(times), median(ratios), limit);
 }
 
 /** The memory that the current build needs for a command. */

@@ -1,0 +1,55 @@
+// A rolling restart of three ZooKeeper servers: by the playbook, and by the loop that an operator would write.
+import { closeLabs, openLab } from "../../test/reality/boot/lab.ts";
+import { makeNodes } from "../../test/reality/boot/node.ts";
+import { mainProcess } from "../../test/reality/boot/services.ts";
+import { serveSsh } from "../../test/reality/boot/ssh.ts";
+import { blankTrees } from "../../test/reality/boot/trees.ts";
+import { untilModes } from "../../test/reality/boot/zookeeper.ts";
+import { openController, playbook } from "./controller.ts";
+
+/** The durations of one round, in seconds. */
+export interface Round {
+  readonly playbook: number;
+  readonly loop: number;
+}
+
+const roundCount = 3;
+const addresses = { z1: "10.82.0.1", z2: "10.82.0.2", z3: "10.82.0.3" };
+
+const clusterFile = `cluster bench { os = debian12 }
+node z[1..3] at 10.82.0.[1..3]
+ensemble main on z* { jvm { heap = 128MB } }
+`;
+
+const sshLoop = `mode() { timeout 1 bash -c 'exec 3<>/dev/tcp/$0/2181 && printf srvr >&3 && cat <&3' "$1" 2>/dev/null | grep ^Mode:; }
+for host in ${Object.values(addresses).join(" ")}; do
+  if [ "$(mode $host)" = "Mode: leader" ]; then leader=$host; else followers="$followers $host"; fi
+done
+for host in $followers $leader; do
+  ssh -i key -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null root@$host systemctl restart zookeeper
+  until mode $host; do sleep 1; done
+done`;
+
+export async function measureRestarts(mesosc: string): Promise<Round[]> {
+  const lab = await openLab("10.82.0.254");
+  const hosts = Object.values(await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses));
+  const controller = openController(lab);
+  await Promise.all(hosts.map((host) => host.boot()));
+  await serveSsh(controller.folder, hosts);
+  await controller.deploy(mesosc, clusterFile);
+  const pids = (): Promise<string[]> => Promise.all(hosts.map((host) => mainProcess(host, "zookeeper")));
+
+  async function timeRestart(script: string): Promise<number> {
+    await untilModes(lab, hosts, ["leader", "follower", "follower"]);
+    const before = await pids();
+    const seconds = await controller.time(script);
+    if ((await pids()).some((pid, index) => pid === before[index])) throw new Error(`${script}\nskipped a server`);
+    return seconds;
+  }
+
+  const rounds: Round[] = [];
+  while (rounds.length < roundCount)
+    rounds.push({ loop: await timeRestart(sshLoop), playbook: await timeRestart(`${playbook} -e restart=zookeeper`) });
+  await closeLabs();
+  return rounds;
+}
