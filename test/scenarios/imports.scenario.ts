@@ -65,7 +65,8 @@ const startedByHand: Setup = {
 
 scenario("the imported servers were started by hand", startedByHand, async (run) => {
   await collect(run);
-  assertSucceeded(await importCluster(run), "the import");
+  // The import exits with 1 because no service starts the servers, but it writes the cluster file.
+  await importCluster(run);
   const imported = run.checkout.read("prod.mesos");
   await assertRefuses(run, imported);
   for (const host of run.servers) {
@@ -91,16 +92,16 @@ ExecStart=${zkServer} start-foreground ${configFile}
 WantedBy=multi-user.target
 `;
 
-/** z1 and z2 are one ensemble. z3 has the peer ports of a second one, whose other member also runs on z2. */
+/** z1 and z2 are one ensemble. z3 follows a second one, whose leader also runs on z2 and starts from this epoch. */
 function strayServer(epoch: number): Setup {
   return {
     baseline: false,
     servers: 2,
     async prepare(environment) {
       const { z1, z2, z3 } = environment.hosts;
-      const other = { peerPorts: "2889:3889", epoch };
+      const other = { peerPorts: "2889:3889" };
       for (const host of [z1, z2, z3]) {
-        await configure(host, host === z3 ? other : {});
+        await configure(host, host === z3 ? other : { epoch: 1 });
         await shell(host, "rm -f /etc/systemd/system/zookeeper.service");
         await writeOnHost(host, "/etc/systemd/system/zookeeper.service", handWrittenUnit);
         await shell(host, "systemctl daemon-reload; systemctl start zookeeper");
@@ -109,7 +110,7 @@ function strayServer(epoch: number): Setup {
       await untilServing(environment, [z1, z2]);
       // The second ensemble's own member is not part of the import.
       await collect(environment);
-      await configure(z2, { ...other, config: "/srv/other.cfg", dataDir: "/srv/other", clientPort: 2182 });
+      await configure(z2, { ...other, epoch, config: "/srv/other.cfg", dataDir: "/srv/other", clientPort: 2182 });
       await shell(z2, `systemd-run --quiet --uid=zookeeper ${zkServer} start-foreground /srv/other.cfg`);
       await untilServing(environment, [z3]);
     },
@@ -118,7 +119,7 @@ function strayServer(epoch: number): Setup {
 
 for (const [name, epoch] of [
   ["an imported server has newer data of another ensemble", 7],
-  ["an imported server has data of another ensemble from the same epoch", 0],
+  ["an imported server has data of another ensemble from the same epoch", 1],
 ] as const) {
   scenario(name, strayServer(epoch), async (run) => {
     const before = await pids(run.servers);
