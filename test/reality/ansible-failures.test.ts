@@ -88,7 +88,7 @@ done
 [ $at -gt 30 ] && echo fine
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar"))("a change", () => {
+describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("a change", () => {
   test.concurrent.each(["fail", "kill"])("has no step that loses files or data (%s)", async (how) => {
     expect(await printedBy(`${change}how=${how}${everyStep}`)).toBe("fine");
   });

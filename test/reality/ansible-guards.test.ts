@@ -1,6 +1,9 @@
 // The host's side of a rollout that fails closed: the lock, permits, data checks, secrets and log excerpts.
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { needsProgram, needsRoot } from "../kit/real.ts";
+import { mesosc } from "../cli/in-memory.ts";
+import { temporaryFolder } from "../kit/folder.ts";
+import { needsProgram, needsRoot, run } from "../kit/real.ts";
 import { printedBy } from "./changed-machine.ts";
 
 const take = (holder: string, replaces = ""): string =>
@@ -11,7 +14,7 @@ const permit = (boot: string, seconds: number): string =>
 
 const thisBoot = "$(</proc/sys/kernel/random/boot_id)";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar", "flock"))("a host", () => {
+describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar", "flock"))("a host", () => {
   test("gives its lock to one run, until that releases it or another one replaces it", async () => {
     const steps = [take("one"), take("two"), "holder=two bash /node.sh release", take("two", "other")];
     steps.push(take("two", "one"), take("one"), "holder=two bash /node.sh release", take("one"), "echo free");
@@ -90,5 +93,30 @@ new /etc/t/main: limit=1`);
     const steps = `secret_digests=$'users 11\\npassword 22'; roll a main
 secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compare_secrets`;
     expect(await printedBy(steps)).toBe("equal password");
+  });
+
+  test("that version 0.4.0 has deployed keeps its records, compares its secrets, and takes a change", async () => {
+    const folder = temporaryFolder();
+    run("tar", ["-xzf", join(import.meta.dirname, "../../fixtures/released/9857d54/outputs.tar.gz"), "-C", folder]);
+    const compile = (out: string, TOKEN: string) =>
+      mesosc(["compile", "secrets.mesos", "-o", out, "--format", "ansible"], {
+        folder,
+        environment: { AGENT_PASSWORD: "opensesame", TOKEN },
+      });
+    await Promise.all([compile("same", "swordfish"), compile("other", "marlin")]);
+    const steps = `cd /given; unchecked=True bash secrets-ansible/m1/.services/marathon.sh change 'c 1' >/dev/null
+export unchecked=marathon
+eval "bash same/tasks/host.sh look $(<same/m1/.services/look)" | grep -E '^(same|record|report) marathon' | head -n 3
+for each in same other; do bash $each/m1/.services/marathon.sh compare_secrets; done
+bash other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /etc/default/marathon`;
+    expect((await printedBy(steps, folder)).split("\n")).toEqual([
+      "same marathon",
+      "record marathon c 1",
+      "report marathon status working",
+      "all-equal",
+      "incomparable",
+      "report marathon status working",
+      "1",
+    ]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { needsProgram, needsRoot } from "../kit/real.ts";
 import { printedBy } from "./changed-machine.ts";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "tar"))("the files of a service", () => {
+describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("the files of a service", () => {
   test.each([
     ["that it no longer needs are removed", "roll a quorum port; roll a quorum; now", "./quorum"],
     ["stay if another service needs them", "roll a zk quorum; roll b zk; roll a quorum; now", "./quorum ./zk"],

@@ -13,6 +13,7 @@ export const joinedScripts = hostScript(ansibleFiles());
  */
 const prelude = `
 printf %s "$1" >"$root/node.sh"
+[ -z "$3" ] || cp -r "$3" "$root/given"
 mkdir -p "$root/usr/local/sbin"
 cat >"$root/usr/local/sbin/service" <<'END'
 #!/bin/sh
@@ -68,12 +69,13 @@ now() { (cd /etc/t && echo $(find . -type f | sort)); }
 END
 `;
 
-/** What these steps print. */
-export async function printedBy(steps: string): Promise<string> {
+/** What these steps print. They have a network of their own, with only loopback. `folder` is copied to /given. */
+export async function printedBy(steps: string, folder = ""): Promise<string> {
   const { stdout, stderr } = await runOverRoot(
-    `${prelude}printf '%s\\n' "$2" >>"$root/steps"\nchroot "$root" bash /steps`,
+    `${prelude}printf '%s\\n' "$2" >>"$root/steps"\nunshare --net sh -c 'ip link set lo up && exec chroot "$0" bash /steps' "$root"`,
     joinedScripts,
     steps,
+    folder,
   );
   expect(stderr).toBe("");
   return stdout.trim();

@@ -131,9 +131,10 @@ class Checkpoint:
         groups = [each for each in run.plan.groups if each.name not in pending and each.service in tagged]
         patience, found = self._patience(), {}
         for group in [group for group in groups if group.service not in run.options.names("unchecked")]:
-            for host in [host for host in group.members if host in selected]:
-                report = run.report(host, group.service)
-                if report is None or not report.is_serving:
+            reports = {host: run.report(host, group.service) for host in group.members if host in selected}
+            is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
+            for host, report in reports.items():
+                if report is None or is_split or _problem(host, Check(group.service), report):
                     found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
                 elif self.last_change is not None and report.time < self.last_change:
                     found[host, group.service] = Check(group.service, patience, is_required=True)

@@ -105,9 +105,11 @@ def hosts_are_ready(turn: Turn) -> str | None:
         report = turn.report(host)
         if report.status in ("unreachable", "busy"):
             return f"{report.describe(host)}."
-        if report.status == "refused" and turn.step.starts_service and not turn.step.is_fresh(host):
+        is_rolling = turn.step.starts_service and not turn.step.is_fresh(host) and not turn.step.is_full_restart
+        if report.status == "refused" and is_rolling:
             return (
                 f"{service} on {report.describe(host)}, so its health is unknown. "
+                f"If its certificates have expired, restart all members at once with -e mesosc_full_restart={service}. "
                 f"To restart it without health checks, add -e mesosc_unchecked={service}"
             )
     return None

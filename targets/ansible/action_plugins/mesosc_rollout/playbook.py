@@ -58,6 +58,8 @@ def perform(name: str, task: Task) -> Result:
         )
     except RolloutError as error:
         failure = error
+    except OSError as error:
+        failure = RolloutError(f"A file on the controller can't be accessed: {error}")
     if name == "report":
         return {"failed": True, "msg": str(failure).splitlines()}
     step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None

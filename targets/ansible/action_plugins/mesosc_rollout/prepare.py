@@ -30,7 +30,8 @@ def prepare(task: Task) -> Result:
     for service in services:
         _compare_secrets(task, service)
     if _records_intent(run, host.name):
-        words = [run.rollout.ownership.owner, *(word for node in run.plan.nodes.items() for word in node)]
+        nodes = [node for node in run.plan.nodes.items() if node[0] in run.rollout.reached]
+        words = [run.rollout.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
     if not services or not _shows_changes(run):
         return {}

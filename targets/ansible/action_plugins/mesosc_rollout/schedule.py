@@ -37,7 +37,7 @@ def waits_for(run: Run, index: int) -> str:
     for earlier, step in enumerate(run.rollout.steps[:index]):
         remaining = run.remaining(earlier)
         if remaining:
-            return f"--limit or --tags left out {listed(remaining)} in an earlier step. Run the playbook again without them."
+            return f"--limit or --tags left out {listed(remaining)}. Run the playbook again without them."
         if step.clients and step.hosts:
             return f"Now {step.clients}. Change them, and run this playbook again: it goes on from here."
     return ""

@@ -53,7 +53,7 @@ def summary(run: Run) -> list[str]:
     if pending:
         reason = schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
         todo = [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
-        return [f"The rollout has paused after {seconds} s.", *_completed(run), reason, *todo, *notes]
+        return [f"The rollout has paused after {seconds} s.", *_completed(run), *filter(None, [reason]), *todo, *notes]
     title = f"The rollout has finished in {seconds} s." if _completed(run) else "No changes."
     return [title, *_completed(run), *health_lines(run), *notes]
 
