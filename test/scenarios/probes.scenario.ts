@@ -31,8 +31,7 @@ scenario("the first name server is silent", { baseline: clusterFile({ nodes: nod
   const working = `nameserver ${controllerAddress}\n`;
   for (const host of run.servers) {
     await writeOnHost(host, "/etc/resolv.conf", `options timeout:2\nnameserver ${silent}\n${working}`);
-    // The lab's `timeout` wrapper extends deadlines, which would hide the delay.
-    await shell(host, "sed -i /lab.test/d /etc/hosts; mv /usr/local/bin/timeout /root/");
+    await shell(host, "sed -i /lab.test/d /etc/hosts");
   }
   const changed = clusterFile({ nodes: nodesByName, settings: harmlessSetting });
   // Both a refusal and a rolling restart are correct.

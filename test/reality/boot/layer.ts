@@ -1,7 +1,6 @@
 // The layer over this machine's root folder that makes a node of it: the compiled tree and the identity of the node.
 import { chownSync, chmodSync, copyFileSync, existsSync, lchownSync, lstatSync, mkdirSync } from "node:fs";
 import { readFileSync, readdirSync, readlinkSync, statSync, symlinkSync, writeFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { quickJava } from "../../kit/java.ts";
 import type { Owned } from "./trees.ts";
@@ -16,17 +15,6 @@ export interface LayerOptions {
   /** The text of `/etc/hosts`. */
   readonly hosts: string;
 }
-
-/**
- * A script in place of `timeout`. The playbook gives a service a second to answer, which is too little if it shares its core with
- * others. A fixed longer time would pass in full whenever a server that starts accepts a connection and never answers.
- */
-const timeoutByLoad = `#!/bin/sh
-read -r average _ _ now _ </proc/loadavg
-average=\${average%.*} now=\${now%/*} seconds=$1
-shift
-exec /usr/bin/timeout $((seconds * (2 + (average > now ? average : now) / ${availableParallelism()}))) "$@"
-`;
 
 /** Fills an empty folder, which becomes the upper layer of a node's root. */
 export function fillLayer(layer: string, { tree, files, node, machineId, hosts }: LayerOptions): void {
@@ -53,7 +41,6 @@ export function fillLayer(layer: string, { tree, files, node, machineId, hosts }
   // With this folder, the journal is persistent.
   write("/var/log/journal/.keep", "");
   write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava}"\n`);
-  write("/usr/local/bin/timeout", timeoutByLoad, 0o755);
   for (const unit of unitsOfTheMachine()) {
     const mask = join("/etc/systemd/system", unit);
     makeFolders(layer, mask);
