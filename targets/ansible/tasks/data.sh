@@ -8,15 +8,13 @@ stamp=mesosc.id
 
 # Calls a function for each part of the data: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`.
 each_part() {
-  local index below patterns
-  local -a from to parts
-  mapfile -t from < <(printf '%s\n' "$2")
-  mapfile -t to < <(printf '%s\n' "$3")
-  mapfile -t parts < <(printf '%s\n' "$data")
-  for index in "${!parts[@]}"; do
-    read -r below patterns < <(printf '%s\n' "${parts[index]}")
-    # Some machines have an empty line for a setting that isn't set, because the first directory counts then.
-    [ -z "$below" ] || "$1" "${from[index]:-${from[0]}}/$below" "${to[index]:-${to[0]}}/$below" "$patterns" || return
+  local part source target parts=$data$'\n' sources=$2$'\n' targets=$3$'\n' line_end=$'\n'
+  while [ -n "$parts" ]; do
+    part=${parts%%"$line_end"*} source=${sources%%"$line_end"*} target=${targets%%"$line_end"*}
+    parts=${parts#*"$line_end"} sources=${sources#*"$line_end"} targets=${targets#*"$line_end"}
+    # Early versions of mesosc stored an empty line for a setting that isn't set. The first directory applies then.
+    source=${source:-${2%%"$line_end"*}} target=${target:-${3%%"$line_end"*}}
+    [ -z "$part" ] || "$1" "$source/${part%% *}" "$target/${part%% *}" "${part#* }" || return
   done
 }
 
@@ -116,7 +114,6 @@ data_directories() {
 data_state() {
   local directory found status
   while IFS= read -r directory; do
-    [ -n "$directory" ] || continue
     found=$(missing_mount "$directory") && { echo "unmounted $found"; return; }
     status=$?
     [ $status = 1 ] || { echo "unknown $found"; return; }
