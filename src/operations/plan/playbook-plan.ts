@@ -146,10 +146,7 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlaybookGroup["inA
   for (const { counts, steps: all } of stepsInAdvance(group)) {
     if (hasPlan && counts !== "any" && counts !== "0 0") continue;
     const steps = hasPlan ? all.filter(({ action }) => action === "restart") : all;
-    found[counts] = steps.map((step, index) => ({
-      ...playbookStep(step, steps[index - 1]),
-      mayInstall: true,
-    }));
+    found[counts] = steps.map((step, index) => playbookStep(step, steps[index - 1]));
   }
   return found;
 }

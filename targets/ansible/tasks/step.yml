@@ -3,9 +3,10 @@
 - name: Check the other hosts # noqa: run-once[task]
   mesosc: { do: "{{ item.do }}", node: "{{ item.node }}", step: "{{ mesosc_step }}" }
   loop: "{{ query('mesosc', 'step_calls', mesosc_step) }}"
-  loop_control: { label: "{{ item.do }}" }
+  # From ansible-core 2.19, all batches show the task name of the first one, so the announcement is a label.
+  loop_control: { label: "{{ lookup('mesosc', 'step_title', mesosc_step) if item.do == 'announce' else item.do }}" }
   delegate_to: "{{ item.node }}"
   run_once: true
 
-- name: "{{ lookup('mesosc', 'step_title', mesosc_step) }}"
+- name: Pass the gate, and take the step
   mesosc: { do: act, step: "{{ mesosc_step }}" }

@@ -25,6 +25,7 @@ IN_STEPS: dict[str, Function] = {
     "await_registered": registration.await_registered,
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,
+    "announce": lambda _: {},
     "act": step_tasks.act,
 }
 BETWEEN_STEPS: dict[str, Function] = {

@@ -32,15 +32,13 @@ def step_name(run: Run, index: int) -> str:
 
 
 def title(run: Run, index: int) -> str:
-    """The name of the task `act`, which Ansible shows while the task runs."""
+    """The last line that Ansible shows before the task `act` runs."""
     if run.survey.get() is None or run.is_halted(index):
-        return "Skipped, because the rollout has stopped"
+        return "the rollout has stopped"
     batch = Batch(run, index)
     step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
-    verb = {"copy": "Copy the data of", "pause": "Stop", "rollback": "Roll back"}.get(
-        step.action, step.action.capitalize()
-    )
-    text = f"{verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}"
+    verb = {"copy": "copy the data of", "pause": "stop", "rollback": "roll back"}.get(step.action, step.action)
+    text = f"next: {verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}"
     probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
     known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
     leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")

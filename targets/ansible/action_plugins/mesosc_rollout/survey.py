@@ -137,7 +137,14 @@ class Survey:
             "observers": [host for host in new if host not in joining],
             "leaving": leaving,
         }
-        return [_with_hosts(step, group, parts, todo) for step in steps]
+        installs = any(self._may_lack_package(host, service) for host in todo)
+        return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
+
+    def _may_lack_package(self, host: str, service: str) -> bool:
+        """Drift, or a requested restart, is no reason to run the operator's install command."""
+        facts = self.facts[host]
+        is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
+        return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
 
     def _as_requested(self, step: Step, earlier: Sequence[Step]) -> Step:
         """Applies `mesosc_resync` and `mesosc_full_restart`."""

@@ -54,10 +54,12 @@ class Batch:
         if installs and not self.group.is_batched:
             calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
         calls += self._probes(with_batch=self.is_probed_together)
-        return [*calls, Call("hand_over", self.step.source)] if self.step.source else calls
+        if self.step.source:
+            calls.append(Call("hand_over", self.step.source))
+        return [*calls, Call("announce", self.turn)]
 
     def needs_installation(self, host: str) -> bool:
-        return self.step.may_install or host in self.step.resync
+        return (self.step.may_install and self.step.starts_service) or host in self.step.resync
 
     def probe(self, host: Host) -> Report:
         is_own_turn = host.name in self.hosts
