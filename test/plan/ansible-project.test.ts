@@ -102,7 +102,7 @@ test("each step of the plan is a play with the same name", () => {
   const plan = planChange(record, analysis.checked as CheckedCluster, analysis);
   const { playbook } = ansibleProject(analysis.checked as CheckedCluster, ansibleFiles(), { record, plan });
   const rollout = String(playbook.find(({ path }) => path === "rollout.yml")?.content);
-  const names = [...rollout.matchAll(/^- name: "step \d of 3: (.*)"$/gm)].map(([, name]) => name);
+  const names = [...rollout.matchAll(/^- name: "step \d of 3: (.*)"/gm)].map(([, name]) => name);
   const steps = printPlan(plan, "text").match(/(?<=^ +\d {2}).*$/gm);
   expect(names).toHaveLength(3);
   expect(names).toEqual(steps);
@@ -118,4 +118,16 @@ test("services that others need are rolled out first", () => {
     "marathon marathon",
     "my_batch marathon-my_batch",
   ]);
+});
+
+test.each([
+  ["3.8.1", "z1.example"],
+  ["3.8.2", "''"],
+])("ZooKeeper %s, listening on all addresses, requires this name not to resolve to loopback: %s", (version, name) => {
+  const text = `cluster c { os = debian12  versions { zookeeper = ${version} } }
+node z[1..3] at z[1..3].example
+ensemble main on z* { packaging = tarball }
+`;
+  const { scripts } = ansibleProject(checkedCluster(text), ansibleFiles());
+  expect(scripts("z1", () => "").get("zookeeper")?.text).toContain(`\npeer_host=${name}\n`);
 });

@@ -1,6 +1,7 @@
 // Healthy ensembles that a restarted server can't rejoin.
 import { X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { assert } from "vitest";
 import { secondsHere } from "../kit/patience.ts";
 import { assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
@@ -82,7 +83,8 @@ const peerPassword: Setup = {
 
 scenario("the SASL password between the servers changes", peerPassword, async (run) => {
   writeLoginFile(run.checkout, "second-password");
-  await assertRefuses(run, withSasl);
-  assertNoOutage(run);
-  await assertFinishes(run, withSasl, `${fullRestart} -e mesosc_unsafe=true`);
+  // Old and new servers reject each other, so the plan has to announce downtime.
+  const { output } = await run.checkout.run("mesosc plan prod.mesos");
+  assert.match(output, /restart z\[1\.\.3\] together/);
+  await assertFinishes(run, withSasl);
 });

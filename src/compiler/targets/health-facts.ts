@@ -49,12 +49,22 @@ export interface HealthFacts extends VaryingHealth {
   readonly position?: Line;
   /** Log messages that the health checks themselves cause. */
   readonly log_noise?: Line;
-  /** For an ensemble: the boolean options that turn on TLS between its servers, and that let them listen on all addresses. */
-  readonly peers?: { readonly tls?: OptionName; readonly anyAddress?: OptionName };
+  readonly peers?: PeerFacts;
   /** How a leader tells who is registered with it. */
   readonly members?: MembersFacts;
   /** Other facts for some releases, or with a setting. */
   readonly variants?: readonly HealthVariant[];
+  readonly sources?: readonly Line[];
+}
+
+/** What a restarted server of an ensemble requires to rejoin the others. */
+export interface PeerFacts {
+  /** The boolean option that turns on TLS between the servers. */
+  readonly tls?: OptionName;
+  /** The boolean option with which a server listens on all addresses, whatever its own name resolves to. */
+  readonly anyAddress?: OptionName;
+  /** The versions in which that isn't enough, because a server asks its peers to connect to the address that it has resolved. */
+  readonly sendsAddress?: Era;
   readonly sources?: readonly Line[];
 }
 

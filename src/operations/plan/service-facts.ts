@@ -1,4 +1,5 @@
 // What the scripts of the playbook know of a service: its state, its files, and how to ask it. targets/ansible/tasks reads these facts.
+import { inEra } from "../../compiler/catalog/release.ts";
 import type { Running } from "../../compiler/generate/node-drafts.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
@@ -130,13 +131,14 @@ function peerFacts(member: Member): Facts {
   const servers = options !== undefined && role.kind === "ensemble" ? role.servers : [];
   const isOn = (option: string | undefined): boolean =>
     option !== undefined && effectiveText(member, option) === "true";
+  const sendsAddress = options?.sendsAddress !== undefined && inEra(options.sendsAddress, member.release);
   const own = servers.find(({ id }) => id === member.id);
   const others = servers.flatMap(({ id, observer, host, electionPort, member: peer }) =>
     id === member.id || observer || peer === undefined ? [] : [`${peer.node.name} ${host} ${String(electionPort)}`],
   );
   return {
     peers: others.join("\n"),
-    peer_host: others.length === 0 || isOn(options?.anyAddress) ? "" : (own?.host ?? ""),
+    peer_host: others.length === 0 || (isOn(options?.anyAddress) && !sendsAddress) ? "" : (own?.host ?? ""),
     peer_tls: isOn(options?.tls) ? "yes" : "",
   };
 }

@@ -111,7 +111,7 @@ tell_own_obstacle() {
   is_loopback "$own" || return 0
   while read -r _ host _; do
     if is_loopback "$(address_of "$host")"; then continue; fi
-    tell obstacle "its host name $peer_host resolves to $own there (see /etc/hosts), so it would only listen on loopback"
+    tell obstacle "its host name $peer_host resolves to $own there (see /etc/hosts), so its peers couldn't connect to it"
     return
   done <<<"$peers"
 }
