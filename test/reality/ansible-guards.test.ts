@@ -76,6 +76,13 @@ roll a port; sed -n 2,4p /changed`;
     expect(await printedBy(steps)).toMatch(/^Its first errors:\n {2}ERROR no such option\nRolled back/);
   });
 
+  test("hides the new and the deployed secrets in those errors", async () => {
+    const steps = `secrets=me:old*; roll a quorum; touch /broken
+sed -i '/start)/s|start)|start) echo "--failover --new me:new me:newer --old me:old* {}" >>/var/log/a.log;|' /usr/local/sbin/service
+secrets=$'me:new\\nme:newer\\n{'; roll a port; sed -n 3p /changed`;
+    expect(await printedBy(steps)).toBe("--failover --new (not shown) (not shown) --old (not shown) {}");
+  });
+
   test("hides what mesosc didn't write in a diff, except numbers for its own keys", async () => {
     const steps = `with_lines=yes winning=/etc/t/extra.conf content=limit=1; roll a main
 printf '%s\\n' limit=2 limit=hunter2 pin=1234 hunter2 >>/etc/t/main; echo Environment=PASSWORD=hunter2 >/etc/t/extra.conf
@@ -104,11 +111,12 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
         environment: { AGENT_PASSWORD: "opensesame", TOKEN },
       });
     await Promise.all([compile("same", "swordfish"), compile("other", "marlin")]);
-    const steps = `cd /given; unchecked=True bash secrets-ansible/m1/.services/marathon.sh change 'c 1' >/dev/null
+    const steps = `cd /given; unchecked=True bash /given/secrets-ansible/m1/.services/marathon.sh change 'c 1' >/dev/null
 export unchecked=marathon
 eval "bash same/tasks/host.sh look $(<same/m1/.services/look)" | grep -E '^(same|record|report) marathon' | head -n 3
 for each in same other; do bash $each/m1/.services/marathon.sh compare_secrets; done
-bash other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /etc/default/marathon`;
+bash /given/other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /etc/default/marathon
+echo 'TOKEN is marlin' | bash other/m1/.services/marathon.sh hide_secrets`;
     expect((await printedBy(steps, folder)).split("\n")).toEqual([
       "same marathon",
       "record marathon c 1",
@@ -117,6 +125,7 @@ bash other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /
       "incomparable",
       "report marathon status working",
       "1",
+      "TOKEN is (not shown)",
     ]);
   });
 });

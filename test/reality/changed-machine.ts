@@ -48,7 +48,7 @@ pack() {
   {
     printf '%s\\n' "service=$service" program=mesos-master "winning='\${winning-}'" "user=\${user-root}" \\
       "directories='\${directories-}'" "data='\${data-}'" "record='{\\"release\\":\\"\${release-1.0.0}\\"}'" \\
-      "secret_digests='\${secret_digests-}'" log_noise=Processing \\
+      "secret_digests='\${secret_digests-}'" "secrets='\${secrets-}'" log_noise=Processing \\
       address=127.0.0.1 "port=\${port-}" login= release_pages=/version release_field=version '# End of the facts'
     cat /node.sh
     printf 'exit\\n# The archive\\n'

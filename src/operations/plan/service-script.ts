@@ -44,7 +44,17 @@ function scriptOf(own: Running, { cluster, record: node, running, common, digest
   const record = recordWith(digestOf);
   // Without secrets: with another key, their digests differ on all machines.
   const digest = sha256(recordWith(() => ""));
-  const facts = { ...factsOf(own, running), record, digest, secret_digests: secretDigests(service) };
+  const secrets = secretsBySetting(service);
+  const facts = {
+    ...factsOf(own, running),
+    record,
+    digest,
+    secret_digests: secretDigests(secrets),
+    secrets: joinTexts(
+      secrets.flatMap(([, own]) => own),
+      "\n",
+    ),
+  };
   const header = `#!/bin/bash\n# Rolls out ${own.service.name} on ${node.name}, for rollout.yml.`;
   const assignments = Object.entries(facts).map(([name, value]) =>
     mapText(value, (text) => `${name}=${quoteWord(text)}`),
@@ -59,18 +69,21 @@ function scriptOf(own: Running, { cluster, record: node, running, common, digest
   };
 }
 
-/** A line for each setting with secrets. These digests need no key, so the host can compare those of different checkouts. */
-function secretDigests(service: ServiceRecord | undefined): Text {
-  if (service === undefined) return "";
+type Secrets = readonly (readonly [setting: string, secrets: readonly Secret[]])[];
+
+function secretsBySetting(service: ServiceRecord | undefined): Secrets {
+  if (service === undefined) return [];
   const settings = [
     ...Object.entries(service.options),
     ...Object.entries(service.environment),
     ["jvm", service.jvm] as const,
   ];
-  const lines = settings.flatMap(([name, value]) => {
-    const secrets = secretsIn(value);
-    return secrets.length === 0 ? [] : [mapText(joinTexts(secrets, "\0"), (text) => `${name} ${sha256(text)}`)];
-  });
+  return settings.map(([name, value]) => [name, secretsIn(value)] as const).filter(([, own]) => own.length > 0);
+}
+
+/** A line for each setting with secrets. These digests need no key, so the host can compare those of different checkouts. */
+function secretDigests(secrets: Secrets): Text {
+  const lines = secrets.map(([name, own]) => mapText(joinTexts(own, "\0"), (text) => `${name} ${sha256(text)}`));
   return joinTexts(lines, "\n");
 }
 

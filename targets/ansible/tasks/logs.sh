@@ -25,10 +25,32 @@ log_since() {
   done <<<"$1"
 }
 
+# Some programs log their command line. $secrets has those of the new files; the service has also run with the deployed ones.
+hide_secrets() {
+  secrets=${secrets-}$'\n'$(secrets='' as_deployed print_secrets) awk '
+    BEGIN { count = split(ENVIRON["secrets"], secrets, "\n") }
+    {
+      # The longest comes first, because it may contain another one. Very short lines are punctuation in files with secrets.
+      do {
+        found = ""
+        for (i = 1; i <= count; i++) if (length(secrets[i]) > length(found) && index($0, secrets[i])) found = secrets[i]
+        at = length(found) > 2 ? index($0, found) : 0
+        if (at) $0 = substr($0, 1, at - 1) "\001" substr($0, at + length(found))
+      } while (at)
+      gsub("\001", "(not shown)")
+      print
+    }'
+}
+
+print_secrets() {
+  printf %s "$secrets"
+}
+
 # The first errors since a position, or else the last messages. The first error is usually the cause of the others.
 first_errors() {
   local messages
-  messages=$(log_since "$1" | grep -vE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' | cut -c 1-300)
+  messages=$(log_since "$1" | grep -vE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' |
+    hide_secrets | cut -c 1-300)
   grep -iE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' -B 1 --no-group-separator <<<"$messages" ||
     tail -n 8 <<<"$messages"
 }
