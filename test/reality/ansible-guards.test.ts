@@ -76,6 +76,26 @@ roll a port; sed -n 2,4p /changed`;
     expect(await printedBy(steps)).toMatch(/^Its first errors:\n {2}ERROR no such option\nRolled back/);
   });
 
+  test("asks the SysV script and reads its log if a systemd unit only starts that script", async () => {
+    const steps = `mkdir -p /run/systemd/system /etc/init.d; pack a port
+printf '#!/bin/sh\\necho ActiveState=active; echo MainPID=0\\n' >/usr/local/sbin/systemctl
+printf '#!/bin/sh\\n. /answer\\n    supervise\\n' >/etc/init.d/a; chmod +x /usr/local/sbin/systemctl /etc/init.d/a
+for answer in 'echo "(process 7)"; exit 0' 'echo starts it again; exit 1' 'exit 3'; do
+  echo "$answer" >/answer; bash /programs/a.sh process
+done
+echo 'ERROR in the file' >/var/log/a.log; bash /programs/a.sh first_errors $'0\\n0'`;
+    expect(await printedBy(steps)).toBe("running 7\nrestarting\nstopped\nERROR in the file");
+  });
+
+  test.each([124, 127])(
+    "doesn't take a SysV status command that exits with %i for a stopped service",
+    async (status) => {
+      const steps = `roll a port; sed -i '2i exit ${String(status)}' /usr/local/sbin/service
+bash /programs/a.sh probe a | grep status`;
+      expect(await printedBy(steps)).toBe("report a status unknown");
+    },
+  );
+
   test("hides the new and the deployed secrets in those errors", async () => {
     const steps = `secrets=me:old*; roll a quorum; touch /broken
 sed -i '/start)/s|start)|start) echo "--failover --new me:new me:newer --old me:old* {}" >>/var/log/a.log;|' /usr/local/sbin/service

@@ -1,5 +1,8 @@
 # Starts and stops a service with systemd, upstart or SysV scripts.
 
+# `su` keeps the PATH of an ordinary user.
+PATH=$PATH:/usr/sbin:/sbin
+
 has_systemd() {
   [ -d /run/systemd/system ]
 }
@@ -18,6 +21,7 @@ process() {
     case $status in
       *ActiveState=inactive* | *ActiveState=failed*) echo stopped ;;
       *ActiveState=activating*) if [ -z "$pid" ]; then echo restarting; else echo "running $pid"; fi ;;
+      *ActiveState=active*) if [ -z "$pid" ] && has_own_script; then process_of_script "/etc/init.d/$service"; else echo "running $pid"; fi ;;
       *ActiveState=*) echo "running $pid" ;;
       *) echo unknown ;;
     esac
@@ -30,12 +34,31 @@ process() {
       *stop/waiting*) echo stopped ;;
       *) echo unknown ;;
     esac
-  elif status=$(service "$service" status 2>&1); then
-    [[ ! $status =~ \(process\ ([0-9]+)\) ]] || pid=${BASH_REMATCH[1]}
-    echo "running $pid"
-  elif [[ $status == *"starts it again"* ]]; then echo restarting
-  else echo stopped
+  else
+    process_of_script service "$service"
   fi
+}
+
+# With `init = sysv`, the unit only starts the script, and stays active when the daemon exits.
+has_own_script() {
+  grep -qs '^ *supervise$' "/etc/init.d/$service"
+}
+
+# The same as `process`, from the command that runs a SysV script.
+process_of_script() {
+  local status pid=""
+  # Without these variables, the distributions' init functions pass the command on to systemd.
+  status=$(SYSTEMCTL_SKIP_REDIRECT=1 _SYSTEMCTL_SKIP_REDIRECT=1 timeout 20 "$@" status 2>&1)
+  case $?:$status in
+    0:*)
+      [[ ! $status =~ \(process\ ([0-9]+)\) ]] || pid=${BASH_REMATCH[1]}
+      echo "running $pid"
+      ;;
+    *"starts it again"*) echo restarting ;;
+    # The command has timed out, or couldn't be run.
+    12[4-7]:*) echo unknown ;;
+    *) echo stopped ;;
+  esac
 }
 
 is_running() {

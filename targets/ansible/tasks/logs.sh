@@ -4,16 +4,20 @@ log_files() {
   echo "/var/log/upstart/$service.log" "/var/log/$service.log"
 }
 
+has_journal() {
+  has_systemd && ! has_own_script
+}
+
 # Prints where the log ends now, for `log_since`.
 log_position() {
   local log
-  if has_systemd; then journalctl --no-pager --quiet --lines=1 --show-cursor 2>/dev/null | sed -n 's/^-- cursor: //p'; return; fi
+  if has_journal; then journalctl --no-pager --quiet --lines=1 --show-cursor 2>/dev/null | sed -n 's/^-- cursor: //p'; return; fi
   for log in $(log_files); do stat -c %s "$log" 2>/dev/null || echo 0; done
 }
 
 log_since() {
   local log size
-  if has_systemd; then
+  if has_journal; then
     # The journal can lag behind a process that has just exited.
     sleep 0.5
     journalctl --no-pager --quiet --output=cat --unit="$service" "${1:+--after-cursor=}${1:---lines=200}"
