@@ -106,6 +106,7 @@ def _stream(command: Command, script: bytes) -> bytes:
     """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
 
     The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
+    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
     A script that was cut off by a lost connection must not run.
     """
     variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
@@ -114,7 +115,7 @@ def _stream(command: Command, script: bytes) -> bytes:
   file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
   trap 'rm -f "$file"' EXIT
   head -c {len(script)} >"$file" && [ "$(stat -c %s "$file")" = {len(script)} ] || exit
-  {variables} bash "$file" {join(command.words)}
+  TMPDIR=${{file%/*}} {variables} bash "$file" {join(command.words)}
   exit
 }}
 """
