@@ -42,6 +42,12 @@ now; cat /said 2>/dev/null`;
     expect(lines).toEqual([...Array.from({ length: 6 }, () => expect.stringContaining(message)), "./quorum"]);
   });
 
+  test("flushes new and removed files to the disk before it reports success", async () => {
+    const steps = `roll a quorum; echo 'echo $(ls /etc/t) >/flushed' >>/usr/local/sbin/sync
+roll a port; cat /flushed; bash /node.sh stop 'c 1' a; echo "[$(cat /flushed)]"`;
+    expect(await printedBy(steps)).toBe("port\n[]");
+  });
+
   test("undoes a successful change, with its data move and its records", async () => {
     const steps = `data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; cp /programs/a.tar /first
 directories=/srv/b; roll a port; grep -c revertible /reply; bash /programs/a.sh revert | grep -v ^report

@@ -195,6 +195,8 @@ finish() {
   else
     echo "$service is healthy with its new files, but $records could not be updated. The next run restarts it once more."
   fi
+  # Later steps rely on these files, so a power cut must not bring back the previous ones.
+  sync
   tell_process "$reached"
   tell_identity
   tell_host

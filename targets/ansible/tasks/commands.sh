@@ -142,6 +142,8 @@ end_service() {
   fi
   # The package may have a service of this name, which would start at boot.
   if has_systemd && systemctl daemon-reload && systemctl cat "$service" >/dev/null 2>&1; then systemctl --quiet mask "$service"; fi
+  # After a power cut, a removed voter must not start again.
+  sync
   # The program comes last: as long as it is there, the next run has something to do.
   find . -maxdepth 1 -name "$service.*" ! -name "$service.program" ! -name "$service.owner" -exec rm -rf {} + && : >"$service.ended" &&
     rm -f "$service.program" "$service.owner"
