@@ -48,6 +48,13 @@ roll a port; cat /flushed; bash /node.sh stop 'c 1' a; echo "[$(cat /flushed)]"`
     expect(await printedBy(steps)).toBe("port\n[]");
   });
 
+  test("doesn't resync a member that runs and doesn't answer", async () => {
+    const steps = `data='log *'; directories=/srv/a; port=8098; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x
+echo request=/health >>/var/lib/mesosc/a.facts; export fresh=True resync=True
+roll a quorum; echo $?; ls /srv/a/log; service a stop; roll a quorum; echo $?; ls /srv/a/log`;
+    expect(await printedBy(steps)).toBe("2\nx\n0");
+  });
+
   test("undoes a successful change, with its data move and its records", async () => {
     const steps = `data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; cp /programs/a.tar /first
 directories=/srv/b; roll a port; grep -c revertible /reply; bash /programs/a.sh revert | grep -v ^report

@@ -59,12 +59,22 @@ read_beginning() {
 
 # A new member loses its data. An interrupted run has already found out that this one has none to lose.
 refuse() {
-  if [ "${fresh-}" != True ] || [ "${resync-}" = True ] || [ -z "$data" ]; then return; fi
+  if [ "${fresh-}" != True ] || [ -z "$data" ]; then return; fi
+  if [ "${resync-}" = True ]; then refuse_resync; return; fi
   if [ -e "$work/former.tar" ] && [ "$joined" = True ]; then return; fi
   if [[ $(process) =~ ^(stopped|restarting)$ ]] || as_deployed is_empty; then return; fi
   echo "$service already runs here, and would lose its data as a new member of this cluster. It was not changed here."
   echo "To keep the data, import this service into the cluster file first: \`mesosc import\` does that."
   echo "If you don't need the data, stop $service on this host, and run this playbook again."
+  [ -e "$work/former.tar" ] || rm -rf "$work"
+  exit 2
+}
+
+# A member that doesn't answer may be healthy, and may have writes that only one other member has.
+refuse_resync() {
+  case $(as_deployed state) in new | stopped | paused | restarting | starting | sole) return ;; esac
+  echo "$service is running here and may be healthy, so its data was not discarded. Nothing was changed here."
+  echo "To resync it, stop $service on this host, and run this playbook again. Otherwise, remove this host from mesosc_resync."
   [ -e "$work/former.tar" ] || rm -rf "$work"
   exit 2
 }

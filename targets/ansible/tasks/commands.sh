@@ -28,7 +28,7 @@
 #   tries=300          the seconds that a service has to become healthy
 #   expects=runs       it is enough that the service stays up, because it can't be healthy before the next step
 #   fresh=True         it joins as a new member, without the data that is here
-#   resync=True        the operator has asked for that, so it may be running
+#   resync=True        the operator has asked for that, so it may be running if it is known not to serve the cluster
 #   identifies=True    it is only healthy when it has an ID
 #   data_id=…          the ID to store with its data
 #
