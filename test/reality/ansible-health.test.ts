@@ -99,6 +99,15 @@ describe.skipIf(!needsProgram("openssl", "timeout"))("a service", () => {
     expect(await stateOf("mesos-master", tls("/nowhere.pem"))).toBe("refused");
   });
 
+  test("decrypts its key with the password in a file", async () => {
+    const [key, cert] = [readFileSync(files.key), readFileSync(files.cert)];
+    await serve(createHttps({ key, cert, ca: cert, requestCert: true, rejectUnauthorized: true }, pages(leads)), 5050);
+    const script = `cd "$1"; echo s3cret >password; openssl pkey -in key.pem -aes128 -passout file:password | cat - cert.pem >store.pem
+. "$2"; address=${address} port=5050 tls=yes key_store=store.pem password_file=password; ask /metrics/snapshot | head -n 1`;
+    const health = join(import.meta.dirname, "../../targets/ansible/tasks/health.sh");
+    expect((await runAside("bash", ["-c", script, "bash", folder, health])).stdout).toBe("HTTP/1.1 200 OK\n");
+  });
+
   test("can have HTTPS alone", async () => {
     const tls = { key: readFileSync(files.key), cert: readFileSync(files.cert) };
     await serve(createHttps(tls, pages({ "/ping": "pong" })), 8443);

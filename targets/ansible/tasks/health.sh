@@ -125,6 +125,7 @@ exchange() {
   else
     local host=$address
     case $host in *:*) host="[$host]" ;; esac
+    [ -z "${password_file-}" ] || password=$(cat "$password_file")
     # The options are words of their own.
     # shellcheck disable=SC2046
     timeout "$probe_seconds" openssl s_client -quiet -connect "$host:$port" $(client_certificate)
@@ -135,7 +136,6 @@ exchange() {
 client_certificate() {
   local pem=$key_store
   if [ ! -r "$pem" ] || [ ! -r "${certificate:-$pem}" ]; then return; fi
-  [ -z "${password_file-}" ] || password=$(cat "$password_file")
   if ! grep -q -e '-----BEGIN' "$pem"; then
     pem=$scratch/client.pem
     [ -s "$pem" ] || pem_of "$key_store" >"$pem" || pem_of <(pkcs12_of "$key_store") >"$pem"
