@@ -69,6 +69,8 @@ def _add_facts(state: State, run: Run, facts: Mapping[str, Facts], ownership: Ow
         for record in records.values():
             if record is not None:
                 _put(state, run, host, record)
+        for service in [service for service, files in found.files.items() if files == "new"]:
+            _mark_files_missing(state, run.plan.address(host), service)
 
 
 def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
@@ -126,6 +128,12 @@ def _mark_ended(state: State, address: str, services: set[str]) -> None:
     for record in [record for service in services for record in state.find(address, service)]:
         if "ended" not in record.fields:
             state.put(record.with_fields(ended=_today()))
+
+
+def _mark_files_missing(state: State, address: str, service: str) -> None:
+    """The host was reinstalled. An imported service has no digest of its files, so its restart is planned anyway."""
+    for record in [record for record in state.find(address, service) if "files" in record.service]:
+        state.put(record.with_drift())
 
 
 def _today() -> str:
