@@ -67,6 +67,8 @@ def _completed(run: Run) -> list[str]:
             lines.append(
                 f"{PAST[step.action]} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}."
             )
+        if resynced := [host for host in step.resync if host in done]:
+            lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
     return lines
 
 
