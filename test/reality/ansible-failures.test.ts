@@ -119,7 +119,7 @@ echo $?; grep -c "${reason}" /changed; tail -n 1 /changed; rm ${place}/fill; now
 
   test("that meets a read-only file system leaves the service as it was, and so does its end", async () => {
     const steps = `roll a quorum; mount --bind /etc/t /etc/t; mount -o remount,ro,bind /etc/t; roll a quorum port; echo $?
-bash /node.sh stop 'c 1' a | head -n 1; now; ls /running-a; umount /etc/t; roll a quorum port; echo $?; now`;
+bash /node.sh stop 'c 1' a | sed -n 1,1p; now; ls /running-a; umount /etc/t; roll a quorum port; echo $?; now`;
     expect(await printedBy(steps)).toBe(`4
 a is still on this host, because its files could not be removed:
 ./quorum
