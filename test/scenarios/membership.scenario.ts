@@ -25,14 +25,18 @@ scenario("the first rollout has observers", { hosts: 5, servers: 5, baseline: fa
   await run.workload.writes(5);
 });
 
-for (const [name, before, after] of [
-  ["two observers are promoted", ["z4", "z5"], []],
-  ["an observer and a voter swap roles", ["z4", "z5"], ["z3", "z5"]],
-  ["two voters are demoted", [], ["z4", "z5"]],
+// If too few voters stay for a rolling restart, the plan announces downtime, as it does when voters leave.
+for (const [name, before, after, hasDowntime] of [
+  ["two observers are promoted", ["z4", "z5"], [], false],
+  ["an observer and a voter swap roles", ["z4", "z5"], ["z3", "z5"], true],
+  ["two voters are demoted", [], ["z4", "z5"], true],
 ] as const) {
   scenario(name, { hosts: 5, servers: 5, baseline: fiveServers(before) }, async (run) => {
+    run.checkout.write("prod.mesos", fiveServers(after));
+    const { output } = await run.checkout.run("mesosc plan prod.mesos");
+    assert.equal(output.includes("clients wait"), hasDowntime, output);
     await rollOutObservers(run, after);
-    assertNoOutage(run);
+    if (!hasDowntime) assertNoOutage(run);
   });
 }
 

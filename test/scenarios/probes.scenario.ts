@@ -37,9 +37,6 @@ scenario("the first name server is silent", { baseline: clusterFile({ nodes: nod
   // Both a refusal and a rolling restart are correct.
   await run.checkout.rollOut(changed);
   assertNoOutage(run);
-  for (const host of run.servers) {
-    await writeOnHost(host, "/etc/resolv.conf", working);
-    await shell(host, "mv /root/timeout /usr/local/bin/");
-  }
+  for (const host of run.servers) await writeOnHost(host, "/etc/resolv.conf", working);
   await assertFinishes(run, changed);
 });

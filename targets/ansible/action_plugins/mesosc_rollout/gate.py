@@ -214,8 +214,13 @@ def quorum_remains(turn: Turn) -> str | None:
         )
         if step.changes_membership or step.action != "restart" or turn.healthy(group.members):
             return problem
+        if any(turn.report(each).is_serving is None for each in others):
+            return (
+                f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
+                f"If you are sure that {step.service} is down, -e mesosc_full_restart={step.service} restarts all members at once."
+            )
         return (
-            f"{problem} If {step.service} is down, a rolling restart can't help. "
+            f"{problem} With no healthy member, a rolling restart can't help. "
             f"To restart all members at once, add -e mesosc_full_restart={step.service}"
         )
     return None
