@@ -178,8 +178,6 @@ def evaluate(task: Task) -> Result:
 
 
 def _problem(host: str, expected: Check, report: Report) -> str | None:
-    if report.intruder:
-        return f"on {host}, {report.intruder}, which is not part of the service"
     if report.data == "unmounted":
         return f"{host} doesn't have {report.data_detail} mounted"
     if report.data == "lost":

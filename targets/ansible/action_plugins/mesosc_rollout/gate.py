@@ -290,6 +290,8 @@ RULES: list[Callable[[Turn], str | None]] = [
 
 def relapse(host: str, then: Report | None, now: Report) -> str | None:
     """Why a service that was healthy after its restart doesn't count as healthy now."""
+    if now.intruder:
+        return f"on {host}, {now.intruder}, which is not part of the service"
     if not now.is_serving:
         return now.describe(host)
     if then is not None and then.pid and now.pid and then.pid != now.pid:
