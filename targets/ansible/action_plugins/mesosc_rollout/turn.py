@@ -117,7 +117,9 @@ class Batch:
         return ELECTION_SECONDS if host in self.previous or (is_needed and self._was_healthy(host)) else 0
 
     def _missing(self) -> list[str]:
-        steps = self.run.rollout.steps[: self.index + 1] if self.index != ROLLBACK else ()
+        # A membership change that can't be finished doesn't begin.
+        end = None if self.step.changes_membership else self.index + 1
+        steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
         changes = [each for each in steps if each.group == self.step.group and each.changes_membership]
         unreached = {host for each in changes if each.action != "stop" for host in each.unreachable}
         return sorted(unreached)
