@@ -89,7 +89,7 @@ def _survey(run: Run) -> Rollout:
     deployed.save_facts(run, found)
     found = replace(found, departed=tuple(_departed(run, found)))
     steps = Survey(run.project, facts, found, run.options).steps()
-    _require_leavers_down(run, steps)
+    _require_leavers_down(run, steps, _unrecorded_leavers(run, facts, found))
     blockers = _blockers(run, facts, steps)
     if blockers and not run.is_check_mode:
         raise RolloutError(blockers)
@@ -143,9 +143,21 @@ def _host_problems(facts: Mapping[str, Facts]) -> list[str]:
     return [*locks, *(each.problem for each in facts.values() if each.problem)]
 
 
-def _require_leavers_down(run: Run, steps: Sequence[Step]) -> None:
+def _unrecorded_leavers(run: Run, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
+    """The departed hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
+    recorded = {record.address for record in state_file.read(state_file.path_for(run.project.directory))}
+    return [address for address in found.departed if address not in facts and address not in recorded]
+
+
+def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
     """A voter that still runs with the old members can form a second quorum with those that haven't changed yet."""
     confirmed = (*run.options.names("down"), *run.options.names("gone"))
+    unknown = [host for host in unrecorded if host not in confirmed]
+    if unknown and any(step.hosts and run.plan.group(step.group).voters for step in steps):
+        raise RolloutError(
+            f"{listed(unknown)} has left the cluster, can't be reached, and is not in the state file, so it is unknown whether "
+            f"it is still voting. If it is powered off or disconnected, add -e mesosc_down={','.join(unknown)}"
+        )
     for index, step in enumerate(steps):
         follows = any(each.group == step.group and each.hosts for each in steps[index:])
         hosts = [host for host in step.unreachable if host not in confirmed]
