@@ -183,6 +183,13 @@ def members_share_one_history(turn: Turn) -> str | None:
     if len(leaders) > 1 and turn.step.needs_count > 0:
         return f"{service} has leaders on {listed(leaders)}, each with its own data. {advice}"
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
+    for host in turn.hosts if positions and turn.step.starts_service else ():
+        report = turn.report(host)
+        if report.status == "unknown" and report.data == "present" and not report.data_id and turn.holds_history(host):
+            return (
+                f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
+                "Run the playbook again. If it is this cluster's data and the service hangs, stop the service first."
+            )
     for (one, earlier), (other, later) in combinations(positions, 2):
         if later < earlier:
             return (
