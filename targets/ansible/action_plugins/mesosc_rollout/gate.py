@@ -148,7 +148,7 @@ def no_empty_majority(turn: Turn) -> str | None:
     step, group = turn.step, turn.group
     for host in [host for host in turn.hosts if host in step.resync]:
         if len(turn.healthy(group.voters, without=host)) < group.quorum:
-            others = [each for each in group.voters if each != host]
+            others = [each for each in group.voters if each != host and each not in turn.joining]
             return (
                 f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters. "
                 f"{turn.describe(others) or 'It has no peers'}."
@@ -220,7 +220,7 @@ def quorum_remains(turn: Turn) -> str | None:
             f"but {turn.describe(others)}."
         )
         if step.changes_membership or step.action != "restart" or turn.healthy(group.members):
-            return problem
+            return " ".join([problem, *_advice_for_lost_data(turn, others)])
         if any(turn.report(each).is_serving is None for each in others):
             return (
                 f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
@@ -312,6 +312,18 @@ def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
 
 def _relapsed(turn: Turn) -> list[str]:
     return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
+
+
+def _advice_for_lost_data(turn: Turn, hosts: Sequence[str]) -> list[str]:
+    """A resync is a restart with the final files, which can't come before the steps of a membership change."""
+    lost = [host for host in hosts if turn.report(host).data in ("lost", "none") and host not in turn.joining]
+    if not lost:
+        return []
+    if turn.step.changes_membership:
+        return [
+            f"{listed(lost)} has no data. Restore it, or remove the node from the cluster file, and add it again later."
+        ]
+    return [f"{listed(lost)} has no data. Restore it, or add -e mesosc_resync={','.join(lost)}"]
 
 
 def _is_expendable(turn: Turn, host: str) -> bool:
