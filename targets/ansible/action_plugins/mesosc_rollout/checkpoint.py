@@ -144,6 +144,8 @@ class Checkpoint:
 def check(task: Task) -> Result:
     checkpoint, host = Checkpoint(task.run, task.step), task.host
     own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
+    for each in [each for each in own if each.after_change]:
+        registration.await_leader(task, each.service, each.patience)
     checkpoint.results.put(
         {each.service: host.probe(each.service, each.patience, each.stable) for each in own}, host.name
     )

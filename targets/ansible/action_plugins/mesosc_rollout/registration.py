@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from . import schedule
-from .errors import RolloutError
+from .errors import RolloutError, UnreachableError
 from .notes import Table
 from .plan import Step
 from .report import words_after
@@ -42,6 +44,13 @@ def read_clock(task: Task) -> Result:
         )
     _clock(task.run).put(time)
     return {}
+
+
+def await_leader(task: Task, service: str, seconds: float) -> None:
+    """A standby master is healthy whether or not it could lead. The probe that follows finds a leader that has exited."""
+    if service == _masters(task.run) and service not in task.run.options.names("unchecked"):
+        with suppress(UnreachableError):
+            task.host.call(service, "clock", wait=seconds, variables={"tries": str(round(seconds))})
 
 
 def await_registered(task: Task, index: int | None = None) -> Result:
