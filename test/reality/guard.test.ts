@@ -65,6 +65,15 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
     ]);
   });
 
+  test("a service that a rollout has paused doesn't start until the printed command is run", async () => {
+    const commands = `start; touch /var/lib/mesosc/zookeeper.paused; start; $(grep -o 'rm [^ ]*' /run/message); start`;
+    expect(await lines(together, commands)).toEqual([
+      "started",
+      "zookeeper: a rollout has stopped it until it gets its new files.",
+      "started",
+    ]);
+  });
+
   test("existing data is adopted, and its stamp is kept", async () => {
     const commands = `mkdir /srv/data/version-2; write /srv/data; echo abc >/srv/data/version-2/mesosc.id
       start; cat ${marker} /srv/data/version-2/mesosc.id`;

@@ -25,6 +25,8 @@ change() {
   problem=$(settle_switch 2>&1) || give_up $?
   former=$(as_deployed print_directories) now=$(data_directories)
   problem=$(save 2>&1 && put_in_place 2>&1) || give_up $?
+  # The start guard keeps a paused service from starting with its previous files.
+  rm -f "$service.paused"
   stop_others
   if start_anew && await "$([ "${fresh-}" = True ] || echo "$who")" && has_release; then finish; else go_back; fi
 }
@@ -222,7 +224,7 @@ keep_records() {
 
 commit_records() {
   store "$service.facts" cat "$work/facts" && mv -f "$work/owner" "$service.owner" && mv -f "$work/program" "$service.program" &&
-    mv -f "$work/new.files" "$service.files" && rm -f "$service.paused" "$service.ended" && mv -f "new/$service.tar" "$service.tar"
+    mv -f "$work/new.files" "$service.files" && rm -f "$service.ended" && mv -f "new/$service.tar" "$service.tar"
 }
 
 keep_replaced() {

@@ -31,6 +31,7 @@ revert() {
 roll_back() {
   local other result=0
   stop_now
+  [ "$before" != paused ] || : >"$service.paused"
   if ! problem=$(take_back 2>&1); then
     restart
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
