@@ -55,6 +55,8 @@ class Turn:
     """The unreachable members that this membership change requires."""
     excluded: Sequence[str]
     """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
+    simultaneous: int
+    """How many hosts have to start together to end that downtime."""
     forks: int
     timeout: int
     now: float
@@ -238,11 +240,11 @@ def downtime_will_end(turn: Turn) -> str | None:
     step, group = turn.step, turn.group
     if turn.excluded:
         return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without --limit."
-    if step.wait != "together" or not group.voters:
-        return None
-    required = min(group.quorum, len(turn.batch))
+    required = min(group.quorum, turn.simultaneous)
     if turn.forks < required:
         return f"{required} members of {step.service} have to start at the same time. Add --forks {required}"
+    if step.wait != "together" or not group.voters:
+        return None
     unreachable = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
     if len(group.voters) - len(unreachable) < group.quorum:
         return f"{step.service} would have no quorum after this step: {turn.describe(unreachable)}."

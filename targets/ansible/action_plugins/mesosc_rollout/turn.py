@@ -7,6 +7,7 @@ from functools import cached_property
 from . import registration, schedule
 from .gate import Turn
 from .host import Host
+from .plan import Step
 from .report import Report
 from .run import ROLLBACK, Probe, Run
 from .task import Call, Result, Task
@@ -86,6 +87,7 @@ class Batch:
             joining=self.joining,
             missing=self._missing(),
             excluded=self._excluded(),
+            simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             forks=forks if isinstance(forks, int) else 1,
             timeout=run.options.timeout,
             now=run.controller.now(),
@@ -124,15 +126,16 @@ class Batch:
         unreached = {host for each in changes if each.action != "stop" for host in each.unreachable}
         return sorted(unreached)
 
-    def _excluded(self) -> list[str]:
-        if self.step.wait == "each" and self.step.action not in ("copy", "pause"):
+    def _downtime(self) -> list[Step]:
+        """The steps from this one until the group is healthy again; none if this one has no downtime."""
+        if self.step.wait == "each" and self.step.ends_healthy:
             return []
         own = [each for each in self.run.rollout.steps[self.index :] if each.group == self.step.group and each.hosts]
-        hosts: list[str] = []
-        for step in own:
-            hosts += step.hosts
-            if step.ends_healthy:
-                break
+        last = next((number for number, step in enumerate(own) if step.ends_healthy), len(own))
+        return own[: last + 1]
+
+    def _excluded(self) -> list[str]:
+        hosts = [host for step in self._downtime() for host in step.hosts]
         selected = {*self.run.rollout.selected, *self.run.names("ansible_play_hosts_all")}
         return [host for host in dict.fromkeys(hosts) if host not in selected]
 
