@@ -261,9 +261,11 @@ def host_can_rejoin(turn: Turn) -> str | None:
             return (
                 f"{step.service} on {host} couldn't rejoin after a restart: {report.obstacle}. Correct that. {override}"
             )
-        if step.wait != "each" or report.is_serving is False:
-            continue
-        for peer in [peer for peer in turn.healthy(turn.group.voters) if peer in report.peer_obstacles]:
+        peers = turn.healthy(turn.group.voters, without=host)
+        blocked = [peer for peer in peers if peer in report.peer_obstacles]
+        # A member that is down has nothing to lose, unless it is certain to fail.
+        if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
+            peer = blocked[0]
             return (
                 f"{step.service} on {host} couldn't rejoin {peer} after a restart: {report.peer_obstacles[peer]}. "
                 f"If this rollout corrects that, restart all members at once with -e mesosc_full_restart={step.service}"
