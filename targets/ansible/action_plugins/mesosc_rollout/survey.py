@@ -127,7 +127,9 @@ class Survey:
             )
         steps = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
         watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
-        if steps is None or any(watched[host].intersection(self.progress[host, service].changes) for host in todo):
+        changes = {host: self.progress[host, service].changes for host in todo}
+        is_watched = any(watched[host].intersection(changes[host]) for host in todo)
+        if steps is None or is_watched or (group.voters and any(changes.values()) and self._has_vacated_hosts()):
             raise RolloutError(f"The steps for {service} depend on the deployed state. {COMPILE_AGAIN}")
         parts = {
             "staying": [host for host in group.members if host not in new],
@@ -145,6 +147,11 @@ class Survey:
         facts = self.facts[host]
         is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
         return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
+
+    def _has_vacated_hosts(self) -> bool:
+        """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""
+        occupied = {host for host, _ in self.ownership.own}
+        return any(host in self.facts and host not in occupied for host in self.ownership.departed)
 
     def _as_requested(self, step: Step, earlier: Sequence[Step]) -> Step:
         """Applies `mesosc_resync` and `mesosc_full_restart`."""
