@@ -9,6 +9,11 @@ export function formerAddress({ former }: PlannedChange): ServerAddress | undefi
   return isAddress(value) ? value : undefined;
 }
 
+/** How many voters the server listed before the change. */
+export function formerVoterCount({ former }: PlannedChange): number {
+  return Object.values(former?.options ?? {}).filter((value) => isAddress(value) && !isObserverLine(value)).length;
+}
+
 export function wasObserver(change: PlannedChange): boolean {
   return isObserverLine(formerAddress(change));
 }

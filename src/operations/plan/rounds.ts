@@ -5,7 +5,7 @@ import { readOptionOrVariable } from "../../compiler/record/setting-name.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import { finalValue, hasReached, isFinal } from "./round-settings.ts";
-import { voterRounds } from "./voter-rounds.ts";
+import { quorumOption, voterRounds } from "./voter-rounds.ts";
 import type { FinalSettings, Round } from "./round.ts";
 
 /** The detours and the change of the voters share their rounds. `changes` are those of one group, and `voters` vote after them. */
@@ -33,8 +33,7 @@ function atOrLast<Item>(items: readonly Item[], index: number): Item | undefined
 
 /** The number of voters that have to agree, if the program doesn't count them itself. */
 function quorumSetting([first]: readonly PlannedChange[], voters: readonly string[] | undefined): Round["settings"] {
-  const derived = first?.target.derived ?? {};
-  const option = Object.keys(derived).find((name) => derived[name] === "quorum");
+  const option = first && quorumOption(first);
   if (option === undefined || voters === undefined) return {};
   return { [option]: String(majority(voters.length)) };
 }

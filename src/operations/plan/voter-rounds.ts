@@ -2,9 +2,10 @@
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { majority } from "../../compiler/model/majority.ts";
 import type { RoleKind } from "../../compiler/catalog/role-kind.ts";
+import { printRecordValue } from "../../compiler/record/value.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { groupOfMember } from "./groups.ts";
-import { alreadyDemoted, isDemoted, isPromoted, wasObserver } from "./observers.ts";
+import { alreadyDemoted, formerVoterCount, isDemoted, isPromoted, wasObserver } from "./observers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
 
 /** Node names. A promoted observer joins the voters, and a demoted voter leaves them. */
@@ -35,6 +36,30 @@ export function voterChange(changes: readonly PlannedChange[], voters: readonly 
   const joining = nodesOf(changes.filter(joins));
   const leaving = [...nodesOf(changes.filter(leaves)), ...alreadyDemoted(changes)];
   return { staying: voters.filter((node) => !joining.includes(node)), joining, leaving };
+}
+
+/**
+ * Whether the deployed settings require the votes of all voters that stay. After an interrupted membership change, they count
+ * voters that were already removed, or never started.
+ */
+export function hasNoSpareVote(changes: readonly PlannedChange[], voters: readonly string[]): boolean {
+  const { staying, leaving } = voterChange(changes, voters);
+  const existing = majority(staying.length + leaving.length);
+  return changes.some((change) => {
+    const quorum = staying.includes(change.node) ? deployedQuorum(change) : 0;
+    return quorum > existing && quorum >= staying.length;
+  });
+}
+
+function deployedQuorum(change: PlannedChange): number {
+  const option = quorumOption(change);
+  if (option === undefined) return majority(formerVoterCount(change));
+  return Number(printRecordValue(change.former?.options[option] ?? "0"));
+}
+
+/** The option with the number of voters that have to agree, if the program doesn't count them itself. */
+export function quorumOption({ target: { derived } }: PlannedChange): string | undefined {
+  return Object.keys(derived).find((name) => derived[name] === "quorum");
 }
 
 /** Whether a single service of this group gives its state to all new ones at once. */

@@ -1,0 +1,23 @@
+// Each step of a membership change counts the votes that the running servers require, also after an interruption.
+import { expect, test } from "vitest";
+import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
+import { recordOf } from "../../src/compiler/record/record-of.ts";
+import { planChange } from "../../src/operations/plan/plan.ts";
+import { analysisOf } from "../kit/analyse.ts";
+import { planBetween } from "../kit/plan.ts";
+
+const servers = (count: number): string =>
+  `cluster c { os = debian12 }\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z*\n`;
+const masters = (count: number): string =>
+  `cluster c { }\nnode y at 10.0.1.1\nensemble main on y\nnode z[1..${count}] at 10.0.0.[1..${count}]\nmasters on z*\n`;
+
+test.each([
+  ["servers", servers],
+  ["masters", masters],
+])("three %s with the settings of five restart together, because they need each other's votes", (_, source) => {
+  const five = recordOf(analysisOf(source(5)).cluster as CheckedCluster);
+  const deployed = { ...five, nodes: five.nodes.filter(({ name }) => !["z4", "z5"].includes(name)) };
+  const analysis = analysisOf(source(3));
+  const { steps } = planChange(deployed, analysis.checked as CheckedCluster, analysis);
+  expect(steps).toMatchObject([{ action: "restart", wait: "together", nodes: ["z1", "z2", "z3"] }]);
+});
