@@ -21,3 +21,9 @@ test.each([
   const { steps } = planChange(deployed, analysis.checked as CheckedCluster, analysis);
   expect(steps).toMatchObject([{ action: "restart", wait: "together", nodes: ["z1", "z2", "z3"] }]);
 });
+
+test("a server that starts early has to stay healthy while the others restart", () => {
+  const [start, restart] = planBetween(servers(3), servers(5)).steps;
+  expect(start).toMatchObject({ action: "start", nodes: ["z4"] });
+  expect(restart?.needs).toEqual({ of: ["z1", "z2", "z3", "z4"], count: 3 });
+});

@@ -81,7 +81,9 @@ function canRestartInTurn(stage: Stage): boolean {
 function restartInTurn(stage: Stage): readonly Step[] {
   const early = earlyVoters(stage);
   const rest = newVoters(stage).filter((change) => !early.includes(change));
-  const needs = changesVoters(stage) ? allOthers(stage) : { of: stage.askable, count: majority(stage.before.length) };
+  // The early voters are there because the others need their votes.
+  const required = [...stage.askable, ...nodesOf(early)];
+  const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : majority(stage.before.length) };
   return [
     ...leave(stage),
     ...enter(early, stage, everybody(stage)),
