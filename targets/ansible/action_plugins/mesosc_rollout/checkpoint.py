@@ -208,4 +208,7 @@ def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> Non
         own = {host: reports[host, group.service] for host in group.members if (host, group.service) in reports}
         leaders = [host for host, report in own.items() if report.is_leader]
         if len(leaders) > 1:
-            raise RolloutError(f"{group.service} has leaders on {listed(leaders)}, each with its own data.")
+            raise RolloutError(
+                f"{group.service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+                "If both remain leaders, each has its own data."
+            )

@@ -183,7 +183,10 @@ def members_share_one_history(turn: Turn) -> str | None:
         return f"The members of {service} have the data of different clusters: {found}. {advice}"
     leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
     if len(leaders) > 1 and turn.step.needs_count > 0:
-        return f"{service} has leaders on {listed(leaders)}, each with its own data. {advice}"
+        return (
+            f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+            f"If both remain leaders, each has its own data. {advice}"
+        )
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
     for host in turn.hosts if positions and turn.step.starts_service else ():
         report = turn.report(host)
