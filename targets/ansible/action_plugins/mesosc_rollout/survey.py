@@ -88,7 +88,8 @@ class Survey:
     def _to_resync(self, group: Group) -> list[str]:
         """A healthy service keeps its data, so the variable does no harm if it stays set."""
         requested = self.options.names("resync") if group.voters else ()
-        return [host for host in group.members if host in requested and not self._report(host, group).is_serving]
+        reached = [host for host in group.members if host in self.facts]
+        return [host for host in reached if host in requested and not self._report(host, group).is_serving]
 
     def _report(self, host: str, group: Group) -> Report:
         facts = self.facts.get(host, Facts())
@@ -98,12 +99,16 @@ class Survey:
         """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""
         own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
         first = steps[own[0]] if own else None
-        if first is None or first.action != "restart" or first.files != "" or first.changes_membership:
+        if first is None or first.action != "restart":
             return steps
-        is_full = group.service in self.options.names("full_restart")
-        busy = {host for index in own for host in steps[index].hosts}
-        idle = [host for host in self._to_restart(group) if host not in busy]
-        added = [host for host in idle if is_full or not self._report(host, group).is_serving]
+        if first.files != "" or first.changes_membership:
+            # Only a member that has taken this step can take it again.
+            added = [host for host in self._to_resync(group) if host in first.nodes and host not in first.hosts]
+        else:
+            is_full = group.service in self.options.names("full_restart")
+            busy = {host for index in own for host in steps[index].hosts}
+            idle = [host for host in self._to_restart(group) if host not in busy]
+            added = [host for host in idle if is_full or not self._report(host, group).is_serving]
         return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
 
     def _unplanned(self, group: Group, busy: set[str]) -> list[Step]:
