@@ -99,7 +99,8 @@ def _survey(run: Run) -> Rollout:
         ownership=found,
         steps=tuple(steps),
         reached=frozenset(facts) - found.aliases,
-        selected=run.names("ansible_play_hosts_all"),
+        # Ansible also lists the departed hosts that the play has added, whatever --limit says.
+        selected=tuple(host for host in run.names("ansible_play_hosts_all") if host in plan.nodes),
         unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
         warnings=(*([f"A rollout would stop: {blockers}"] if blockers else []), *_warnings(run, facts, found, steps)),
     )
