@@ -101,11 +101,12 @@ class Survey:
         first = steps[own[0]] if own else None
         if first is None or first.action != "restart":
             return steps
+        is_full = group.service in self.options.names("full_restart") and not first.changes_membership
         if first.files != "" or first.changes_membership:
             # Only a member that has taken this step can take it again.
-            added = [host for host in self._to_resync(group) if host in first.nodes and host not in first.hosts]
+            requested = self._to_restart(group) if is_full else self._to_resync(group)
+            added = [host for host in requested if host in first.nodes and host not in first.hosts]
         else:
-            is_full = group.service in self.options.names("full_restart")
             busy = {host for index in own for host in steps[index].hosts}
             idle = [host for host in self._to_restart(group) if host not in busy]
             added = [host for host in idle if is_full or not self._report(host, group).is_serving]
