@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from .errors import RolloutError
 from .facts import Facts
 from .plan import Group
 from .project import Project
-from .records import differences
+from .records import Record, differences
 from .wording import COMPILE_AGAIN
 
 
@@ -40,12 +40,18 @@ def _progress(project: Project, group: Group, host: str, facts: Facts) -> Progre
         if host in group.before and service in facts.ended:
             raise RolloutError(f"Another rollout has removed {service} from {host}. {COMPILE_AGAIN}")
         return Progress(0)
-    for number, files in reversed(list(enumerate(phases, 1))):
-        planned = project.record(host, service, files)
-        if planned and not differences(deployed, planned):
-            return Progress(number)
+    planned = [project.record(host, service, files) for files in phases]
+    # After an interrupted change, the service may run with either record.
+    reached = [_phase_of(each, planned) for each in (deployed, facts.pending.get(service, deployed))]
+    if reached[0] > 0:
+        return Progress(min(reached))
     expected = project.former_record(host, service) or project.record(host, service)
     changes = tuple(differences(deployed, expected)) if expected else ("all settings",)
     if changes and project.plan.is_known:
         raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. {COMPILE_AGAIN}")
     return Progress(0, changes)
+
+
+def _phase_of(record: Record, planned: Sequence[Record | None]) -> int:
+    """0 if it is none of the planned ones."""
+    return max((number for number, each in enumerate(planned, 1) if each and not differences(record, each)), default=0)
