@@ -27,3 +27,11 @@ test("a server that starts early has to stay healthy while the others restart", 
   expect(start).toMatchObject({ action: "start", nodes: ["z4"] });
   expect(restart?.needs).toEqual({ of: ["z1", "z2", "z3", "z4"], count: 3 });
 });
+
+test("a stop announces its downtime if the deployed quorum counts a server that is already gone", () => {
+  const five = recordOf(analysisOf(servers(5)).cluster as CheckedCluster);
+  const deployed = { ...five, nodes: five.nodes.slice(0, 3) };
+  const analysis = analysisOf(servers(2).replace("ensemble", "# mesosc: allow ensemble-even it is a test\nensemble"));
+  const [stop] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
+  expect(stop).toMatchObject({ action: "stop", nodes: ["z3"], wait: "later" });
+});

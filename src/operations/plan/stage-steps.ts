@@ -75,7 +75,7 @@ function growFromOne(stage: Stage): readonly Step[] {
 function canRestartInTurn(stage: Stage): boolean {
   if (stage.mustRestartTogether) return false;
   const others = stage.staying.length - 1;
-  return others >= majority(stage.before.length) && others + earlyVoters(stage).length >= majority(stage.after.length);
+  return others >= stage.quorum && others + earlyVoters(stage).length >= majority(stage.after.length);
 }
 
 function restartInTurn(stage: Stage): readonly Step[] {
@@ -83,7 +83,7 @@ function restartInTurn(stage: Stage): readonly Step[] {
   const rest = newVoters(stage).filter((change) => !early.includes(change));
   // The early voters are there because the others need their votes.
   const required = [...stage.askable, ...nodesOf(early)];
-  const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : majority(stage.before.length) };
+  const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : stage.quorum };
   return [
     ...leave(stage),
     ...enter(early, stage, everybody(stage)),
@@ -94,7 +94,7 @@ function restartInTurn(stage: Stage): readonly Step[] {
 
 function restartTogether(stage: Stage): readonly Step[] {
   // Some may not work before that: too few are left, or others have restarted already, and have another list of servers.
-  const canWork = stage.staying.length >= majority(stage.before.length) && stage.target.role !== "ensemble";
+  const canWork = stage.staying.length >= stage.quorum && stage.target.role !== "ensemble";
   return [
     ...leave(stage),
     ...makeStep("restart", stage.restarting, stage, { needs: canWork ? allOthers(stage) : nobody, wait: "together" }),
@@ -147,7 +147,7 @@ function leave(stage: Stage): readonly Step[] {
 function stop(stage: Stage): readonly Step[] {
   const { before, after, staying, stopping, demoting } = stage;
   const needs = everybody(stage);
-  const keepsQuorum = after.length === 0 || staying.length + demoting.length >= majority(before.length);
+  const keepsQuorum = after.length === 0 || staying.length + demoting.length >= stage.quorum;
   if (keepsQuorum) return makeStep("stop", stopping, stage, { needs });
   // Observers stop first: after the last of the voters, no server is healthy, so `needs` can't be met.
   const voters = stopping.filter(({ node }) => before.includes(node));
@@ -163,8 +163,8 @@ function stop(stage: Stage): readonly Step[] {
  * be the leader until its own restart.
  */
 function demote(stage: Stage): readonly Step[] {
-  const { before, after, staying, demoting, mustRestartTogether } = stage;
-  const canFollow = !mustRestartTogether && staying.length >= majority(Math.max(before.length, after.length));
+  const { quorum, after, staying, demoting, mustRestartTogether } = stage;
+  const canFollow = !mustRestartTogether && staying.length >= Math.max(quorum, majority(after.length));
   const pace = demoting.length > 1 ? "together" : "each";
   const wait = canFollow ? pace : "later";
   return makeStep("restart", demoting, stage, { needs: everybody(stage), wait, becomes: "observer" });

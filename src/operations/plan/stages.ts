@@ -1,10 +1,11 @@
 // The stages of a group's change: one for each round, and a last one in which the services get their final settings.
+import { majority } from "../../compiler/model/majority.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
 import { needsRestart } from "./round-settings.ts";
 import type { FinalSettings, Round } from "./round.ts";
 import type { GroupChange } from "./way.ts";
-import { voterChange } from "./voter-rounds.ts";
+import { deployedQuorum, voterChange } from "./voter-rounds.ts";
 
 export interface Stage {
   readonly target: ProgramTarget;
@@ -24,6 +25,8 @@ export interface Stage {
   /** The nodes that vote before and after it. None if the services don't vote. */
   readonly before: readonly string[];
   readonly after: readonly string[];
+  /** The votes that are required before it. */
+  readonly quorum: number;
   /** Those that vote both before and after it: they have the data. */
   readonly staying: readonly string[];
   /** Of these, the ones that stay to the end: the playbook can't ask the others how they are. */
@@ -67,6 +70,7 @@ export function stagesFor({ changes, voters, way }: GroupChange): readonly Stage
       demoting,
       before,
       after,
+      quorum: isFirst ? deployedQuorum(changes, voters) : majority(before.length),
       staying: before.filter((node) => after.includes(node)),
       askable: voters.filter((node) => before.includes(node) && after.includes(node)),
       mustRestartTogether: way.needsEveryVote || (way.splitsGroup && isFirst),

@@ -39,19 +39,19 @@ export function voterChange(changes: readonly PlannedChange[], voters: readonly 
 }
 
 /**
- * Whether the deployed settings require the votes of all voters that stay. After an interrupted membership change, they count
- * voters that were already removed, or never started.
+ * The votes that the deployed settings require. After an interrupted membership change, they can count voters that were already
+ * removed, or never started.
  */
-export function hasNoSpareVote(changes: readonly PlannedChange[], voters: readonly string[]): boolean {
+export function deployedQuorum(changes: readonly PlannedChange[], voters: readonly string[]): number {
   const { staying, leaving } = voterChange(changes, voters);
-  const existing = majority(staying.length + leaving.length);
-  return changes.some((change) => {
-    const quorum = staying.includes(change.node) ? deployedQuorum(change) : 0;
-    return quorum > existing && quorum >= staying.length;
+  const quorums = staying.map((node) => {
+    const change = changes.find((each) => each.node === node);
+    return change === undefined ? majority(voters.length) : formerQuorum(change);
   });
+  return Math.max(majority(staying.length + leaving.length), ...quorums);
 }
 
-function deployedQuorum(change: PlannedChange): number {
+function formerQuorum(change: PlannedChange): number {
   const option = quorumOption(change);
   if (option === undefined) return majority(formerVoterCount(change));
   return Number(printRecordValue(change.former?.options[option] ?? "0"));

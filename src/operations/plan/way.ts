@@ -8,7 +8,6 @@ import { obstaclesFor, type Obstacle } from "./obstacles.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { FinalSettings, Round } from "./round.ts";
 import { finalSettings, roundsFor } from "./rounds.ts";
-import { hasNoSpareVote } from "./voter-rounds.ts";
 import { needsAllServers } from "./weights.ts";
 
 /** All that changes for one group. */
@@ -64,7 +63,7 @@ export function wayFor(
     comesLast: detours.some(waitsForOthers),
     pauses: areSeveral && detours.some(({ stops }) => stops),
     splitsGroup: detours.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
-    needsEveryVote: changes.some(({ service }) => needsAllServers(service)) || hasNoSpareVote(changes, voters),
+    needsEveryVote: changes.some(({ service }) => needsAllServers(service)),
     obstacles: obstaclesFor(changes, detours, voters, rounds),
   };
 }
