@@ -6,7 +6,7 @@ Each rule returns why the action is refused, or None. A rule only counts on fact
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import combinations
 
 from .errors import RolloutError
@@ -55,6 +55,8 @@ class Turn:
     """The unreachable members that this membership change requires."""
     excluded: Sequence[str]
     """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
+    upcoming: Sequence[str]
+    """The hosts that later steps start to end that downtime."""
     simultaneous: int
     """How many hosts have to start together to end that downtime."""
     forks: int
@@ -247,6 +249,11 @@ def downtime_will_end(turn: Turn) -> str | None:
     step, group = turn.step, turn.group
     if turn.excluded:
         return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without --limit."
+    upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
+    for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
+        refusal = rule(upcoming)
+        if refusal is not None:
+            return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
     required = min(group.quorum, turn.simultaneous)
     if turn.forks < required:
         return f"{required} members of {step.service} have to start at the same time. Add --forks {required}"

@@ -87,6 +87,7 @@ class Batch:
             joining=self.joining,
             missing=self._missing(),
             excluded=self._excluded(),
+            upcoming=self._upcoming(),
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             forks=forks if isinstance(forks, int) else 1,
             timeout=run.options.timeout,
@@ -97,7 +98,9 @@ class Batch:
         """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""
         run, group = self.run, self.group
         members = [host for host in group.members if host not in self.joining] if group.voters else []
-        candidates = dict.fromkeys([*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous])
+        candidates = dict.fromkeys(
+            [*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous, *self._upcoming()]
+        )
         others = [host for host in candidates if host in run.rollout.reached and host not in self.hosts]
         hosts = sorted(others, key=self._was_healthy)
         if not group.voters or run.probes(self.index).get():
@@ -133,6 +136,10 @@ class Batch:
         own = [each for each in self.run.rollout.steps[self.index :] if each.group == self.step.group and each.hosts]
         last = next((number for number, step in enumerate(own) if step.ends_healthy), len(own))
         return own[: last + 1]
+
+    def _upcoming(self) -> list[str]:
+        """The hosts whose service has to start in a later step to end the downtime of this one."""
+        return [host for step in self._downtime()[1:] if step.starts_service for host in step.hosts]
 
     def _excluded(self) -> list[str]:
         hosts = [host for step in self._downtime() for host in step.hosts]
