@@ -1,53 +1,110 @@
-// Does each change of who votes keep the data, whatever fails on the way, and does it get to its end?
-import { expect, test } from "vitest";
-import { planOf, simulateChange, type ClusterChange, type Planned } from "./simulation/changes.ts";
-import { changeOf, changesOf, kinds, type Kind } from "./simulation/inputs.ts";
+// Runs the real executor against simulated hosts, with faults. docs/development.md explains `SIMULATE`.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../kit/folder.ts";
+import { seed } from "../kit/fuzz.ts";
+import { needsProgram } from "../kit/real.ts";
+import { planOf, type ClusterChange } from "./simulation/changes.ts";
+import { simulate } from "./simulation/driver.ts";
+import { changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./simulation/inputs.ts";
+import { regressions } from "./simulation/regressions.ts";
 
-/** `SIMULATE=all` tries everything, which takes some minutes. Otherwise, that is all with up to 3 voters, and some of the others. */
-const isFull = process.env["SIMULATE"] === "all";
+const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
+/** How many times larger than the usual sample. */
+const scale = size === "all" ? Infinity : Number(size);
 
-test.each(kinds)("$title", (kind) => {
-  const small = changesOf(kind, 3);
-  const names = new Set(small.map(({ name }) => name));
-  const large = changesOf(kind, isFull ? 7 : 5).filter(({ name }) => !names.has(name));
-  const counts = { changes: 0, states: 0, decisions: 0 };
-  const problems: string[] = [];
-  for (const change of [...small, ...large.filter((_, index) => isFull || index % 5 === 0)]) {
-    const planned = planOf(change);
-    counts.changes++;
-    if (planned.plan.unsafe.length > 0) {
-      counts.decisions++;
-      if (!leadsToTheEnd(kind, change, planned)) problems.push(`${change.name}: its advice doesn't lead there`);
-      continue;
-    }
-    // The playbook has no files for those that leave, so it can't ask them.
-    const steps = planned.plan.steps.filter(({ service }) => service === kind.service);
-    expect(steps.flatMap(({ needs }) => needs.of).filter((node) => !change.now.includes(node))).toEqual([]);
-    const found = simulateChange(change, planned);
-    counts.states += found.states;
-    problems.push(...found.problems.map((problem) => `${change.name}: ${problem}`));
-  }
-  process.stdout.write(`${kind.title}: ${JSON.stringify(counts)}\n`);
-  expect(problems).toEqual([]);
-});
-
-/** The advice is to keep some for one more rollout. With them, nothing has to be decided, and so on. */
-function leadsToTheEnd(kind: Kind, { name, old, now }: ClusterChange, first: Planned): boolean {
-  let from = old;
-  let planned = first;
-  for (let rollouts = 0; rollouts < 4; rollouts++) {
-    const kept = keptIn(planned);
-    const next = [...now, ...kept];
-    if (kept.length === 0) return planned.plan.unsafe.length === 0;
-    if (planOf(changeOf(kind, name, from, next)).plan.unsafe.length > 0) return false;
-    from = next;
-    planned = planOf(changeOf(kind, name, from, now));
-  }
-  return false;
+interface Outcome {
+  readonly counts: Readonly<Record<string, number>>;
+  readonly failures: readonly object[];
 }
 
-/** `keep l1 and l2 in the cluster file for one more rollout` */
-function keptIn({ plan }: Planned): readonly string[] {
-  const help = plan.unsafe.map(({ code, data }) => code.help?.(data as never) ?? "").join("\n");
-  return /^keep (.*) in the cluster file/m.exec(help)?.[1]?.split(/, | and /) ?? [];
+function membershipChanges(kind: Kind): readonly ClusterChange[] {
+  return [...changesOf(kind, 7), ...(kind.service === "zookeeper" ? observerChangesOf(kind, 6) : [])];
+}
+
+/** Evenly spaced, from an offset that depends on the seed. */
+function sampleOf<Item>(items: readonly Item[], count: number): readonly Item[] {
+  const distance = Math.max(1, Math.floor(items.length / count));
+  return items.filter((_, index) => (index + seed) % distance === 0);
+}
+
+/** `singles` and `pairs` are the numbers of scenarios for each change. With `singles: null`, it is all single faults. */
+async function expectNoFailures(title: string, request: object): Promise<void> {
+  const { counts, failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...request });
+  if (scale > 1) process.stdout.write(`${title}: ${JSON.stringify(counts)}\n`);
+  expect(failures).toEqual([]);
+  expect(counts["faults"]).toBeGreaterThan(0);
+}
+
+// The largest runs take longer than any timeout.
+describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
+  test("keeps the invariants in typical changes", async () => {
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [8 * scale, 3 * scale];
+    await expectNoFailures("typical changes", { changes: typicalRollouts, singles, pairs });
+  });
+
+  test("keeps the invariants in all kinds of membership changes", async () => {
+    const voters = kinds.flatMap((kind) => sampleOf(changesOf(kind, scale === 1 ? 5 : 7), 2 * scale));
+    const ensembles = kinds.filter(({ service }) => service === "zookeeper");
+    const observers = ensembles.flatMap((kind) => sampleOf(observerChangesOf(kind, scale === 1 ? 5 : 6), scale));
+    const changes = [...voters, ...observers].filter((change) => planOf(change).unsafe.length === 0);
+    await expectNoFailures("membership changes", { changes, singles: 1, pairs: scale === 1 ? 0 : 1 });
+  });
+
+  test("keeps the invariants in the scenarios that once failed", async () => {
+    await expectNoFailures("regressions", { changes: typicalRollouts, scenarios: regressions });
+  });
+
+  test("fails the simulation without any one of its safety rules", async () => {
+    const request = { do: "mutate", folder: temporaryFolder(), changes: typicalRollouts } as const;
+    expect(await simulate(request)).toMatchInlineSnapshot(`
+      {
+        "checkpoint": "false success",
+        "data_is_in_place": "lost write",
+        "downtime_will_end": "endless downtime",
+        "drift": "unplanned change",
+        "facts_are_fresh": "unannounced downtime",
+        "host_can_rejoin": "broken service",
+        "hosts_are_ready": "broken service",
+        "intent": "false success",
+        "leavers_are_down": "lost write",
+        "lock_is_held": "two runs",
+        "members_share_one_history": "foreign data, unannounced downtime, endless downtime, false success",
+        "membership_change_reaches_all": "endless downtime",
+        "no_empty_majority": "lost write",
+        "permit": "unannounced downtime",
+        "port_is_owned": "foreign process, broken service",
+        "previous_hosts_are_healthy": "spreading failure",
+        "quorum_remains": "unannounced downtime",
+      }
+    `);
+  });
+
+  test.runIf(traced !== undefined)("prints the trace of a scenario", async () => {
+    const all = [...typicalRollouts, ...kinds.flatMap(membershipChanges)];
+    const changes = all.filter(({ name }) => traced?.startsWith(`${name} / `));
+    const lines = await simulate<string[]>({ do: "trace", folder: temporaryFolder(), changes, scenario: traced });
+    process.stdout.write(`${lines.join("\n")}\n`);
+    expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
+  });
+});
+
+test.each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
+  const changes = [...changesOf(kind, 3), ...sampleOf(changesOf(kind, 7), 4 * scale)];
+  expect(changes.filter((change) => !leadsToTheEnd(kind, change)).map(({ name }) => name)).toEqual([]);
+});
+
+/** The advice is to keep some members for one more rollout. That rollout must not be blocked, and so on. */
+function leadsToTheEnd(kind: Kind, change: ClusterChange): boolean {
+  const { name, old, now } = change;
+  let [from, { unsafe }] = [old, planOf(change)];
+  for (let rollouts = 0; rollouts < 4; rollouts++) {
+    const help = unsafe.map(({ code, data }) => code.help?.(data as never) ?? "").join("\n");
+    const kept = /^keep (.*) in the cluster file/m.exec(help)?.[1]?.split(/, | and /);
+    if (kept === undefined) return unsafe.length === 0;
+    const next = [...now, ...kept];
+    if (planOf(changeOf(kind, name, from, next)).unsafe.length > 0) return false;
+    from = next;
+    ({ unsafe } = planOf(changeOf(kind, name, from, now)));
+  }
+  return false;
 }

@@ -6,9 +6,10 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from ansible import context
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
+
+from ansible import context
 
 # Ansible loads each plugin as a single file.
 sys.path.append(str(Path(__file__).parent.parent / "action_plugins"))

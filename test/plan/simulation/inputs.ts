@@ -27,6 +27,14 @@ export const kinds: readonly Kind[] = [
   { title: "another port", service: "zookeeper", before: {}, after: { options: "electionPort = 3999" } },
   { title: "TLS on another port", service: "zookeeper", before: {}, after: { options: `${tls}  electionPort = 3999` } },
   { title: "another limit", service: "mesos-master", before: {}, after: { options: "max_completed_frameworks = 9" } },
+  { title: "a setting", service: "zookeeper", before: {}, after: { options: "maxClientCnxns = 99" } },
+  {
+    title: "a setting with TLS",
+    service: "zookeeper",
+    before: { options: tls },
+    after: { options: `${tls}  maxClientCnxns = 99` },
+  },
+  { title: "a data move", service: "zookeeper", before: {}, after: { options: 'dataDir = "/srv/zookeeper"' } },
 ];
 
 /** Up to so many voters before and after it. Some stay, some join, and some leave, which can be the first or the last ones. */
@@ -145,3 +153,73 @@ function machines(ids: Ids): string {
     .map((name) => `node ${name} at 10.0.${String(Object.keys(sorts).indexOf(name.charAt(0)))}.${name.slice(1)}`)
     .join("\n");
 }
+
+/** What the simulation needs of a change. `before` is empty for a first rollout. */
+export type Rollout = Pick<ClusterChange, "name" | "before" | "after"> & { readonly service: string };
+
+function kindOf(title: string): Kind {
+  const kind = kinds.find((each) => each.title === title);
+  if (kind === undefined) throw new Error(`no kind of change is called ${title}`);
+  return kind;
+}
+
+function membership(title: string, staying: number, joining: number, leaving: number): Rollout {
+  const name = `${title}: ${String(staying)} stay, ${String(joining)} join, ${String(leaving)} leave`;
+  const stay = nodes("s", staying);
+  return changeOf(kindOf(title), name, [...stay, ...nodes("l", leaving)], [...stay, ...nodes("j", joining)]);
+}
+
+function withObservers(title: string, names: string): Rollout {
+  const change = observerChangeOf(kindOf(title), names.split(" "));
+  if (change === undefined) throw new Error(`${names} is no change with observers`);
+  return change;
+}
+
+function firstRollout({ service, after }: Rollout, name: string): Rollout {
+  return { name: `first rollout: ${name}`, service, before: "", after };
+}
+
+function agents(count: number, options: string): string {
+  return `cluster c { }
+node m1 at 10.0.8.1
+node a[1..${String(count)}] at 10.0.7.[1..${String(count)}]
+ensemble main on m1
+masters on m1
+agents on a* { ${options} }
+`;
+}
+
+/** One change of each shape. These get the most faults. */
+export const typicalRollouts: readonly Rollout[] = [
+  ...[1, 3, 5].map((voters) => membership("a setting", voters, 0, 0)),
+  ...[1, 3].map((voters) => membership("a data move", voters, 0, 0)),
+  membership("a setting with TLS", 3, 0, 0),
+  membership("TLS", 3, 0, 0),
+  membership("another port", 3, 0, 0),
+  membership("servers", 1, 2, 0),
+  membership("servers", 3, 2, 0),
+  membership("servers", 2, 1, 1),
+  membership("servers", 3, 0, 2),
+  withObservers("a setting", "s1 s2 s3 o1"),
+  withObservers("servers", "s1 s2 p1 d1"),
+  withObservers("servers", "s1 s2 s3 n1 r1"),
+  membership("another limit", 3, 0, 0),
+  membership("masters", 1, 2, 0),
+  membership("masters", 3, 2, 0),
+  membership("masters", 2, 1, 1),
+  firstRollout(membership("servers", 3, 0, 0), "three servers"),
+  firstRollout(withObservers("a setting", "s1 s2 s3 o1"), "an observer"),
+  firstRollout(membership("masters", 3, 0, 0), "three masters"),
+  {
+    name: "agents: 3 change, 1 joins",
+    service: "mesos-slave",
+    before: agents(3, ""),
+    after: agents(4, "gc_delay = 1days"),
+  },
+  {
+    name: "agents: 20 change, 1 leaves",
+    service: "mesos-slave",
+    before: agents(21, ""),
+    after: agents(20, "gc_delay = 1days"),
+  },
+];

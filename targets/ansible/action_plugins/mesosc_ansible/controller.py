@@ -10,11 +10,11 @@ from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 
-from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
+from ansible import constants
 from mesosc_rollout.errors import RolloutError
 from mesosc_rollout.lock import Holder
 from mesosc_rollout.notes import FileStore

@@ -1,0 +1,95 @@
+"""Answers the requests of driver.ts, which come as lines of JSON."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import sys
+import threading
+import traceback
+from dataclasses import asdict
+from functools import cache, lru_cache
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+sys.path.append(str(Path(__file__).parents[3] / "targets/ansible/action_plugins"))
+
+from mesosc_rollout import host
+from mesosc_rollout.records import Record
+
+from .campaign import Campaign
+from .compiler import ask_parent
+from .mutations import MUTATIONS, detect
+from .scenario import Change, Scenario
+from .table import Story, read_state_file
+
+Request = dict[str, Any]
+
+
+def _campaign(request: Request) -> Campaign:
+    changes = [Change(each["name"], each["service"], each["before"], each["after"]) for each in request["changes"]]
+    return Campaign(Path(request["folder"]), changes, request.get("seed", ""))
+
+
+def run(request: Request) -> object:
+    campaign = _campaign(request)
+    for change in campaign.changes.values() if "singles" in request else ():
+        campaign.run(change, request["singles"], request["pairs"])
+    for scenario in request.get("scenarios", ()):
+        campaign.record(Scenario.parse(scenario))
+    return {"counts": campaign.counts, "failures": campaign.failures}
+
+
+def trace(request: Request) -> object:
+    return _campaign(request).simulate(Scenario.parse(request["scenario"]), is_traced=True).world.trace
+
+
+def mutate(request: Request) -> object:
+    campaign = _campaign(request)
+    return {name: detect(campaign, name) for name in request.get("rules", MUTATIONS)}
+
+
+def record(request: Request) -> object:
+    """The first run of a scenario, for the real Ansible to repeat."""
+    first = _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0]
+    replies: dict[str, list[object]] = {}
+    for _, session in first.sessions:
+        reply = asdict(session.reply) if session.reply else {"lines": None}
+        replies.setdefault(session.host.address, []).append({"command": session.name, **reply})
+    flags = {name: value for name, value in asdict(first.flags).items() if name != "variables"}
+    return {
+        "status": first.status,
+        "tasks": first.tasks,
+        "replies": replies,
+        "state": first.compiled.state,
+        "flags": flags,
+    }
+
+
+def tell(request: Request) -> object:
+    stories = [
+        (Story(Path(request["folder"], str(number)), request["nodes"]), events)
+        for number, events in enumerate(request["stories"])
+    ]
+    return [[story.play(event) for event in events] for story, events in stories]
+
+
+def read(request: Request) -> object:
+    return [read_state_file(path) for path in request["paths"]]
+
+
+def abort(failure: threading.ExceptHookArgs) -> None:
+    """The other threads would wait forever."""
+    traceback.print_exception(failure.exc_type, failure.exc_value, failure.exc_traceback)
+    os._exit(1)
+
+
+threading.excepthook = abort
+# Both are pure functions, and would take most of the time.
+Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
+host.shlex = SimpleNamespace(split=cache(shlex.split))
+
+received = ask_parent({"ready": True})
+functions = {each.__name__: each for each in (run, trace, mutate, record, tell, read)}
+ask_parent({"result": functions[received["do"]](received)})

@@ -1,0 +1,259 @@
+"""As much of Ansible as rollout.yml uses. ansible.test.ts compares it with the real one."""
+
+from __future__ import annotations
+
+import re
+import traceback
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any
+
+from mesosc_rollout import playbook
+from mesosc_rollout.connection import Command, Reply
+from mesosc_rollout.host import Host
+from mesosc_rollout.lock import Holder
+from mesosc_rollout.options import Options
+from mesosc_rollout.run import Run
+from mesosc_rollout.task import Task
+
+from .clock import Fork, Waiter
+from .compiler import LoadedProject
+from .invariants import Watch
+from .session import Session
+from .world import World
+
+FORK_SECONDS = 0.1
+"""How long Ansible takes to start a worker. Most tasks are over by then, and need no thread."""
+ACTION = "mesosc"
+Variables = Mapping[str, Any]
+
+
+class Killed(BaseException):
+    pass
+
+
+@dataclass(frozen=True)
+class Flags:
+    variables: Variables = field(default_factory=dict)
+    limit: tuple[str, ...] = ()
+    tags: tuple[str, ...] = ()
+    check: bool = False
+    forks: int = 5
+
+
+class MemoryStore:
+    def __init__(self) -> None:
+        self.tables: dict[str, dict[str, object]] = {}
+
+    def get(self, table: str, key: str) -> object:
+        return self.tables[table].get(key) if table in self.tables else None
+
+    def put(self, table: str, key: str, value: object) -> None:
+        self.tables.setdefault(table, {})[key] = value
+
+    def keys(self, table: str) -> list[str]:
+        return sorted(self.tables.get(table, ()))
+
+
+@dataclass
+class Controller:
+    invocation: Invocation
+    variable: Callable[[str], object]
+
+    def read(self, path: str) -> bytes:
+        return self.invocation.compiled.looks[path]
+
+    def now(self) -> float:
+        return self.invocation.world.clock.now
+
+    def sleep(self, seconds: float) -> None:
+        if seconds:
+            waiter = Waiter()
+            self.invocation.world.clock.after(seconds, waiter)
+            self.invocation.wait(waiter)
+
+
+@dataclass
+class Connection:
+    invocation: Invocation
+    run_state: Run
+    node: str
+    step: int | None
+
+    def run(self, command: Command) -> Reply:
+        invocation = self.invocation
+        invocation.check_killed()
+        host = invocation.world.hosts[invocation.compiled.plan.address(self.node)]
+        session = Session(invocation, host, command, None if self.step is None else self.run_state.step(self.step))
+        invocation.sessions.append((self.node, session))
+        return session.send()
+
+    def shell(self, line: str, seconds: float) -> Reply:
+        self.invocation.installed.append((self.node, line))
+        return Reply(0, ())
+
+
+@cache
+def _lookup_call(template: str) -> tuple[str, str]:
+    """The name and the argument in `{{ query('mesosc', NAME, ARGUMENT) }}`."""
+    found = re.match(r"{{ (?:query|lookup)\('mesosc', '(\w+)'(?:, ([-\w]+))?\)", template)
+    if found is None:
+        raise NotImplementedError(template)
+    return found[1], found[2] or "0"
+
+
+class Invocation:
+    """One call of ansible-playbook."""
+
+    def __init__(self, name: str, world: World, project: LoadedProject, holder: Holder, flags: Flags) -> None:
+        self.name, self.world, self.project, self.holder, self.flags = name, world, project, holder, flags
+        self.compiled, self.store = project.compiled, MemoryStore()
+        self.inventory = list(project.plan.nodes)
+        self.unreachable: tuple[str, ...] = ()
+        """The hosts that only this controller can't reach."""
+        self.status: int | None = None
+        """The exit status; None while it runs, or if it was killed."""
+        self.is_killed = False
+        self.output = ""
+        """The summary."""
+        self.tasks: list[tuple[str, str, str]] = []
+        """The name, the host and the loop item of each task."""
+        self.sessions: list[tuple[str, Session]] = []
+        self.installed: list[tuple[str, str]] = []
+        self.watch = Watch(self)
+        self._waiters: set[Waiter] = set()
+
+    def run(self) -> None:
+        variables = {
+            **self.flags.variables,
+            "ansible_check_mode": self.flags.check,
+            "ansible_forks": self.flags.forks,
+            "ansible_run_tags": self.flags.tags or ("all",),
+        }
+        try:
+            self.status = None
+            for play in self.compiled.plays:
+                self._run_play(play, variables)
+        except Killed:
+            self.status = None
+        except Exception:
+            self._crash()
+        self.world.log(f"{self.name}: exit status {self.status}\n{self.output}")
+        self.watch.ended()
+
+    def kill(self) -> None:
+        self.is_killed = True
+        for waiter in self._waiters:
+            self.world.clock.after(0, waiter)
+
+    def check_killed(self) -> None:
+        if self.is_killed:
+            raise Killed
+
+    def wait(self, waiter: Waiter) -> None:
+        self._waiters.add(waiter)
+        self.world.clock.wait(waiter)
+        self._waiters.remove(waiter)
+        self.check_killed()
+
+    def _crash(self) -> None:
+        self.world.violate("exception", traceback.format_exc(-3))
+        self.kill()
+
+    def _new_run(self, variables: Variables) -> Run:
+        return Run(self.project, self.store, Controller(self, variables.get), self.holder)
+
+    def _lookup(self, template: str, variables: Variables) -> Sequence[Any]:
+        name, argument = _lookup_call(template)
+        if name == "nodes":
+            return list(self.compiled.plan.nodes)
+        return playbook.LOOKUPS[name](self._new_run(variables), int(variables.get(argument, argument)))
+
+    def _name(self, name: str, variables: Variables) -> str:
+        return self._lookup(name, variables)[0] if name.startswith("{{") else name
+
+    def _run_play(self, play: Variables, variables: Variables) -> None:
+        self._name(play["name"], variables)
+        hosts = [
+            host for host in self._lookup(play["hosts"], variables) if host in (self.flags.limit or self.inventory)
+        ]
+        sizes = self._lookup(play["serial"], variables) if "serial" in play else [len(hosts)]
+        if self.flags.tags and not set(self.flags.tags) & set(play["tags"]):
+            return
+        for batch in _batches(tuple(hosts), sizes):
+            for task in play["tasks"]:
+                own = {
+                    **variables,
+                    **task.get("vars", {}),
+                    "ansible_play_hosts_all": hosts,
+                    "ansible_play_batch": batch,
+                }
+                self._run_task(task, batch[:1] if task.get("run_once") else batch, own)
+
+    def _run_task(self, task: Variables, hosts: Sequence[str], variables: Variables) -> None:
+        name = self._name(task["name"], variables)
+
+        def run_on(host: str) -> None:
+            for item in self._lookup(task["loop"], variables) if "loop" in task else [{}]:
+                self.tasks.append((name, host, " ".join(filter(None, map(item.get, ("do", "node", "name"))))))
+                if ACTION in task:
+                    self._perform(item.get("do", task[ACTION]["do"]), item.get("node", host), variables)
+                    if item.get("do") == "announce":
+                        playbook.LOOKUPS["step_title"](self._new_run(variables), variables["mesosc_step"])
+                elif item["name"] not in self.inventory:
+                    self.inventory.append(item["name"])
+                    variables["ansible_play_hosts_all"].append(item["name"])
+
+        self._fork(run_on, hosts)
+
+    def _perform(self, action: str, node: str, variables: Variables) -> None:
+        run, step = self._new_run(variables), variables.get("mesosc_step", 0)
+        connection = Connection(self, run, node, step if action in playbook.IN_STEPS else None)
+        inventory = variables.get("mesosc_inventory", run.plan.inventory)
+        result = playbook.perform(
+            action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory)
+        )
+        if action == "report":
+            self.status, self.output = 2 if result.get("failed") else 0, "\n".join(result["msg"])
+        elif result.get("failed"):
+            raise NotImplementedError("Only the last task may fail.")
+
+    def _fork(self, function: Callable[[str], None], hosts: Sequence[str]) -> None:
+        """The strategy `linear`: each worker takes the next host, and the task ends when all of them have finished."""
+        queue, clock, last = deque(hosts), self.world.clock, Waiter()
+        working = 0
+
+        def work() -> None:
+            nonlocal working
+            working += 1
+            try:
+                while queue:
+                    function(queue.popleft())
+            except Killed:
+                queue.clear()
+            except Exception:
+                self._crash()
+            working -= 1
+            if not working:
+                clock.after(0, last)
+
+        forks = [Fork(work) for _ in range(min(self.flags.forks, len(hosts)) - 1)]
+        for number, fork in enumerate(forks, 1):
+            clock.after(number * FORK_SECONDS, fork)
+        work()
+        for fork in forks:
+            fork.is_over = True
+        clock.wait(last)
+        self.check_killed()
+
+
+def _batches(hosts: Sequence[str], sizes: Sequence[int | str]) -> Iterator[Sequence[str]]:
+    """The last size repeats."""
+    rest, sizes = hosts, list(sizes)
+    while rest:
+        size = sizes.pop(0) if len(sizes) > 1 else sizes[0]
+        count = int(int(size[:-1]) / 100 * len(hosts)) or 1 if isinstance(size, str) else size
+        yield rest[:count]
+        rest = rest[count:]

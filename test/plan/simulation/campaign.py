@@ -1,0 +1,76 @@
+"""Chooses scenarios, runs them, and counts."""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from .faults import FROM_THE_START, OF_ONE_HOST, WITHOUT_VICTIM
+from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation
+
+
+class Campaign:
+    def __init__(self, folder: Path, changes: Sequence[Change], seed: str) -> None:
+        self.folder, self.seed = folder, seed
+        self.changes = {change.name: change for change in changes}
+        self.counts: Counter[str] = Counter()
+        self.failures: list[dict[str, str]] = []
+
+    def simulate(self, scenario: Scenario, *, is_traced: bool = False) -> Simulation:
+        simulation = Simulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
+        simulation.run()
+        return simulation
+
+    def record(self, scenario: Scenario) -> Simulation:
+        simulation = self.simulate(scenario)
+        self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
+        self.counts.update(filter(None, [simulation.world.excused]))
+        for invariant, message in list(simulation.world.violations.items())[:1]:
+            self.failures.append({"scenario": str(scenario), "invariant": invariant, "message": message})
+        return simulation
+
+    def run(self, change: Change, singles: int | None, pairs: int) -> None:
+        """Without faults, with a sample of single faults or with all of them, and with a sample of pairs."""
+        chance = random.Random(f"{self.seed} {change.name}")
+        base = Scenario(change.name, favorite=chance.randrange(14))
+        plain = self.record(base)
+        self.counts["changes"] += 1
+        faults = list(single_faults(plain)) if singles != 0 or pairs else []
+        for start in STARTS[1:] if singles is None else ():
+            self.record(replace(base, start=start))
+        for fault in faults if singles is None else ():
+            self.record(replace(base, faults=(fault,), reaction=chance.choice(REACTIONS)))
+        by_kind: dict[str, list[Fault]] = {}
+        for fault in faults:
+            by_kind.setdefault(fault.kind, []).append(fault)
+        for count in [*[1] * (singles or 0), *[2] * pairs]:
+            chosen = [chance.choice(by_kind[chance.choice(list(by_kind))]) for _ in range(count)]
+            start = chance.choice(STARTS) if chance.random() < 0.3 else "plan"
+            ordered = tuple(sorted(chosen, key=lambda each: each.point))
+            self.record(replace(base, start=start, faults=ordered, reaction=chance.choice(REACTIONS)))
+
+
+def single_faults(plain: Simulation) -> Iterator[Fault]:
+    """Each fault of each host at each moment of a run without faults."""
+    files = plain.operator.project.compiled.final_files().values()
+    victims = [host.name for host in plain.world.hosts.values() if _has_service(plain, host.name)]
+    is_irrelevant = {
+        "certificates-expire": not any(each.has_peer_tls for each in files),
+        "serves-foreign-data": plain.change.service != "zookeeper",
+        "has-foreign-data": plain.change.service == "mesos-slave",
+    }
+    yield from map(Fault, FROM_THE_START)
+    for point in range(len(plain.first_points) + 1):
+        for kind in [kind for kind in OF_ONE_HOST if not is_irrelevant.get(kind)]:
+            yield from (Fault(kind, point, victim) for victim in victims)
+        for kind in [kind for kind in WITHOUT_VICTIM if not is_irrelevant.get(kind)]:
+            if point or kind != "controller-is-killed":
+                yield Fault(kind, point)
+
+
+def _has_service(plain: Simulation, name: str) -> bool:
+    service = plain.world.host(name).service(plain.change.service)
+    return service.deployed is not None or service.is_ended

@@ -1,0 +1,459 @@
+"""The host commands of targets/ansible/tasks. The methods are named after the shell functions.
+
+A command is a generator that yields the seconds for which it waits. Exchanging files and moving data are single steps here:
+test/reality interrupts the real scripts inside them.
+"""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+from collections.abc import Callable, Generator, Iterator
+from dataclasses import asdict, replace
+from typing import TypeVar
+
+from mesosc_rollout.connection import Command
+
+from .compiler import Files
+from .host import HEALTHY, Attempt, Data, Host, Service
+
+Value = TypeVar("Value")
+Waiting = Generator[float, None, Value]
+
+PHASE = 0.11
+"""A wait between two effects of a disruptive command. Faults are injected there too."""
+PROBE_SECONDS = 10
+DISRUPTIVE = ("change", "revert", "pause", "hand_over", "take_over", "stop")
+
+
+class ExitError(Exception):
+    def __init__(self, status: int, message: str) -> None:
+        self.status, self.message = status, message
+
+
+class Shell:
+    """One call of a script. `stop_service` reports to the invariants."""
+
+    def __init__(
+        self, host: Host, command: Command, files: Files | None, stop_service: Callable[[Service], None]
+    ) -> None:
+        self.host, self.world, self.clock = host, host.world, host.world.clock
+        self.command, self.variables, self.files, self.stop_service = command, command.variables, files, stop_service
+        self.holder = self.variables["holder"]
+        self.lines: list[str] = []
+        self.has_flock = False
+
+    def run(self) -> Waiting[int]:
+        name, *words = self.command.words
+        try:
+            yield from getattr(self, f"do_{name}")(*words) or ()
+            status = 0
+        except ExitError as error:
+            self.lines.append(error.message)
+            status = error.status
+        if self.has_flock:
+            self.host.is_busy = False
+        return status
+
+    @property
+    def service(self) -> Service:
+        return self.host.service(self.files.service)
+
+    def _is_set(self, variable: str) -> bool:
+        return self.variables.get(variable) == "True"
+
+    def _poll(self, seconds: float) -> Iterator[float]:
+        """Longer and longer waits, because polling is most of the cost of a timeout."""
+        deadline, wait = self.clock.now + seconds, 0.5
+        while self.clock.now < deadline:
+            yield min(wait, deadline - self.clock.now + 0.001)
+            wait *= 1.3
+
+    # lock.sh
+
+    def take_lock(self) -> bool:
+        host = self.host
+        if host.lock not in ("", self.holder) and self.variables["replaces"] not in (host.lock, "any"):
+            self.lines.append(f"locked earlier {host.lock} {round(self.clock.now - host.lock_renewed)}")
+            return False
+        if not host.is_writable:
+            self.lines.append("problem the lock in /var/lib/mesosc can't be written: No space left on device")
+            return False
+        host.lock, host.lock_renewed = self.holder, self.clock.now
+        return True
+
+    def holds_lock(self) -> bool:
+        if not self.holder or self.host.lock != self.holder:
+            return False
+        self.host.lock_renewed = self.clock.now
+        return True
+
+    def is_busy(self, seconds: float) -> Waiting[bool]:
+        for wait in self._poll(seconds):
+            if not self.host.is_busy:
+                break
+            yield wait
+        return self.host.is_busy
+
+    def open_records(self) -> Waiting[None]:
+        if (yield from self.is_busy(60)):
+            raise ExitError(2, "Another process is changing a service on this host. Nothing was changed here.")
+        self.host.is_busy = self.has_flock = True
+        if self.variables.get("permit"):
+            boot, deadline = self.variables["permit"].split(" ")
+            if not self.holds_lock():
+                raise ExitError(2, "This run has lost its lock: another run has taken over. Nothing was changed here.")
+            if boot != str(self.host.boot) or int(self.clock.now) > int(deadline):
+                raise ExitError(2, "The command arrived too long after the health checks. Nothing was changed here.")
+        if not self.host.is_writable:
+            raise ExitError(4, "Nothing was changed on this host, because /var/lib/mesosc can't be written.")
+
+    def do_note_release(self) -> None:
+        self.host.released.append(self.holder)
+
+    def do_intend(self, owner: str, *hosts: str) -> None:
+        if not self.holds_lock():
+            raise ExitError(2, "This run has lost its lock: another run has taken over.")
+        self.host.intended[owner] = hosts
+
+    def do_release(self, owner: str = "", *hosts: str) -> None:
+        if self.host.lock != self.holder:
+            return
+        if owner:
+            self.host.machines[owner] = hosts
+            self.host.intended.pop(owner, None)
+        for service in self.host.services.values():
+            service.undo = None
+        self.host.lock = ""
+
+    def do_remember(self, owner: str) -> Waiting[None]:
+        yield from self.open_records()
+        self.service.deployed, self.service.owner = self.files, owner
+
+    # look.sh
+
+    def do_look(self, *words: str) -> Waiting[None]:
+        host, say = self.host, self.lines.append
+        if self.holder and self.take_lock() and (yield from self.is_busy(60)):
+            say("problem an earlier run is still changing a service. Try again when it has finished.")
+        same, wanted = set(), set()
+        for name, digest, facts_digest in zip(words[::5], words[1::5], words[4::5]):
+            service = host.service(name)
+            if digest == "off":
+                say(f"off {name}")
+            elif digest == "left" and (service.owner is not None or service.pid or service.restart_token):
+                say(f"left {name}")
+            elif digest not in ("left", "account"):
+                wanted.add(name)
+                if self.compare_with_project(service, digest, facts_digest):
+                    same.add(name)
+        yield from self.list_services(same, wanted)
+        for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
+            for owner, hosts in lists.items():
+                self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
+        self.lines += [*(f"released {holder}" for holder in host.released), f"here {host.index} {host.boot}", "end"]
+
+    def compare_with_project(self, service: Service, digest: str, facts_digest: str) -> bool:
+        deployed = service.deployed
+        is_interrupted = (service.attempt and service.attempt.is_saved) or (service.is_paused and not service.pid)
+        if deployed is None:
+            self.lines.append(f"new {service.name}")
+        elif is_interrupted or deployed.digest != digest or service.has_drift or service.placed.digest != digest:
+            self.lines.append(f"changed {service.name}")
+        else:
+            self.lines.append(f"same {service.name}")
+            if deployed.facts_digest == facts_digest:
+                return True
+            self.lines.append(f"outdated {service.name}")
+        return False
+
+    def list_services(self, same: set[str], wanted: set[str]) -> Waiting[None]:
+        for name, service in list(self.host.services.items()):
+            if service.is_ended:
+                self.lines.append(f"ended {name}")
+            if service.owner is None:
+                continue
+            self.lines.append(f"record {name} {service.owner}")
+            if name not in same:
+                self.lines.append(f"told {service.deployed.line if service.deployed else ''}")
+            if service.attempt and service.attempt.is_saved:
+                self.lines.append(f"pending {service.attempt.pending.line}")
+            if name in wanted and service.deployed:
+                self.report(service, (yield from self.state(service)))
+
+    # health.sh and probe.sh
+
+    def state(self, service: Service) -> Waiting[str]:
+        process = service.process
+        if process and service.name in self.variables["unchecked"].split():
+            return "working" if service.pid else "unknown"
+        if process and process.is_overloaded:
+            yield PROBE_SECONDS
+            return "unknown"
+        if process and process.is_listening and self.host.rejects_probes:
+            return "refused"
+        if process:
+            return self.world.model(service).status(service) if process.is_listening else "unknown"
+        if service.restart_token:
+            return "restarting"
+        return "paused" if service.is_paused else "stopped" if service.deployed else "new"
+
+    def do_probe(self, name: str) -> Waiting[None]:
+        service = self.host.service(name)
+        if (yield from self.is_busy(5)):
+            self.lines.append(f"report {name} status busy")
+            self.tell_host(service)
+            return
+        now = yield from self.state(service)
+        for wait in self._poll(int(self.variables["patience"])):
+            if not self.is_settling(service, now):
+                break
+            yield wait
+            now = yield from self.state(service)
+        if now in HEALTHY and int(self.variables["stable"]):
+            pid = service.pid
+            yield int(self.variables["stable"])
+            now = (yield from self.state(service)) if service.pid == pid else "restarting"
+        self.report(service, now)
+
+    def is_settling(self, service: Service, state: str) -> bool:
+        if state == "working":
+            return service.process.files.options.get("quorum") == "1"
+        return state in ("starting", "restarting", "unknown")
+
+    def report(self, service: Service, state: str) -> None:
+        self.tell_process(service, state)
+        if state in HEALTHY and service.is_healthy:
+            position = self.world.model(service).probed(service)
+            self.tell(service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else "")
+        self.tell_data(service)
+        if self._is_set("rejoin") and service.name not in self.variables["unchecked"].split():
+            self.tell_obstacles(service)
+        self.tell_host(service)
+
+    def tell(self, service: Service, *facts: str) -> None:
+        self.lines += [f"report {service.name} {fact}" for fact in facts if fact]
+
+    def tell_process(self, service: Service, state: str) -> None:
+        self.tell(service, f"status {state}", f"pid {service.pid}" if service.pid else "")
+        if service.process and service.process.is_manual:
+            self.tell(service, f"intruder port 2181 is held by PID {service.process.pid} (java)")
+
+    def tell_host(self, service: Service) -> None:
+        self.tell(
+            service, "lock held" if self.holds_lock() else "", f"clock {self.host.boot} {int(self.clock.now)}", "end"
+        )
+
+    def tell_data(self, service: Service) -> None:
+        files = self.files or service.deployed
+        if files is None or not files.directories:
+            self.tell(service, "data unused")
+        elif not self.host.is_mounted:
+            self.tell(service, "data unmounted /data")
+        elif service.data is None:
+            self.tell(service, f"data {'lost' if service.has_marker else 'none'} /data/{service.name}")
+        else:
+            self.tell(service, "data present", service.data.id and f"data-id {service.data.id}")
+
+    def tell_obstacles(self, service: Service) -> None:
+        for node, address, port in self.files.peers if self.files else ():
+            peer = self.world.hosts[address].service(service.name)
+            own = peer.is_up and peer.process.files.options.get(f"server.{peer.process.files.record.service.get('id')}")
+            if not own or port not in own["ports"]:
+                self.tell(service, f"peer {node} {address}:{port} doesn't accept connections")
+            elif self.files.has_peer_tls and peer.process.has_expired_certificate:
+                self.tell(service, f"peer {node} the certificate at {address}:{port} has expired")
+
+    def is_empty(self, service: Service) -> bool:
+        """A master counts as empty if it isn't the leader, or has no agents."""
+        if not service.is_up or service.process.is_overloaded or service.data is None:
+            return False
+        if service.name == "zookeeper":
+            return service.is_healthy and not service.data.writes
+        return service.process.leader is None or not self.world.agents.members()
+
+    # compare.sh
+
+    def do_lines(self) -> None:
+        self.lines.append(f"new {self.files.digest}")
+
+    def do_clashes(self, _owner: str) -> None:
+        pass
+
+    def do_compare_secrets(self) -> None:
+        equal = set(self.files.secret_digests) & set(self.service.deployed.secret_digests)
+        self.lines += [f"equal {line.rpartition(' ')[0]}" for line in sorted(equal)]
+
+    # registered.sh
+
+    def do_clock(self) -> Waiting[None]:
+        for wait in self._poll(int(self.variables["tries"])):
+            if self.service.is_up and self.world.masters.leader:
+                self.lines.append(f"clock {int(self.clock.now)}")
+                return
+            yield wait
+        raise ExitError(2, "The master knows no leader.")
+
+    def do_registered(self, since: str, *identities: str) -> Waiting[None]:
+        missing = None
+        for wait in self._poll(int(self.variables["tries"])):
+            missing = None
+            if self.service.is_up and self.world.masters.leader:
+                agents = [each for each in self.world.agents.members() if (each.process.registered or -1) >= int(since)]
+                missing = sorted(set(identities) - {each.identity for each in agents})
+                if not missing:
+                    return
+            yield wait
+        self.lines += missing or ()
+        raise ExitError(1, "") if missing else ExitError(2, "The master knows no leader.")
+
+    # change.sh, await.sh and rollback.sh
+
+    def do_change(self, owner: str) -> Waiting[None]:
+        service = self.service
+        yield from self.open_records()
+        service.undo = None
+        if not (service.attempt and service.attempt.is_saved):
+            service.attempt = Attempt((yield from self.state(service)), service.identity, self._is_set("fresh"))
+        attempt = service.attempt
+        yield from self.refuse(attempt)
+        attempt.pending = self.files
+        if not attempt.is_saved:
+            attempt.is_saved, attempt.former = True, service.placed
+        service.owner = owner if service.owner is None else service.owner
+        yield PHASE
+        yield from self.put_in_place(attempt)
+        service.is_paused = False
+        yield PHASE
+        self.stop_service(service)
+        yield PHASE
+        identity = "" if self._is_set("fresh") else attempt.identity
+        reached = (yield from self.await_health(service, identity)) if service.start() else None
+        if reached is None:
+            self.lines.append(f"{service.name} is not healthy with its new files.")
+            status = 1 if (yield from self.roll_back(service)) else 3
+            raise ExitError(status, "Correct the cluster file or the host, compile, and run this playbook again.")
+        yield PHASE
+        self.finish(attempt, owner, reached)
+
+    def refuse(self, attempt: Attempt) -> Waiting[None]:
+        service = self.service
+        if not self._is_set("fresh") or not self.files.directories:
+            return
+        if self._is_set("resync"):
+            if (yield from self.state(service)) not in ("unknown", "refused", "working", "leading"):
+                return
+        elif (attempt.is_saved and attempt.joined) or not service.pid or self.is_empty(service):
+            return
+        service.attempt = attempt if attempt.is_saved else None
+        raise ExitError(
+            2,
+            f"{service.name} already runs here, and would lose its data as a new member of this cluster. "
+            f"If you don't need the data, stop {service.name} on this host, and run this playbook again.",
+        )
+
+    def put_in_place(self, attempt: Attempt) -> Waiting[None]:
+        service = self.service
+        if self._is_set("fresh") and (not attempt.is_emptied or self._is_set("resync")):
+            self.stop_service(service)
+            yield PHASE
+            if not attempt.is_emptied:
+                attempt.is_emptied, attempt.aside = True, (service.data, service.has_marker, service.identity)
+                service.data, service.identity = None, ""
+            service.has_marker = False
+        elif service.placed and service.placed.directories != self.files.directories:
+            self.stop_service(service)
+            yield PHASE
+        service.placed, service.has_drift = self.files, False
+
+    def await_health(self, service: Service, identity: str) -> Waiting[str | None]:
+        pid, began = service.pid, self.clock.now
+        for wait in self._poll(int(self.variables["tries"])):
+            yield wait
+            if service.pid != pid:
+                return None
+            now = yield from self.state(service)
+            has_identity = (
+                service.identity == identity if identity else service.identity or not self._is_set("identifies")
+            )
+            if now in HEALTHY and has_identity:
+                return now
+            if self.variables["expects"] == "runs" and self.clock.now - began >= 5:
+                return now
+        return None
+
+    def finish(self, attempt: Attempt, owner: str, reached: str) -> None:
+        service = self.service
+        is_different = service.deployed is None or service.deployed.digest != self.files.digest
+        if attempt.before in HEALTHY and not self._is_set("fresh") and is_different:
+            self.tell(service, "revertible")
+        if service.data:
+            service.data.id = self.variables["data_id"]
+        attempt.previous, service.deployed, service.owner = service.deployed, self.files, owner
+        service.attempt, service.undo = None, attempt
+        service.is_ended = False
+        self.tell_process(service, reached)
+        self.tell(service, service.identity and f"identity {service.identity}")
+        self.tell_host(service)
+
+    def roll_back(self, service: Service) -> Waiting[bool]:
+        attempt, is_restored = service.attempt, True
+        self.stop_service(service)
+        yield PHASE
+        service.placed, service.is_paused = attempt.former, attempt.before == "paused"
+        if self._is_set("fresh") and attempt.is_emptied:
+            service.data, service.has_marker, service.identity = attempt.aside
+            attempt.is_emptied = False
+        yield PHASE
+        if attempt.before in HEALTHY:
+            is_restored = service.start() and (yield from self.await_health(service, attempt.identity)) is not None
+        elif attempt.before not in ("new", "stopped", "paused"):
+            service.start()
+            is_restored = False
+        service.attempt = None
+        service.owner = service.owner if service.deployed else None
+        return is_restored
+
+    def do_revert(self) -> Waiting[None]:
+        service = self.service
+        yield from self.open_records()
+        if service.undo is None:
+            raise ExitError(2, f"{service.name} can't be rolled back.")
+        service.attempt, service.deployed, service.undo = service.undo, service.undo.previous, None
+        yield PHASE
+        if not (yield from self.roll_back(service)):
+            raise ExitError(3, "Rolled back, but the service is not healthy with its previous files either.")
+        self.report(service, (yield from self.state(service)))
+
+    # commands.sh
+
+    def do_pause(self) -> Waiting[None]:
+        yield from self.open_records()
+        self.service.is_paused = True
+        yield PHASE
+        self.stop_service(self.service)
+
+    def do_hand_over(self) -> Waiting[None]:
+        yield from self.do_pause()
+        yield PHASE
+        if self.service.data is None or not self.host.is_mounted:
+            raise ExitError(2, "tar: Cannot open: No such file or directory")
+        self.lines += [f"data {b64encode(json.dumps(asdict(self.service.data)).encode()).decode()}", "end"]
+
+    def do_take_over(self) -> Waiting[None]:
+        yield from self.open_records()
+        self.stop_service(self.service)
+        yield PHASE
+        self.service.data, self.service.has_marker = Data(**json.loads(self.command.input)), False
+        self.world.masters.copied(self.service)
+
+    def do_stop(self, owner: str, *names: str) -> Waiting[None]:
+        yield from self.open_records()
+        for service in map(self.host.service, names):
+            if service.owner in (None, owner):
+                self.stop_service(service)
+                yield PHASE
+                service.placed = None
+                yield PHASE
+                ended = Service(self.host, service.name, is_ended=True, data=service.data, process=service.process)
+                vars(service).update(vars(replace(ended, identity=service.identity)))

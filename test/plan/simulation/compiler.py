@@ -1,0 +1,148 @@
+"""Compiles projects with the real compiler, which runs in the parent process (driver.ts), and keeps them in memory."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+import shutil
+import sys
+from dataclasses import dataclass
+from functools import cache, cached_property, lru_cache
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+from mesosc_rollout.plan import Plan
+from mesosc_rollout.project import Project
+from mesosc_rollout.records import Record
+
+
+class CompileError(Exception):
+    pass
+
+
+@dataclass(frozen=True, eq=False)
+class Files:
+    """The files of a service and the facts about it, as in NODE/.services/SERVICE.sh."""
+
+    service: str
+    digest: str
+    """Of the archive."""
+    facts_digest: str
+    line: str
+    directories: str
+    """Empty if the playbook doesn't look after the service's data."""
+    peers: tuple[tuple[str, ...], ...]
+    """The node, address and port of each other voter."""
+    has_peer_tls: bool
+    secret_digests: tuple[str, ...]
+
+    def __deepcopy__(self, _: object) -> Files:
+        return self
+
+    @cached_property
+    def record(self) -> Record:
+        return Record.parse(self.line)
+
+    @cached_property
+    def options(self) -> dict[str, Any]:
+        return self.record.service["options"]
+
+
+@cache
+def _files(header: str, digest: str) -> Files:
+    def fact(name: str) -> str:
+        found = re.search(rf"^{name}=('[^']*'(?:\\''[^']*')*|.*)$", header, re.MULTILINE)[1]
+        return found[1:-1].replace("'\\''", "'") if found.startswith("'") else "".join(shlex.split(found))
+
+    return Files(
+        service=fact("service"),
+        digest=digest,
+        facts_digest=fact("digest"),
+        line=fact("record"),
+        directories=fact("directories"),
+        peers=tuple(tuple(line.split()) for line in fact("peers").splitlines()),
+        has_peer_tls=bool(fact("peer_tls")),
+        secret_digests=tuple(fact("secret_digests").splitlines()),
+    )
+
+
+class Compiled:
+    """An output directory at one time. Later compiles reuse the directory."""
+
+    def __init__(self, directory: Path, plays: list[dict[str, Any]], state: str) -> None:
+        self.plays, self.state = plays, state
+        project = Project(str(directory))
+        self.plan = project.plan
+        self.looks = {
+            f"{node}/.services/look": (directory / node / ".services/look").read_bytes() for node in self.plan.nodes
+        }
+        self.scripts: dict[str, Files] = {}
+        self.records: dict[tuple[str, str, str], Record | None] = {}
+        for group in self.plan.groups:
+            for host in group.members:
+                self.records[host, group.service, "former"] = project.former_record(host, group.service)
+                for phase in (*group.files, ""):
+                    self.records[host, group.service, phase] = project.record(host, group.service, phase)
+                    self._load(directory, f"{host}/.services/{phase}{group.service}.sh")
+
+    def _load(self, directory: Path, script: str) -> None:
+        if (directory / script).exists():
+            text, _, archive = (directory / script).read_bytes().partition(b"\n# The archive\n")
+            self.scripts[script] = _files(
+                text[: text.index(b"\n# End of the facts")].decode(), sha256(archive).hexdigest()
+            )
+
+    def final_files(self) -> dict[tuple[str, str], Files]:
+        """By address and service."""
+        return {
+            (self.plan.address(host), group.service): self.scripts[f"{host}/.services/{group.service}.sh"]
+            for group in self.plan.groups
+            for host in group.members
+        }
+
+
+class LoadedProject(Project):
+    """Only the state file is on the disk."""
+
+    def __init__(self, directory: Path, compiled: Compiled) -> None:
+        super().__init__(str(directory))
+        self.compiled = compiled
+        self.state_file = directory.with_name(f"{directory.name}.deployed")
+
+    @property
+    def state(self) -> str:
+        return self.state_file.read_text() if self.state_file.is_file() else ""
+
+    @property
+    def plan(self) -> Plan:
+        return self.compiled.plan
+
+    def record(self, host: str, service: str, files: str = "") -> Record | None:
+        return self.compiled.records.get((host, service, files))
+
+    def former_record(self, host: str, service: str) -> Record | None:
+        return self.record(host, service, "former")
+
+
+def ask_parent(message: dict[str, Any]) -> Any:
+    print(json.dumps(message), flush=True)
+    return json.loads(sys.stdin.readline())
+
+
+def compile_in(folder: Path, source: str, state: str) -> Compiled:
+    """Writes `out` in the folder. Raises CompileError."""
+    folder.mkdir(exist_ok=True)
+    (folder / "cluster.mesos").write_text(source)
+    (folder / "out.deployed").write_text(state)
+    # Without a state file, the compiler would compare with the previous output.
+    if not state:
+        shutil.rmtree(folder / "out", ignore_errors=True)
+    answer = ask_parent({"compile": str(folder)})
+    if "error" in answer:
+        raise CompileError(answer["error"])
+    return Compiled(folder / "out", answer["plays"], state)
+
+
+compile_cached = lru_cache(maxsize=300)(compile_in)

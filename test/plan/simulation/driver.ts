@@ -1,0 +1,57 @@
+// Starts the simulation, which is in Python, and compiles its cluster files.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { load } from "js-yaml";
+import { memoizeText } from "../../../src/support/memoize.ts";
+import { mesosc } from "../../cli/in-memory.ts";
+
+interface Task {
+  readonly "ansible.builtin.import_tasks"?: string;
+  readonly vars?: object;
+}
+
+type Message = { readonly ready: true } | { readonly compile: string } | { readonly result: unknown };
+
+/** `do` names a function of `__main__.py`. `folder` is an empty one for projects and state files. */
+interface Request extends Readonly<Record<string, unknown>> {
+  readonly do: "run" | "trace" | "mutate" | "record" | "tell" | "read";
+  readonly folder?: string;
+}
+
+export async function simulate<Result>(request: Request): Promise<Result> {
+  const python = spawn("python3", ["-B", "-m", "simulation"], {
+    cwd: dirname(import.meta.dirname),
+    env: { ...process.env, PYTHONHASHSEED: "0" },
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  const closed = once(python, "close");
+  const send = (message: object): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);
+  for await (const line of createInterface({ input: python.stdout })) {
+    const message = JSON.parse(line) as Message;
+    if ("result" in message) {
+      send({});
+      await closed;
+      return message.result as Result;
+    }
+    send("compile" in message ? await compile(message.compile) : request);
+  }
+  throw new Error("The simulation has crashed. Its traceback is above.");
+}
+
+const parseYaml = memoizeText((text) => load(text));
+
+/** Python's standard library can't read YAML, so it gets the plays as JSON, with the tasks that they import. */
+async function compile(folder: string): Promise<object> {
+  const { exitCode, messages } = await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
+  if (exitCode !== 0) return { error: messages };
+  const read = (path: string): unknown => parseYaml(readFileSync(join(folder, "out", path), "utf8"));
+  const expand = (task: Task): readonly Task[] => {
+    const path = task["ansible.builtin.import_tasks"];
+    return path === undefined ? [task] : (read(path) as Task[]).map((each) => ({ ...each, vars: task.vars ?? {} }));
+  };
+  const plays = read("rollout.yml") as readonly { readonly tasks: readonly Task[] }[];
+  return { plays: plays.map((play) => ({ ...play, tasks: play.tasks.flatMap(expand) })) };
+}

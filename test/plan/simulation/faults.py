@@ -1,0 +1,239 @@
+"""What can go wrong during a run. Each fault has a victim, which is a host, and lasts until `repair`, unless it says otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from mesosc_rollout.records import Record
+
+from .host import Data, Host, Service
+from .quorum import Quorum
+from .zookeeper import EPOCH
+
+if TYPE_CHECKING:
+    from .scenario import Simulation
+    from .world import World
+
+Inject = Callable[["Simulation", Host], None]
+
+
+def _service(simulation: Simulation, host: Host) -> Service:
+    return host.service(simulation.change.service)
+
+
+def _has_peers(service: Service) -> bool:
+    """Whether it is one of several members with data. A single member's data is the cluster's by definition."""
+    holders = [
+        each for each in service.host.world.services() if each.name == service.name and each.data and each.deployed
+    ]
+    return service in holders and sum(bool(each.pid) for each in holders if each is not service) >= 2
+
+
+def _return_soon(host: Host) -> None:
+    def boot() -> None:
+        host.disturb()
+        host.power_on()
+
+    host.world.clock.after(20, boot)
+
+
+def _destroy_data(host: Host) -> None:
+    for service in host.services.values():
+        model = host.world.model(service)
+        if isinstance(model, Quorum):
+            model.destroy(service)
+        # The file `myid` is in the data directory.
+        service.has_drift = service.name == "zookeeper"
+
+
+def dies(_: Simulation, host: Host) -> None:
+    host.power_off()
+
+
+def reboots(_: Simulation, host: Host) -> None:
+    host.power_off()
+    _return_soon(host)
+
+
+def loses_ssh(_: Simulation, host: Host) -> None:
+    host.has_ssh = False
+    host.drop_sessions()
+
+
+def drops_connection(_: Simulation, host: Host) -> None:
+    host.drop_sessions()
+
+
+def hangs(_: Simulation, host: Host) -> None:
+    """For 100 s. Then its commands go on."""
+
+    def thaw() -> None:
+        host.disturb()
+        host.thaw()
+
+    host.freeze()
+    host.world.clock.after(100, thaw)
+
+
+def loses_data(simulation: Simulation, host: Host) -> None:
+    reboots(simulation, host)
+    _destroy_data(host)
+
+
+def is_reinstalled(simulation: Simulation, host: Host) -> None:
+    loses_data(simulation, host)
+    host.services, host.machines, host.intended, host.lock = {}, {}, {}, ""
+
+
+def loses_mount(simulation: Simulation, host: Host) -> None:
+    reboots(simulation, host)
+    host.is_mounted = False
+
+
+def fills_disk(_: Simulation, host: Host) -> None:
+    host.is_writable = False
+
+
+def crashes(simulation: Simulation, host: Host) -> None:
+    service = _service(simulation, host)
+    service.crash(service.process)
+
+
+def is_stopped(simulation: Simulation, host: Host) -> None:
+    _service(simulation, host).stop()
+
+
+def is_overloaded(simulation: Simulation, host: Host) -> None:
+    process = _service(simulation, host).process
+    if process:
+        process.is_overloaded = True
+
+
+def rejects_probes(_: Simulation, host: Host) -> None:
+    host.rejects_probes = True
+
+
+def is_started_by_hand(simulation: Simulation, host: Host) -> None:
+    service = _service(simulation, host)
+    if service.process and not host.is_busy:
+        files = service.process.files
+        service.kill()
+        service.launch(files, is_manual=True)
+
+
+def has_foreign_data(simulation: Simulation, host: Host) -> None:
+    """Somebody stops the service, and restores the backup of another cluster."""
+    service = _service(simulation, host)
+    if _has_peers(service) and not host.is_busy:
+        service.kill()
+        host.world.model(service).destroy(service)
+        service.data = Data(writes=0, position=9 * EPOCH, is_initialized=True, id="other", is_foreign=True)
+
+
+def serves_foreign_data(simulation: Simulation, host: Host) -> None:
+    """A ZooKeeper server runs on its own with other data, which has no ID."""
+    service = _service(simulation, host)
+    if service.name == "zookeeper" and service.process and _has_peers(service) and not host.is_busy:
+        record = service.process.files.record
+        options = {name: value for name, value in record.service["options"].items() if not name.startswith("server.")}
+        files = replace(service.placed, line=Record(record.fields, {**record.service, "options": options}).line)
+        has_foreign_data(simulation, host)
+        service.data.id, service.placed, service.has_drift = "", files, True
+        service.start()
+
+
+def all_are_overloaded(simulation: Simulation, _: Host) -> None:
+    for host in simulation.world.hosts.values():
+        host.disturb()
+        is_overloaded(simulation, host)
+
+
+def power_fails(simulation: Simulation, _: Host) -> None:
+    for host in simulation.world.hosts.values():
+        host.disturb()
+        reboots(simulation, host)
+
+
+def certificates_expire(simulation: Simulation, _: Host) -> None:
+    """The files have been renewed, but the running servers keep the certificates that they have loaded."""
+    for service in simulation.world.services():
+        if service.process and service.process.files.has_peer_tls:
+            service.host.disturb()
+            service.process.has_expired_certificate = True
+
+
+def command_is_slow(simulation: Simulation, _: Host) -> None:
+    simulation.world.latency = 80
+
+
+def command_is_stuck(simulation: Simulation, _: Host) -> None:
+    simulation.world.holds_next_command = True
+
+
+def controller_is_killed(simulation: Simulation, _: Host) -> None:
+    simulation.operator.runs[-1].kill()
+
+
+def _defect(kind: str) -> Inject:
+    def inject(simulation: Simulation, _: Host) -> None:
+        world = simulation.world
+        world.defect, world.proven = kind, {each.deployed.digest for each in world.services() if each.deployed}
+
+    return inject
+
+
+def _rival(*, reverts: bool = False, unlocks: bool = False, misses_victim: bool = False) -> Inject:
+    return lambda simulation, host: simulation.start_rival(reverts, unlocks, (host.name,) if misses_victim else ())
+
+
+OF_ONE_HOST: dict[str, Inject] = {
+    "dies": dies,
+    "reboots": reboots,
+    "loses-ssh": loses_ssh,
+    "drops-connection": drops_connection,
+    "hangs": hangs,
+    "loses-data": loses_data,
+    "is-reinstalled": is_reinstalled,
+    "loses-mount": loses_mount,
+    "fills-disk": fills_disk,
+    "crashes": crashes,
+    "is-stopped": is_stopped,
+    "is-overloaded": is_overloaded,
+    "rejects-probes": rejects_probes,
+    "is-started-by-hand": is_started_by_hand,
+    "has-foreign-data": has_foreign_data,
+    "serves-foreign-data": serves_foreign_data,
+    "rival-unlocks-all-but": _rival(unlocks=True, misses_victim=True),
+}
+WITHOUT_VICTIM: dict[str, Inject] = {
+    "all-are-overloaded": all_are_overloaded,
+    "power-fails": power_fails,
+    "certificates-expire": certificates_expire,
+    "command-is-slow": command_is_slow,
+    "command-is-stuck": command_is_stuck,
+    "controller-is-killed": controller_is_killed,
+    "rival-runs": _rival(),
+    "rival-unlocks": _rival(unlocks=True),
+    "rival-unlocks-and-reverts": _rival(unlocks=True, reverts=True),
+}
+FROM_THE_START: dict[str, Inject] = {
+    "files-do-not-start": _defect("start"),
+    "files-fail-in-leader": _defect("lead"),
+}
+FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START}
+
+
+def repair(world: World) -> None:
+    """Repairs what the playbook can't. Lost data stays lost, and stopped services stay stopped."""
+    world.faults, world.defect, world.latency, world.holds_next_command = {}, "", 0, False
+    for host in world.hosts.values():
+        host.has_ssh, host.is_writable, host.rejects_probes = True, True, False
+        if not host.is_mounted:
+            host.power_off()
+            host.is_mounted = True
+        host.power_on()
+    for service in world.services():
+        if service.process:
+            service.process.is_overloaded = False

@@ -1,0 +1,232 @@
+"""Simulated hosts: their files, data and processes, the init system, and the start guard (targets/guard)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from .compiler import Files
+
+if TYPE_CHECKING:
+    from .session import Session
+    from .world import World
+
+STARTUP_SECONDS = 2
+RESTART_DELAY = 20
+HEALTHY = ("working", "leading", "sole")
+
+
+@dataclass
+class Data:
+    writes: int = 0
+    """A bit for each write of the client."""
+    position: int = 0
+    is_initialized: bool = False
+    """Whether a master's replica may vote."""
+    id: str = ""
+    is_foreign: bool = False
+
+
+@dataclass(eq=False)
+class Process:
+    files: Files
+    pid: int
+    is_manual: bool = False
+    """Somebody started it by hand, so the init system doesn't manage it."""
+    is_listening: bool = False
+    is_overloaded: bool = False
+    """It serves its clients, but health checks time out."""
+    has_expired_certificate: bool = False
+    leader: Service | None = None
+    """The leader that it follows, which may be its own service."""
+    registered: float | None = None
+    """When an agent registered."""
+
+
+@dataclass
+class Attempt:
+    """The directory SERVICE.change, or SERVICE.undo."""
+
+    before: str
+    identity: str
+    joined: bool
+    is_saved: bool = False
+    """Whether former.tar exists."""
+    former: Files | None = None
+    pending: Files | None = None
+    previous: Files | None = None
+    """The deployed files before the change."""
+    is_emptied: bool = False
+    aside: tuple[Data | None, bool, str] = (None, False, "")
+    """The data, the marker and the identity from before a fresh start."""
+
+
+@dataclass(eq=False)
+class Service:
+    host: Host = field(repr=False)
+    name: str
+    placed: Files | None = None
+    """The files that the service starts with."""
+    has_drift: bool = False
+    deployed: Files | None = None
+    """The files that /var/lib/mesosc lists."""
+    owner: str | None = None
+    is_ended: bool = False
+    is_paused: bool = False
+    attempt: Attempt | None = None
+    undo: Attempt | None = None
+    data: Data | None = None
+    has_marker: bool = False
+    identity: str = ""
+    process: Process | None = None
+    restart_token: int = 0
+    """Not 0 while the init system is about to start the service again."""
+
+    @property
+    def pid(self) -> int:
+        """0 unless the init system has started it."""
+        return self.process.pid if self.process and not self.process.is_manual else 0
+
+    @property
+    def is_up(self) -> bool:
+        """Whether its peers can talk to it."""
+        return self.process is not None and self.process.is_listening and not self.host.is_frozen
+
+    @property
+    def is_healthy(self) -> bool:
+        return self.is_up and self.host.world.model(self).status(self) in HEALTHY
+
+    def start(self) -> bool:
+        files, world = self.placed, self.host.world
+        if self.pid or files is None or (files.directories and not self.host.is_mounted):
+            return bool(self.pid)
+        if self.process or self.is_paused or (files.directories and self.has_marker and self.data is None):
+            self._restart_later()
+            return False
+        if files.directories:
+            self.data, self.has_marker = self.data or Data(), True
+        process = self.launch(files)
+        if world.defect_of(self) == "start":
+            world.clock.after(0.5, lambda: self.crash(process))
+        return True
+
+    def launch(self, files: Files, *, is_manual: bool = False) -> Process:
+        world = self.host.world
+        process = self.process = Process(files, world.next_number(), is_manual)
+        self.restart_token = 0
+
+        def listen() -> None:
+            if self.process is process:
+                process.is_listening = True
+                world.changed(self)
+
+        world.clock.after(STARTUP_SECONDS, listen)
+        return process
+
+    def stop(self) -> None:
+        self.restart_token = 0
+        if self.pid:
+            self.kill()
+
+    def kill(self) -> None:
+        self.process, self.restart_token = None, 0
+        self.host.world.changed(self)
+
+    def crash(self, process: Process | None) -> None:
+        if process is not None and self.process is process:
+            self.host.world.log(f"{self.name} on {self.host.name} exits")
+            self.host.disturb()
+            self.kill()
+            if not process.is_manual:
+                self._restart_later()
+
+    def _restart_later(self) -> None:
+        token = self.restart_token = self.host.world.next_number()
+        self.host.after(RESTART_DELAY, lambda: self.start() if self.restart_token == token else None)
+
+
+@dataclass(eq=False)
+class Host:
+    world: World = field(repr=False)
+    name: str
+    address: str
+    index: int
+    services: dict[str, Service] = field(default_factory=dict)
+    is_on: bool = True
+    is_frozen: bool = False
+    has_ssh: bool = True
+    is_mounted: bool = True
+    is_writable: bool = True
+    rejects_probes: bool = False
+    """Its services are healthy, but reject the credentials of the health check."""
+    has_lost_data: bool = False
+    boot: int = 1
+    disturbed_at: float = 0
+    """The time of its latest fault."""
+    sessions: list[Session] = field(default_factory=list)
+    postponed: list[Callable[[], object]] = field(default_factory=list)
+
+    # /var/lib/mesosc
+    lock: str = ""
+    lock_renewed: float = 0
+    is_busy: bool = False
+    released: list[str] = field(default_factory=list)
+    machines: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    intended: dict[str, tuple[str, ...]] = field(default_factory=dict)
+
+    @property
+    def is_reachable(self) -> bool:
+        return self.is_on and self.has_ssh and not self.is_frozen
+
+    def service(self, name: str) -> Service:
+        if name not in self.services:
+            self.services[name] = Service(self, name)
+        return self.services[name]
+
+    def after(self, seconds: float, action: Callable[[], object]) -> None:
+        """An action of a process on this host. It waits while the host is frozen, and ends with the power."""
+        boot = self.boot
+
+        def act() -> None:
+            if self.is_frozen and self.boot == boot:
+                self.postponed.append(act)
+            elif self.boot == boot:
+                action()
+
+        self.world.clock.after(seconds, act)
+
+    def disturb(self) -> None:
+        self.disturbed_at = self.world.clock.now
+
+    def drop_sessions(self) -> None:
+        for session in self.sessions:
+            session.drop()
+        self.sessions = []
+
+    def power_off(self) -> None:
+        self.is_on = self.is_busy = self.is_frozen = False
+        self.boot += 1
+        self.drop_sessions()
+        for service in self.services.values():
+            service.kill()
+
+    def power_on(self) -> None:
+        if not self.is_on:
+            self.is_on = True
+            for service in self.services.values():
+                service.start()
+
+    def freeze(self) -> None:
+        self.is_frozen = self.is_on
+        self.drop_sessions()
+        for service in self.services.values():
+            self.world.changed(service)
+
+    def thaw(self) -> None:
+        self.is_frozen = False
+        for action in self.postponed:
+            self.world.clock.after(0, action)
+        self.postponed = []
+        for service in self.services.values():
+            self.world.changed(service)

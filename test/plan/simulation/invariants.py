@@ -1,0 +1,190 @@
+"""What must hold for each run. quorum.py checks the writes, and scenario.py that the rollout can be finished."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import TYPE_CHECKING
+
+from mesosc_rollout.connection import Reply
+from mesosc_rollout.plan import Step
+from mesosc_rollout.records import differences
+
+from .host import Host, Service
+from .quorum import Quorum
+
+if TYPE_CHECKING:
+    from .ansible import Invocation
+    from .session import Session
+
+REACTION_SECONDS = 60
+"""No executor can know about a fault that follows its last probe. That excuse expires."""
+
+
+def announces_downtime(step: Step) -> bool:
+    """A start that requires no healthy member ends a downtime, or is the first. If it was interrupted, it is repeated."""
+    if step.action == "start" and step.needs_count == 0:
+        return True
+    return step.action in ("copy", "pause") or re.search("clients wait|downtime", step.text) is not None
+
+
+def records_in(state: str) -> dict[tuple[str, str], dict]:
+    return {(each["address"], each["service"]["name"]): each for each in map(json.loads, state.splitlines())}
+
+
+class Watch:
+    """Observes one run."""
+
+    def __init__(self, run: Invocation) -> None:
+        self.run, self.world, self.clock = run, run.world, run.world.clock
+        self.began = self.turn_began = self.clock.now
+        self.observed: dict[Host, float] = {}
+        """When each host last reported on a service, or was found to be unreachable."""
+        self.unreached: set[Host] = set()
+        """The hosts whose `look` or `release` got no answer."""
+        self.displaced_on: set[Host] = set()
+        """The hosts that have reported that another run has the lock."""
+        self.restarted: list[tuple[str, Service, int]] = []
+        """The step, the service and the PID after each completed restart."""
+        self.has_disrupted = False
+        self.is_cut_off = False
+        """Whether a connection has failed after the facts were gathered."""
+        self.state = run.project.state
+        self.quorums = [model for model in (self.world.ensemble, self.world.masters) if model.has_quorum()]
+
+    def stop(self, session: Session, service: Service) -> None:
+        """Stops a service for a disruptive command."""
+        model, step, violate = self.world.model(service), session.step, self.world.violate
+        subject = f"{service.name} on {service.host.name}"
+        if not session.has_stopped:
+            session.was_healthy = service.is_healthy
+            self._check_permission(session, service)
+        had_quorum = isinstance(model, Quorum) and model.has_quorum()
+        service.stop()
+        self.has_disrupted = True
+        is_removed = not any(group.service == service.name for group in self.run.compiled.plan.groups)
+        if (
+            had_quorum
+            and not model.has_quorum()
+            and not (announces_downtime(step) or is_removed or self._is_surprised())
+        ):
+            violate("unannounced downtime", f"stopping {subject} took away the quorum, in: {step.text}")
+
+    def _check_permission(self, session: Session, service: Service) -> None:
+        step, violate, compiled = session.step, self.world.violate, self.run.compiled
+        subject = f"{service.name} on {service.host.name}"
+        if self.run.flags.check:
+            violate("check mode", f"{session.label} with --check")
+        if self.displaced_on and isinstance(self.world.model(service), Quorum):
+            violate("two runs", f"{subject} was stopped by a run that had lost its lock")
+        if session.name != "change":
+            return
+        if service.data and service.data.is_foreign and not step.is_fresh(service.host.name):
+            # A stopped service without an ID offers nothing to compare.
+            if self._is_surprised() or not (service.data.id or service.process):
+                self.world.excuse("foreign data that no probe could detect")
+            violate("foreign data", f"{subject} joins with the data of another cluster")
+        if service.process and service.process.is_manual and not self._is_surprised():
+            violate("foreign process", f"{subject} got new files, although another process has its port")
+        for text, earlier, pid in self.restarted if step.wait == "each" else ():
+            is_watched = text == step.text and isinstance(self.world.model(earlier), Quorum)
+            if is_watched and earlier.pid != pid and not self._is_surprised():
+                violate("spreading failure", f"{subject} was changed, although it had failed on {earlier.host.name}")
+        known = [
+            each for key, each in compiled.records.items() if key[:2] == (service.host.name, service.name) and each
+        ]
+        if (
+            compiled.plan.is_known
+            and service.deployed
+            and all(differences(service.deployed.record, each) for each in known)
+        ):
+            violate("unplanned change", f"{subject} had settings that the plan didn't mention")
+
+    def finished(self, session: Session, reply: Reply) -> None:
+        """On the host, even if the reply gets lost."""
+        host, files = session.host, session.shell.files
+        if session.name in ("look", "probe", "change", "revert") and reply.status == 0:
+            self.observed[host] = self.clock.now
+        if session.name == "probe" and host.lock != str(self.run.holder) and host.lock:
+            self.displaced_on.add(host)
+        if (
+            session.name == "change"
+            and reply.status == 0
+            and session.step.wait == "each"
+            and host.service(files.service).pid
+        ):
+            self.restarted.append((session.step.text, host.service(files.service), host.service(files.service).pid))
+        is_broken = session.name == "change" and reply.status == 3 and session.was_healthy
+        has_excuse = self.world.last_fault >= self.turn_began or self._was_disturbed(self.turn_began)
+        if is_broken and not has_excuse and not self.world.defect and not self.world.has_rival:
+            self.world.violate(
+                "broken service",
+                f"{files.service} on {host.name} was healthy, and neither its restart nor its rollback worked",
+            )
+        if session.is_disruptive and session.step.wait != "together":
+            self.turn_began = self.clock.now
+
+    def answered(self, session: Session) -> None:
+        if session.reply is None:
+            self.observed[session.host] = self.clock.now
+            self.is_cut_off |= session.name != "look"
+            if session.name in ("look", "release"):
+                self.unreached.add(session.host)
+
+    def ended(self) -> None:
+        run, violate = self.run, self.world.violate
+        removed = records_in(self.state).keys() - records_in(run.project.state).keys()
+        if removed and (run.flags.check or (run.status != 0 and not self.has_disrupted)):
+            violate("state file", f"a run that changed nothing removed {sorted(removed)}")
+        if run.status is None:
+            return
+        for host in self.world.hosts.values():
+            if host.lock == str(run.holder) and host not in self.unreached:
+                violate("lock", f"the run has ended, and kept its lock on {host.name}")
+        is_alone = max(
+            self.world.last_fault, *(host.disturbed_at for host in self.world.hosts.values())
+        ) < self.began and not (self.world.defect or self.world.has_rival or self.is_cut_off)
+        for model in self.quorums if is_alone and self.has_disrupted else ():
+            if not model.has_quorum() and any(group.service == model.name for group in run.compiled.plan.groups):
+                violate("endless downtime", f"the run has left {model.name} without a quorum")
+        if run.status == 0 and not run.flags.check and not run.flags.limit and "has paused" not in run.output:
+            self._check_success()
+
+    def _check_success(self) -> None:
+        planned = self.run.compiled.final_files()
+        last_look = min(self.observed.values())
+        is_unknowable = self._was_disturbed(last_look) and any(
+            self._is_unseen(host) for host in self.world.hosts.values()
+        )
+        for host in self.world.hosts.values():
+            if not host.is_reachable or host in self.unreached or is_unknowable or self.world.has_rival:
+                continue
+            for name in sorted({*host.services, *(name for address, name in planned if address == host.address)}):
+                problem = self._problem(host.service(name), planned.get((host.address, name)))
+                if problem:
+                    self.world.violate("false success", f"exit status 0, but {name} on {host.name} {problem}")
+
+    def _problem(self, service: Service, files: object) -> str:
+        if files is None:
+            return "still runs" if service.pid else ""
+        if not service.pid or not service.is_healthy:
+            return "is not healthy"
+        if service.process.files.digest != files.digest or service.placed.digest != files.digest:
+            return "doesn't have its planned files"
+        if service.data and service.data.is_foreign:
+            return "has the data of another cluster"
+        is_voter = any(
+            service.host.name in each.voters for each in self.run.compiled.plan.groups if each.service == service.name
+        )
+        others = [each for each in self.world.model(service).members() if not self.world.defect_of(each)]
+        return "can't lead with its files" if is_voter and self.world.defect_of(service) and not others else ""
+
+    def _was_disturbed(self, since: float) -> bool:
+        return any(host.disturbed_at >= since for host in self.world.hosts.values())
+
+    def _is_unseen(self, host: Host) -> bool:
+        return host.disturbed_at >= self.observed.get(host, self.began)
+
+    def _is_surprised(self) -> bool:
+        since = max(self.turn_began, self.clock.now - REACTION_SECONDS)
+        return any(host.disturbed_at >= since and self._is_unseen(host) for host in self.world.hosts.values())

@@ -1,0 +1,173 @@
+"""A model of Mesos masters and agents. The masters find each other in ZooKeeper, and only know how many have to agree."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from itertools import combinations
+from typing import TYPE_CHECKING
+
+from .host import Process, Service
+from .quorum import Quorum, bits, size
+
+if TYPE_CHECKING:
+    from .world import World
+
+FAILOVER_SECONDS = 10
+"""The session timeout of the previous leader."""
+FETCH_TIMEOUT = 60
+"""A leader aborts if it can't read the registry for so long."""
+
+
+def quorum_of(service: Service) -> int:
+    return int(service.process.files.options.get("quorum", 1))
+
+
+@dataclass(frozen=True)
+class View:
+    quorums: tuple[tuple[int, int], ...]
+    """The index of each running master's host, and its `quorum`."""
+    initialized: int
+
+    def _replicas(self, hosts: int) -> int:
+        """An empty log doesn't vote, unless so many are empty that they initialize a new one."""
+        empty = hosts & ~self.initialized
+        are_new = any(empty >> index & 1 and size(empty) >= 2 * quorum - 1 for index, quorum in self.quorums)
+        return hosts if are_new else hosts & self.initialized
+
+    def can_serve(self, hosts: int) -> bool:
+        replicas = self._replicas(hosts)
+        return any(replicas >> index & 1 and size(replicas) >= quorum for index, quorum in self.quorums)
+
+    @cached_property
+    def writes(self) -> frozenset[int]:
+        return frozenset(
+            sum(1 << each for each in (index, *others))
+            for index, quorum in self.quorums
+            if self.initialized >> index & 1
+            for others in combinations(bits(self.initialized & ~(1 << index)), quorum - 1)
+        )
+
+
+_view = lru_cache(maxsize=5000)(View)
+
+
+class Masters(Quorum):
+    name = "mesos-master"
+
+    def __init__(self, world: World) -> None:
+        super().__init__(world)
+        self.elected: tuple[Service, Process] | None = None
+        self.is_initialized_by_hand = False
+        """An even number of empty masters only starts after `mesos-log initialize`."""
+        self.is_starved = False
+        """Whether the elected master lacks a quorum."""
+
+    def view(self, members: list[Service]) -> View:
+        initialized = sum(1 << each.host.index for each in members if each.data.is_initialized)
+        return _view(tuple((each.host.index, quorum_of(each)) for each in members), initialized)
+
+    def status(self, service: Service) -> str:
+        """A standby is healthy once it has a log, even without a quorum."""
+        if service.process.leader is service:
+            return "sole" if quorum_of(service) == 1 else "leading"
+        is_elected = self.elected is not None and self.elected[0] is service
+        return "working" if service.data.is_initialized and not is_elected else "starting"
+
+    @property
+    def leader(self) -> Service | None:
+        return self.elected[1].leader if self.elected else None
+
+    def has_quorum(self) -> bool:
+        return bool(self.view(self.members()).writes)
+
+    def probed(self, service: Service) -> None:
+        self.caught_up([service])
+
+    def copied(self, service: Service) -> None:
+        """The copy has the writes up to the time when it was read."""
+        if not self.acknowledged & ~service.data.writes:
+            self.caught_up([service])
+
+    def update(self) -> None:
+        members = self.members()
+        if self.elected and not (self.elected[0] in members and self.elected[0].process is self.elected[1]):
+            (service, process), self.elected = self.elected, None
+            # A leader that has lost its session exits when it notices that.
+            service.host.after(0, lambda: service.crash(process))
+        if not members:
+            return
+        self.check_partitions()
+        if self.world.ensemble.leaders():
+            self._recover(members)
+            self._serve(members)
+        if not self.elected and not self.is_electing:
+            self.is_electing = True
+            self.world.clock.after(FAILOVER_SECONDS if self.acknowledged else 1, self._elect)
+
+    def _recover(self, members: list[Service]) -> None:
+        empty = [each for each in members if not each.data.is_initialized]
+        replicas = [each for each in members if each.data.is_initialized]
+        for member in empty:
+            if len(replicas) >= quorum_of(member):
+                self._catch_up(member, replicas)
+                self.caught_up([member])
+            elif len(empty) >= 2 * quorum_of(member) - 1 or self.is_initialized_by_hand:
+                member.data.is_initialized = True
+        if any(each.data.is_initialized for each in empty):
+            self._recover(members)
+            self.check_partitions()
+
+    def _catch_up(self, member: Service, replicas: list[Service]) -> None:
+        member.data.is_initialized = True
+        for replica in replicas:
+            member.data.writes |= replica.data.writes
+
+    def _elect(self) -> None:
+        self.is_electing = False
+        members = self.members()
+        if members and self.world.ensemble.leaders():
+            # ZooKeeper picks the oldest contender.
+            service = min(
+                members, key=lambda each: (max(each.process.pid, self.world.first_pid), self.world.rank(each.host))
+            )
+            self.elected, self.is_starved = (service, service.process), False
+            self.world.elected(service)
+            self._serve(members)
+
+    def _serve(self, members: list[Service]) -> None:
+        if not self.elected:
+            return
+        service, process = self.elected
+        replicas = [each for each in members if each.data.is_initialized]
+        was_starved, self.is_starved = self.is_starved, service not in replicas or len(replicas) < quorum_of(service)
+        if self.is_starved and not was_starved:
+            service.host.after(FETCH_TIMEOUT, lambda: service.crash(process) if self.is_starved else None)
+        if not self.is_starved and self.world.defect_of(service) != "lead":
+            self._catch_up(service, replicas)
+            self.write(service, replicas)
+            process.leader = service
+            self.world.agents.update()
+
+
+class Agents:
+    name = "mesos-slave"
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+
+    def members(self) -> list[Service]:
+        services = (host.services.get(self.name) for host in self.world.hosts.values())
+        return [service for service in services if service and service.is_up]
+
+    def status(self, service: Service) -> str:
+        return "starting" if service.process.registered is None else "working"
+
+    def probed(self, service: Service) -> None:
+        pass
+
+    def update(self) -> None:
+        for agent in self.members() if self.world.masters.leader else ():
+            if agent.process.registered is None:
+                agent.process.registered = self.world.clock.now
+                agent.identity = agent.identity or f"S{self.world.next_number()}"

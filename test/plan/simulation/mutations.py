@@ -1,0 +1,97 @@
+"""Disables one safety rule of the executor at a time. The simulation has to notice each."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, replace
+from unittest.mock import patch
+
+from mesosc_rollout import checkpoint, gate, host, prepare, progress, start_tasks
+from mesosc_rollout.connection import Command, Reply
+
+from .campaign import Campaign
+from .scenario import Fault, Scenario
+
+Disable = Callable[[], AbstractContextManager[object]]
+
+
+@dataclass(frozen=True)
+class Witness:
+    """Scenarios that should require a rule. The search tries each moment of the run for the faults without one."""
+
+    change: str
+    faults: tuple[str, ...]
+    """`s1 dies`, or `s1 dies at 0`."""
+    reaction: str = "repeat"
+    start: str = "plan"
+
+
+def _without_rule(rule: object) -> Disable:
+    return lambda: patch.object(gate, "RULES", [each for each in gate.RULES if each is not rule])
+
+
+def _disrupt_without_permit(self: host.Host, _: gate.Permit, command: Command) -> Reply:
+    return self.connection.run(replace(command, variables={**self._common(), **command.variables}))
+
+
+def _accept_drift(project, group, name, facts, original=progress._progress):
+    unchecked = patch.object(type(project), "plan", replace(project.plan, is_known=False))
+    with unchecked:
+        return original(project, group, name, facts)
+
+
+MUTATIONS: dict[str, Disable] = {
+    **{rule.__name__: _without_rule(rule) for rule in gate.RULES},
+    "checkpoint": lambda: patch.object(checkpoint, "_problem", lambda *_: None),
+    "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
+    "leavers_are_down": lambda: patch.object(start_tasks, "_require_leavers_down", lambda *_: None),
+    "drift": lambda: patch.object(progress, "_progress", _accept_drift),
+    "intent": lambda: patch.object(prepare, "_records_intent", lambda *_: False),
+}
+
+RESTART = "a setting: 3 stay, 0 join, 0 leave"
+GROWTH = "servers: 3 stay, 2 join, 0 leave"
+REPLACEMENT = "servers: 2 stay, 1 join, 1 leave"
+MASTERS = "another limit: 3 stay, 0 join, 0 leave"
+FIVE = "a setting: 5 stay, 0 join, 0 leave"
+
+WITNESSES: dict[str, Witness] = {
+    "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but",)),
+    "hosts_are_ready": Witness(RESTART, ("s2 rejects-probes at 0",)),
+    "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes",)),
+    "membership_change_reaches_all": Witness("servers: 1 stay, 2 join, 0 leave", ("j1 dies at 0",)),
+    "port_is_owned": Witness(RESTART, ("s2 is-started-by-hand at 0",)),
+    "data_is_in_place": Witness(
+        RESTART, ("s1 is-reinstalled at 0", "s2 is-reinstalled at 0", "s3 dies at 0"), start="full-restart"
+    ),
+    "members_share_one_history": Witness(RESTART, ("s2 has-foreign-data at 0",)),
+    "no_empty_majority": Witness(RESTART, ("s1 loses-data at 0", "s2 loses-data at 0", "s3 dies at 0"), start="resync"),
+    "quorum_remains": Witness(RESTART, ("s2 dies at 0",)),
+    "downtime_will_end": Witness("servers: 1 stay, 2 join, 0 leave", (), start="limit"),
+    "host_can_rejoin": Witness("a setting with TLS: 3 stay, 0 join, 0 leave", ("certificates-expire at 0",)),
+    "facts_are_fresh": Witness(MASTERS, ("command-is-slow", "s3 dies")),
+    "checkpoint": Witness(MASTERS, ("files-fail-in-leader at 0",)),
+    "permit": Witness(RESTART, ("command-is-stuck",)),
+    "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh at 0",)),
+    "drift": Witness(RESTART, ("controller-is-killed",), "stale-revert"),
+    "intent": Witness(GROWTH, ("controller-is-killed",), "stale-revert"),
+}
+
+
+def _scenarios(campaign: Campaign, witness: Witness) -> Iterator[Scenario]:
+    base = Scenario(witness.change, witness.start, reaction=witness.reaction)
+    is_timed = all(" at " in fault for fault in witness.faults)
+    for point in [0] if is_timed else range(1, len(campaign.simulate(base).first_points)):
+        texts = (fault if " at " in fault else f"{fault} at {point}" for fault in witness.faults)
+        yield replace(base, faults=tuple(map(Fault.parse, texts)))
+
+
+def detect(campaign: Campaign, name: str) -> str:
+    """The invariants that are violated in the first scenario that passes with the rule, and fails without it."""
+    for scenario in _scenarios(campaign, WITNESSES[name]):
+        with MUTATIONS[name]():
+            violations = campaign.simulate(scenario).world.violations
+        if violations and not campaign.simulate(scenario).world.violations:
+            return ", ".join(violations)
+    raise AssertionError(f"No scenario fails without the rule {name}.")

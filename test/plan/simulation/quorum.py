@@ -1,0 +1,91 @@
+"""What ZooKeeper and the masters' replicated log have in common: a client that writes, and the check that no write is lost.
+
+Sets of hosts are the bits of an integer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING, Protocol
+
+from .host import Service
+
+if TYPE_CHECKING:
+    from .world import World
+
+
+def bits(hosts: int) -> Iterator[int]:
+    return (index for index in range(hosts.bit_length()) if hosts >> index & 1)
+
+
+def size(hosts: int) -> int:
+    return bin(hosts).count("1")
+
+
+def set_of(services: Iterable[Service]) -> int:
+    return sum(1 << service.host.index for service in services)
+
+
+class View(Protocol):
+    """What the running members could do with their settings, under any network partition."""
+
+    writes: frozenset[int]
+    """The smallest sets of members that can acknowledge a write."""
+
+    def can_serve(self, hosts: int) -> bool: ...
+
+
+class Quorum:
+    name = ""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+        self.acknowledged = 0
+        self.holders: set[int] = set()
+        """For each write that could have been acknowledged, the members that would have it."""
+        self.is_electing = False
+
+    def members(self) -> list[Service]:
+        """Those that are up."""
+        services = (host.services.get(self.name) for host in self.world.hosts.values())
+        return [service for service in services if service and service.is_up]
+
+    def view(self, members: list[Service]) -> View:
+        raise NotImplementedError
+
+    def write(self, leader: Service, followers: list[Service]) -> None:
+        if leader.data.is_foreign:
+            return
+        if self.acknowledged & ~leader.data.writes:
+            self.world.violate("lost write", f"{self.name} on {leader.host.name} serves without acknowledged writes")
+        write = 1 << self.acknowledged.bit_length()
+        self.acknowledged |= write
+        leader.data.writes |= write
+        for follower in followers:
+            follower.data.writes = leader.data.writes
+
+    def caught_up(self, services: Iterable[Service]) -> None:
+        hosts = set_of(services)
+        self.holders = {each | hosts for each in self.holders}
+
+    def check_partitions(self) -> None:
+        """The simulated network is reliable. This also covers slow followers and partitions, whoever leads."""
+        members = [each for each in self.members() if not each.data.is_foreign]
+        view, running = self.view(members), set_of(members)
+        for holders in self.holders:
+            if running & ~holders and view.can_serve(running & ~holders):
+                names = [host.name for host in self.world.hosts.values() if holders >> host.index & 1]
+                self.world.violate("lost write", f"{self.name} could serve without {', '.join(names)} and their write")
+                break
+        self.holders |= view.writes
+
+    def destroy(self, victim: Service) -> None:
+        """A fault destroys a member's data. Nobody can be blamed for the writes that only this member had."""
+        victim.host.has_lost_data |= victim.data is not None
+        victim.data = None
+        services = [host.service(self.name) for host in self.world.hosts.values()]
+        surviving = 0
+        for service in [each for each in services if each.data and each.placed]:
+            surviving |= service.data.writes
+        self.acknowledged &= surviving
+        self.holders = {each for each in self.holders if not each >> victim.host.index & 1}

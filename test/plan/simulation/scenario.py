@@ -1,0 +1,228 @@
+"""A scenario: a change, faults during its rollout, the operator's reaction, and the way to the end."""
+
+from __future__ import annotations
+
+import copy
+import re
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from types import SimpleNamespace
+
+from .ansible import Flags, Invocation
+from .clock import Fork
+from .compiler import CompileError, compile_cached
+from .faults import FAULTS, OF_ONE_HOST, repair
+from .invariants import records_in
+from .operators import Operator
+from .quorum import Quorum
+from .world import World
+
+MAX_RUNS = 7
+"""After the repairs."""
+
+
+@dataclass(frozen=True)
+class Change:
+    name: str
+    service: str
+    before: str
+    """The deployed cluster file; empty for a first rollout."""
+    after: str
+
+
+@dataclass(frozen=True)
+class Fault:
+    kind: str
+    point: int = 0
+    """The number of the moment in `World.points`; 0 is before the run."""
+    victim: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.victim} {self.kind} at {self.point}".strip()
+
+    @staticmethod
+    def parse(text: str) -> Fault:
+        *victim, kind, _, point = text.split()
+        return Fault(kind, int(point), "".join(victim))
+
+
+STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync")
+"""How the first run is compiled or started."""
+REACTIONS = ("repeat", "recompile", "check", "revert", "stale-checkout", "stale-revert", "no-state")
+"""What the operator does after it, before anything is repaired. The last three are done by a colleague."""
+
+
+@dataclass(frozen=True)
+class Scenario:
+    change: str
+    start: str = "plan"
+    favorite: int = 0
+    faults: tuple[Fault, ...] = ()
+    reaction: str = "repeat"
+
+    def __str__(self) -> str:
+        return " / ".join([self.change, self.start, f"leader {self.favorite}", *map(str, self.faults), self.reaction])
+
+    @staticmethod
+    def parse(text: str) -> Scenario:
+        change, start, leader, *faults, reaction = text.split(" / ")
+        return Scenario(change, start, int(leader.split()[1]), tuple(map(Fault.parse, faults)), reaction)
+
+
+@lru_cache(maxsize=20)
+def deployed_world(folder: Path, change: Change, favorite: int) -> tuple[World, str]:
+    """The hosts and the state file after the rollout of `change.before`."""
+    world = World(compile_cached(folder / "compiler", change.before or change.after, "").plan.nodes)
+    world.favorite, world.first_pid = favorite, 1_000_000
+    state = ""
+    if change.before:
+        world.masters.is_initialized_by_hand = True
+        operator = Operator("alice", world, folder, change.before, "")
+        if operator.run(Flags(forks=10)).status != 0:
+            world.violate("no end", f"the first rollout has failed: {operator.runs[0].output}")
+        state, world.masters.is_initialized_by_hand = operator.project.state, False
+    world.clock.sleep(100)
+    world.add_hosts(compile_cached(folder / "compiler", change.after, state).plan.nodes)
+    world.points, world.first_pid = [], world.next_number()
+    return world, state
+
+
+class Simulation:
+    def __init__(self, folder: Path, change: Change, scenario: Scenario, *, is_traced: bool = False) -> None:
+        self.folder, self.change, self.scenario = folder, change, scenario
+        world, self.committed_state = deployed_world(folder, change, scenario.favorite)
+        self.world = copy.deepcopy(world)
+        self.world.trace = [] if is_traced else None
+        self.operators: list[Operator] = []
+        self.operator = self.checkout(
+            "alice", change.after, "" if scenario.start == "no-state" else self.committed_state
+        )
+        self.injected = 0
+        self.first_points: list[str] = []
+
+    @property
+    def runs(self) -> list[Invocation]:
+        return [run for operator in self.operators for run in operator.runs]
+
+    def checkout(self, name: str, source: str, state: str) -> Operator:
+        self.operators.append(Operator(name, self.world, self.folder, source, state))
+        return self.operators[-1]
+
+    def run(self) -> None:
+        world = self.world
+        for fault in self.scenario.faults:
+            world.faults.setdefault(fault.point, []).append(lambda fault=fault: self._inject(fault))
+        for inject in world.faults.pop(0, ()):
+            inject()
+            world.clock.sleep(25)
+        first = self.operator.run(self._first_flags())
+        self.first_points = list(world.points)
+        self._await_rival()
+        if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "tags"):
+            self._react()
+            repair(world)
+            world.clock.sleep(150)
+            self._finish(Flags())
+        else:
+            self._finish(Flags(), first)
+
+    def start_rival(self, reverts: bool, unlocks: bool, unreachable: tuple[str, ...]) -> None:
+        """A colleague starts a run while this one is going on."""
+        if self.world.has_rival:
+            return
+        source = self.change.before if reverts and self.change.before else self.change.after
+        run = self.checkout("carol", source, self.committed_state).prepare(Flags({"mesosc_unlock": unlocks}))
+        run.unreachable, self.world.has_rival = unreachable, True
+        self.world.clock.after(0, Fork(run.run))
+
+    def _await_rival(self) -> None:
+        while any(run.status is None and not run.is_killed for run in self.runs):
+            self.world.clock.sleep(20)
+        self.world.has_rival = False
+
+    def _inject(self, fault: Fault) -> None:
+        self.world.log(f"FAULT: {fault}")
+        self.injected, self.world.last_fault = self.injected + 1, self.world.clock.now
+        host = self.world.host(fault.victim) if fault.victim else None
+        if fault.kind in OF_ONE_HOST:
+            host.disturb()
+        FAULTS[fault.kind](self, host)
+
+    def _first_flags(self) -> Flags:
+        nodes = list(self.operator.project.plan.nodes)
+        emptied = [host.name for host in self.world.hosts.values() if host.has_lost_data]
+        return {
+            "check": Flags(check=True),
+            "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
+            "tags": Flags(tags=("zookeeper",)),
+            "one-fork": Flags(forks=1),
+            "restart": Flags({"mesosc_restart": self.change.service}),
+            "full-restart": Flags({"mesosc_full_restart": self.change.service}),
+            "resync": Flags({"mesosc_full_restart": self.change.service, "mesosc_resync": emptied}),
+        }.get(self.scenario.start, Flags())
+
+    def _react(self) -> None:
+        reaction, change = self.scenario.reaction, self.change
+        self.world.clock.sleep(5)
+        before = change.before or change.after
+        try:
+            if reaction == "check":
+                self.operator.run(Flags(check=True))
+            if reaction in ("recompile", "check", "revert"):
+                self.operator.compile(before if reaction == "revert" else change.after)
+            elif reaction != "repeat":
+                source = before if reaction == "stale-revert" else change.after
+                self.operator = self.checkout("bob", source, "" if reaction == "no-state" else self.committed_state)
+        except CompileError:
+            self.operator.source = change.after
+        self.operator.run()
+        self._await_rival()
+
+    def _finish(self, flags: Flags, run: Invocation | None = None) -> None:
+        """The same command has to finish, if the operator follows the advice."""
+        operator, world = self.operator, self.world
+        for _ in range(MAX_RUNS):
+            run = run or operator.run(flags)
+            if world.violations or world.excused:
+                return
+            if run.status == 0 and "has paused" not in run.output:
+                self._check_state_file()
+                return
+            if self._requires_manual_recovery(run):
+                world.excuse("lost data that requires a manual recovery")
+                return
+            try:
+                if "mesosc_unsafe" in run.output and operator.source != self.change.after:
+                    # The way back can require several rollouts, as any other change.
+                    operator.compile(self.change.after)
+                flags, run = operator.follow_advice(run), None
+            except CompileError as error:
+                if operator.source == self.change.after:
+                    world.violate("no end", str(error))
+                    return
+                operator.compile(self.change.after)
+                run = None
+        world.violate("no end", operator.runs[-1].output)
+
+    def _requires_manual_recovery(self, run: Invocation) -> bool:
+        """The playbook can't resync a member without a healthy majority, or during a membership change. It has to say so."""
+        steps = (run.store.get("survey", "value") or SimpleNamespace(steps=())).steps
+        damaged = [host for host in self.world.hosts.values() if host.has_lost_data]
+        if not damaged or not re.search("has no data|resync", run.output):
+            return False
+        if any(step.hosts and (step.changes_membership or step.action == "start") for step in steps):
+            return True
+        return "can only be resynced from" in run.output and not all(each.has_quorum() for each in self._quorums(run))
+
+    def _quorums(self, run: Invocation) -> list[Quorum]:
+        services = {group.service for group in run.compiled.plan.groups}
+        return [model for model in (self.world.ensemble, self.world.masters) if model.name in services]
+
+    def _check_state_file(self) -> None:
+        project = self.operator.project
+        recorded = {key: each["service"] for key, each in records_in(project.state).items()}
+        planned = {key: files.record.service for key, files in project.compiled.final_files().items()}
+        different = sorted(key for key in {*recorded, *planned} if recorded.get(key) != planned.get(key))
+        if different:
+            self.world.violate("state file", f"after a successful run, it is wrong about {different}")

@@ -1,0 +1,107 @@
+"""The connection from a run to a simulated host."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from mesosc_rollout.connection import Command, Reply
+from mesosc_rollout.errors import UnreachableError
+from mesosc_rollout.plan import Step
+
+from .clock import Waiter
+from .commands import DISRUPTIVE, PHASE, Shell
+from .host import Host, Service
+
+if TYPE_CHECKING:
+    from .ansible import Invocation
+
+LATENCY = 0.005
+CONNECT_TIMEOUT = 10
+KEEPALIVE_TIMEOUT = 30
+
+
+class Session:
+    """One command. It goes on if the connection is lost, or the controller is killed."""
+
+    def __init__(self, run: Invocation, host: Host, command: Command, step: Step | None) -> None:
+        self.run, self.host, self.world, self.command, self.step = run, host, host.world, command, step
+        self.name = command.words[0]
+        self.label = f"{self.name} on {host.name}"
+        self.is_disruptive = self.name in DISRUPTIVE
+        self.shell = Shell(host, command, run.compiled.scripts.get(command.script), self._stop_service)
+        self.waiter, self.is_dropped = Waiter(), False
+        self.reply: Reply | None = None
+        self.has_stopped = False
+        """Whether it has stopped a service, or found it stopped."""
+        self.was_healthy = False
+        """Whether that service was healthy, whatever its probes said."""
+        self._progress = self.shell.run()
+
+    def send(self) -> Reply:
+        world, host = self.world, self.host
+        world.point(f"before {self.label}")
+        self.run.check_killed()
+        if not host.is_reachable or host.name in self.run.unreachable:
+            world.clock.after(CONNECT_TIMEOUT, self.waiter)
+        elif world.holds_next_command:
+            self._hold()
+        else:
+            host.sessions.append(self)
+            host.after(LATENCY + world.latency, self._resume)
+            world.latency = 0
+        world.clock.after(self.command.seconds, self.waiter)
+        self.run.wait(self.waiter)
+        self.run.watch.answered(self)
+        if self.reply is None:
+            self.is_dropped = True
+            world.log(f"{self.run.name}: {self.label}: unreachable")
+            raise UnreachableError("Connection timed out")
+        return self.reply
+
+    def drop(self) -> None:
+        self.is_dropped = True
+        self.world.clock.after(KEEPALIVE_TIMEOUT, self.waiter)
+
+    def _hold(self) -> None:
+        """The command is stuck until the worst moment: when a later run has stopped a service on another host."""
+        world, boot = self.world, self.host.boot
+        world.holds_next_command, self.is_dropped = False, True
+
+        def deliver(stopped: Service) -> None:
+            if stopped.host is not self.host and self.waiter.is_over and self.host.boot == boot:
+                world.on_stop.remove(deliver)
+                self.host.after(0, self._resume)
+
+        world.on_stop.append(deliver)
+
+    def _resume(self) -> None:
+        try:
+            wait = next(self._progress)
+        except StopIteration as end:
+            self._finish(Reply(end.value, tuple(self.shell.lines)))
+            return
+        self.host.after(wait, self._resume)
+        if wait == PHASE:
+            self.world.point(f"during {self.label}")
+
+    def _finish(self, reply: Reply) -> None:
+        world = self.world
+        if world.trace is not None:
+            shown = [
+                line
+                for line in reply.lines
+                if " status " in line or line.startswith(("locked", "same", "changed", "new"))
+            ]
+            world.log(f"{self.run.name}: {self.label} [{len(world.points) + 1}]: {reply.status} {', '.join(shown)}")
+        self.run.watch.finished(self, reply)
+        world.point(f"after {self.label}")
+        if not self.is_dropped:
+            self.host.sessions.remove(self)
+            self.reply = reply
+            world.clock.after(LATENCY, self.waiter)
+
+    def _stop_service(self, service: Service) -> None:
+        self.run.watch.stop(self, service)
+        self.has_stopped = True
+        for listener in list(self.world.on_stop):
+            listener(service)

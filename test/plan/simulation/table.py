@@ -1,0 +1,61 @@
+"""Runs the short stories of rollout-answers.test.ts, and reads state files."""
+
+from __future__ import annotations
+
+import errno
+from contextlib import nullcontext
+from pathlib import Path
+from typing import Any
+from unittest.mock import patch
+
+from mesosc_rollout import state_file
+from mesosc_rollout.errors import RolloutError
+
+from .ansible import Flags, Invocation
+from .compiler import LoadedProject, compile_in
+from .operators import holder_for
+from .world import World
+
+
+def read_state_file(path: str) -> dict[str, object]:
+    try:
+        return {"records": [record.line for record in state_file.read(Path(path))]}
+    except RolloutError as error:
+        return {"error": str(error)}
+
+
+class Story:
+    """Runs on hosts that start out blank. Each checkout has its own output directory, and thus its own key for secrets."""
+
+    def __init__(self, folder: Path, nodes: dict[str, str]) -> None:
+        folder.mkdir()
+        self.folder, self.world = folder, World(nodes)
+        self.projects: dict[str, LoadedProject] = {}
+
+    def play(self, event: dict[str, Any]) -> dict[str, object]:
+        """`Event` in rollout-answers.test.ts describes the fields."""
+        name, world = event.get("by", "alice"), self.world
+        if "source" in event:
+            state = (
+                self.projects[event.get("stateOf", name)].state if name in self.projects or "stateOf" in event else ""
+            )
+            self.projects[name] = LoadedProject(
+                self.folder / name / "out", compile_in(self.folder / name, event["source"], state)
+            )
+        for host, attributes in event.get("hosts", {}).items():
+            vars(world.host(host)).update(attributes)
+        world.clock.sleep(event.get("after", 0))
+        run = Invocation(name, world, self.projects[name], holder_for(name, world), Flags(event.get("variables", {})))
+        if "killedAt" in event:
+            world.faults[len(world.points) + event["killedAt"]] = [run.kill]
+        # File permissions would not stop root.
+        with patch.object(state_file, "write", _refuse) if event.get("isReadOnly") else nullcontext():
+            run.run()
+        if "exception" in world.violations:
+            raise RuntimeError(world.violations["exception"])
+        changed = [f"{session.name} {host}" for host, session in run.sessions if session.is_disruptive]
+        return {"status": run.status, "output": run.output, "changed": sorted(changed), "installed": run.installed}
+
+
+def _refuse(*_: object) -> None:
+    raise OSError(errno.EROFS, "Read-only file system")
