@@ -144,7 +144,8 @@ class Batch:
     def _excluded(self) -> list[str]:
         hosts = [host for step in self._downtime() for host in step.hosts]
         selected = {*self.run.rollout.selected, *self.run.names("ansible_play_hosts_all")}
-        return [host for host in dict.fromkeys(hosts) if host not in selected]
+        is_limited = not selected.issuperset(self.run.plan.nodes)
+        return [host for host in dict.fromkeys(hosts) if is_limited and host not in selected]
 
 
 def probe(task: Task) -> Result:
