@@ -73,6 +73,13 @@ bash /programs/a.sh probe a | sed -n 's/^report a data //p'`;
     expect(await printedBy(steps)).toBe(state);
   });
 
+  test("doesn't take what a failed resync has left for its data", async () => {
+    const steps = `data='log *'; directories=/srv/a; roll a quorum; echo /srv/a/log >/var/lib/mesosc/a.data; service a stop; touch /broken
+sed -i 's|^  start)|& mkdir -p /srv/a/log; touch /srv/a/log/mesosc.id;|' /usr/local/sbin/service
+fresh=True resync=True roll a quorum; bash /programs/a.sh probe a | sed -n 's/^report a data //p'`;
+    expect(await printedBy(steps)).toBe("lost /srv/a/log");
+  });
+
   test("reports a process outside the service that holds its port, and never takes it for the service", async () => {
     const steps = `port=8098; python3 -m http.server 8098 --bind 127.0.0.1 >/dev/null 2>&1 & server=$!
 until exec 3<>/dev/tcp/127.0.0.1/8098; do /bin/sleep 0.1; done 2>/dev/null; exec 3>&-

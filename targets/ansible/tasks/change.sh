@@ -144,7 +144,8 @@ start_empty() {
 }
 
 undo_start_empty() {
-  each_part undo_empty_part "$directories" "$directories" && recall_identity && rm -f "$work/emptied" "$work/directories" || return
+  [ ! -e "$work/emptied" ] || { each_part discard_part "$directories" "$directories" && rm "$work/emptied"; } || return
+  each_part undo_empty_part "$directories" "$directories" && recall_identity && rm -f "$work/directories" || return
   if [ -e "$work/marker" ]; then mv -f "$work/marker" "$service.data"; elif [ "${resync-}" != True ]; then forget_marker; fi
 }
 

@@ -78,11 +78,14 @@ empty_part() {
   mv -T "$2" "$aside" && make_like "$aside" "$2"
 }
 
+# What a failed first start has left must not pass for the data of a member.
+discard_part() {
+  [ ! -d "$2" ] || rmdir "$2" 2>/dev/null || mv -T --backup=numbered "$2" "${2%/.}.$began-unused"
+}
+
 undo_empty_part() {
   local aside=${2%/.}.$began
-  [ -d "$aside" ] || return 0
-  if [ -d "$2" ] && ! rmdir "$2" 2>/dev/null; then mv -T "$2" "$aside-unused" || return; fi
-  mv -T "$aside" "$2"
+  [ ! -d "$aside" ] || { discard_part "$@" && mv -T "$aside" "$2"; }
 }
 
 give_part() {
