@@ -30,7 +30,17 @@ export function openController(lab: Lab): Controller {
       `ANSIBLE_SSH_CONTROL_PATH_DIR=/run/ssh-${++runCount}`,
     ];
     const start = performance.now();
-    const { status, stdout, stderr } = await lab.run("env", "-C", folder, ...variables, "bash", "-ec", script);
+    const { status, stdout, stderr } = await lab.run(
+      "env",
+      "-C",
+      folder,
+      "-u",
+      "PYTHONDONTWRITEBYTECODE",
+      ...variables,
+      "bash",
+      "-ec",
+      script,
+    );
     if (status !== 0) throw new Error(`${script}\nexited with ${status}:\n${stdout}${stderr}`);
     return (performance.now() - start) / 1000;
   }

@@ -5,9 +5,10 @@ await() {
   local first now started=$SECONDS
   first=$(process)
   while :; do
-    sleep 0.2
+    sleep 0.1
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
-    now=$(state)
+    # A health check would take processor time from a service that is still starting.
+    if is_asked && ! listens "$port"; then now=unknown; else now=$(state); fi
     if is_healthy "$now"; then
       if { is_asked || stays_up "$first"; } && has_identity "$1"; then reached=$now && return; fi
     elif [ "${expects-}" = runs ] && stays_up "$first"; then

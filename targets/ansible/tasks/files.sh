@@ -56,6 +56,7 @@ place() {
     old_paths+=("$path")
     leaves[/$path]=yes
   done
+  if [ ${#old_paths[@]} = 0 ] && is_in_place "$1"; then return 0; fi
   for path in "${old_paths[@]}" "${new_paths[@]}"; do near[$path]=$(directory_near "$path") || return; done
   rm -rf "${near[@]}"
   if unpack "$1" && swap; then
@@ -65,6 +66,11 @@ place() {
   undo_swap || return 99
   rm -rf "${near[@]}"
   return 1
+}
+
+# An interrupted exchange has left hidden directories, which the next one removes.
+is_in_place() {
+  [ -z "${resumed-}" ] && [ -s "$work/new.files" ] && tar --compare -f "$1" -C / >/dev/null 2>&1
 }
 
 # A hidden directory on the same file system. Those that the service no longer needs may go.

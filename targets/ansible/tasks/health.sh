@@ -80,7 +80,12 @@ state_of_stopped() {
 }
 
 matches() {
-  [ -n "$1" ] && grep -qE -e "$1" <<<"$answer"
+  local line
+  [ -n "$1" ] || return
+  while IFS= read -r line; do
+    [[ ! $line =~ $1 ]] || return 0
+  done <<<"$answer"
+  return 1
 }
 
 # Whether it has no data that clients wrote.
@@ -105,7 +110,7 @@ is_served() {
 }
 
 send_bytes() {
-  printf '%b' "$(sed 's/../\\x&/g' <<<"$1")" 2>/dev/null | exchange 2>/dev/null | od -An -v -tx1 | tr -d ' \n'
+  printf '%b' "$(sed 's/../\\x&/g' <<<"$1")" 2>/dev/null | exchange | od -An -v -tx1 | tr -d ' \n'
 }
 
 # Sends a command, or asks for a page. Prints nothing if there is no answer.
@@ -113,7 +118,7 @@ ask() {
   local sent=$1 who=
   [ -z "${login-}" ] || who="Authorization: Basic $(printf %s "$login" | base64 -w 0)\r\n"
   case $1 in /*) sent="GET $1 HTTP/1.1\r\nHost: $address\r\n${who}Connection: close\r\n\r\n" ;; esac
-  printf '%b' "$sent" 2>/dev/null | exchange 2> >(grep 'SSL alert number') | tr -cd '[:print:]\n'
+  printf '%b' "$sent" 2>/dev/null | exchange | tr -cd '[:print:]\n'
 }
 
 # Sends its input to the service, and prints the answer. It takes $probe_seconds at most.
@@ -121,14 +126,14 @@ exchange() {
   if [ -z "${tls-}" ]; then
     # The second bash expands it.
     # shellcheck disable=SC2016
-    timeout "$probe_seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$address" "$port"
+    timeout "$probe_seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && exec cat <&3' "$address" "$port" 2>/dev/null
   else
     local host=$address
     case $host in *:*) host="[$host]" ;; esac
     [ -z "${password_file-}" ] || password=$(cat "$password_file")
     # The options are words of their own.
     # shellcheck disable=SC2046
-    timeout "$probe_seconds" openssl s_client -quiet -connect "$host:$port" $(client_certificate)
+    timeout "$probe_seconds" openssl s_client -quiet -connect "$host:$port" $(client_certificate 2>/dev/null) 2> >(grep 'SSL alert number')
   fi
 }
 

@@ -79,7 +79,7 @@ list_services() {
     echo "record $service $owner"
     [[ $same == *" $service "* ]] || as_deployed print_record told
     [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
-    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report "$(current_state)"; fi
+    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
   done
   for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended}"; done
 }

@@ -5,18 +5,22 @@
 #   rejoin=True   also check that it could reach its peers after a restart
 probe() {
   service=$1
-  if is_busy 5; then tell status busy && tell_host; else report "$(awaited_state)"; fi
+  if is_busy 5; then tell status busy && tell_host; else report awaited_state; fi
 }
 
 tell() {
   echo "report $service $*"
 }
 
+# $1 is the function that prints the state. The checks are independent, so they run at the same time.
 report() {
-  tell_process "$1"
-  if is_healthy "$1"; then as_deployed tell_contents; fi
-  tell_data
-  if [ "${rejoin-}" = True ] && is_asked; then tell_obstacles; fi
+  local now
+  tell_data &
+  if [ "${rejoin-}" = True ] && is_asked; then tell_obstacles & fi
+  now=$("$1")
+  tell_process "$now" &
+  if is_healthy "$now"; then as_deployed tell_contents; fi
+  wait
   tell_host
 }
 

@@ -24,7 +24,7 @@ revert() {
   read_beginning
   former=$(as_deployed print_directories)
   roll_back || exit 3
-  report "$(current_state)"
+  report current_state
 }
 
 # Fails unless the service is as it was before the change.
