@@ -52,7 +52,7 @@ begin() {
 }
 
 describe_beginning() {
-  date +%Y%m%d-%H%M%S && as_deployed state && echo "$(as_deployed identity)" && echo "${fresh-}"
+  date +%Y%m%d-%H%M%S && echo "${probed:-$(as_deployed state)}" && echo "$(as_deployed identity)" && echo "${fresh-}"
 }
 
 read_beginning() {
@@ -97,6 +97,8 @@ save() {
 # Keeps the files that mesosc didn't write: those that are neither as deployed nor as they will be.
 keep_foreign() {
   local archive
+  # Usually, the service has exactly the deployed files.
+  if sort -u "$service.files" 2>/dev/null | cmp -s - "$work/all" && is_in_place "$service.tar"; then return 0; fi
   rm -rf "$work/known" || return
   for archive in "$service.tar" "new/$service.tar"; do
     [ -e "$archive" ] || continue

@@ -25,6 +25,7 @@
 #   holder=…           the run, as in the lock; empty with --check
 #   permit=…           a boot ID, and the uptime until which the command may begin
 #   unchecked='a b'    the services for which a running process is enough
+#   probed=working     the state of the service at the gate
 #   tries=300          the seconds that a service has to become healthy
 #   expects=runs       it is enough that the service stays up, because it can't be healthy before the next step
 #   fresh=True         it joins as a new member, without the data that is here

@@ -84,9 +84,13 @@ stop_surely() {
   return 1
 }
 
-# The new definition applies to the stop too: a unit from a package may kill the tasks of an agent.
+# For an agent, the new definition has to apply to the stop too, because a unit from a package may kill its tasks. A service with
+# data of its own has no tasks, so it can shut down while systemd reloads.
 reload_and_stop() {
-  if has_systemd; then systemctl daemon-reload; fi
+  if has_systemd; then
+    [ -z "${data-}" ] || systemctl stop --no-block "$service" >/dev/null 2>&1
+    systemctl daemon-reload
+  fi
   stop_now
 }
 

@@ -1,7 +1,6 @@
 # Reports on a service for the gate and for the health checks between steps. mesosc_rollout/report.py reads the lines.
 #
 #   patience=30   wait so many seconds until it is healthy
-#   stable=3      and then check that it stays healthy for so many seconds
 #   rejoin=True   also check that it could reach its peers after a restart
 probe() {
   service=$1
@@ -50,14 +49,8 @@ current_state() {
 }
 
 awaited_state() {
-  local now first deadline=$((SECONDS + ${patience:-0}))
+  local now deadline=$((SECONDS + ${patience:-0}))
   while now=$(current_state) && [ $SECONDS -lt $deadline ] && is_settling "$now"; do sleep 0.5; done
-  if is_healthy "$now" && [ "${stable:-0}" -gt 0 ]; then
-    first=$(process)
-    sleep "$stable"
-    now=$(current_state)
-    [ "$(process)" = "$first" ] || now=restarting
-  fi
   echo "$now"
 }
 

@@ -210,10 +210,6 @@ class Shell:
                 break
             yield wait
             now = yield from self.state(service)
-        if now in HEALTHY and int(self.variables["stable"]):
-            pid = service.pid
-            yield int(self.variables["stable"])
-            now = (yield from self.state(service)) if service.pid == pid else "restarting"
         self.report(service, now)
 
     def is_settling(self, service: Service, state: str) -> bool:

@@ -146,9 +146,10 @@ def check(task: Task) -> Result:
     own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
     for each in [each for each in own if each.after_change]:
         registration.await_leader(task, each.service, each.patience)
-    checkpoint.results.put(
-        {each.service: host.probe(each.service, each.patience, each.stable) for each in own}, host.name
-    )
+    # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
+    stable_until = (checkpoint.last_change or 0) + max((each.stable for each in own), default=0)
+    task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
+    checkpoint.results.put({each.service: host.probe(each.service, each.patience) for each in own}, host.name)
     return {}
 
 

@@ -29,6 +29,8 @@ class Permit:
     data_id: str
     """The ID of the data that the group shares; empty if no member has stored one."""
     is_group_down: bool
+    status: str
+    """The state of the service on that host."""
 
 
 @dataclass(frozen=True)
@@ -95,7 +97,9 @@ def permit(turn: Turn, host: str) -> Permit:
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
-    return Permit((boot, uptime + seconds), next(iter(turn.data_ids.values()), ""), is_group_down)
+    return Permit(
+        (boot, uptime + seconds), next(iter(turn.data_ids.values()), ""), is_group_down, turn.report(host).status
+    )
 
 
 def lock_is_held(turn: Turn) -> str | None:

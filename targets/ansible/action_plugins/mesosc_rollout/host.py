@@ -39,11 +39,11 @@ class Host:
             return Facts(unreachable=str(error))
         return parse_facts(self.name, reply.lines, self.run.controller.now())
 
-    def probe(self, service: str, patience: float = 0, stable: int = 0, *, rejoin: bool = False) -> Report:
-        """Waits up to `patience` seconds until the service is healthy, and has stayed so for `stable` seconds."""
-        variables = {"patience": str(round(patience)), "stable": str(stable), "rejoin": "True" if rejoin else ""}
+    def probe(self, service: str, patience: float = 0, *, rejoin: bool = False) -> Report:
+        """Waits up to `patience` seconds until the service is healthy."""
+        variables = {"patience": str(round(patience)), "rejoin": "True" if rejoin else ""}
         try:
-            reply = self.call(service, "probe", service, wait=patience + stable, variables=variables)
+            reply = self.call(service, "probe", service, wait=patience, variables=variables)
         except UnreachableError as error:
             return Report("unreachable", self.run.controller.now(), str(error))
         now = self.run.controller.now()

@@ -106,6 +106,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.action == "rollback"
     new_id = sha256(f"{owner} {step.group}".encode()).hexdigest()[:12]
     variables = {
+        "probed": permit.status,
         "tries": str(timeout),
         "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
         "fresh": str(step.is_fresh(host.name)),
