@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cached_property
 
 from . import registration, schedule
@@ -67,7 +68,10 @@ class Batch:
         rejoin = is_own_turn and self.step.action == "restart"
         # For the step that removes leftovers, any of them shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
-        return host.probe(service, self._patience(host.name), rejoin=rejoin)
+        report = host.probe(service, self._patience(host.name), rejoin=rejoin)
+        # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
+        is_discarded = host.name in self.joining or (is_own_turn and self.step.action == "stop")
+        return replace(report, position=None) if is_discarded else report
 
     def facts(self, host: str, own: Report | None = None) -> Turn:
         """`own` is a probe of the host that is newer than those of the calls."""
