@@ -153,7 +153,7 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
     await Promise.all([compile("same", "swordfish"), compile("other", "marlin")]);
     const steps = `cd /given; unchecked=True bash /given/secrets-ansible/m1/.services/marathon.sh change 'c 1' >/dev/null
 export unchecked=marathon
-eval "bash same/tasks/host.sh look $(<same/m1/.services/look)" | grep -E '^(same|record|report) marathon' | head -n 3
+eval "bash same/tasks/host.sh look $(<same/m1/.services/look)" | grep -E '^(same|record) marathon|^report marathon status'
 for each in same other; do bash $each/m1/.services/marathon.sh compare_secrets; done
 bash /given/other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /etc/default/marathon
 echo 'TOKEN is marlin' | bash other/m1/.services/marathon.sh hide_secrets`;

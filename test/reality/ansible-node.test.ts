@@ -71,7 +71,7 @@ case $2 in
   start)
     python3 -m http.server 8099 --bind 127.0.0.1 --directory /web >/dev/null 2>&1 & echo $! >/pid
     until exec 3<>/dev/tcp/127.0.0.1/8099; do /bin/sleep 0.1; done 2>/dev/null ;;
-  stop) kill -KILL "$(</pid)"; while kill -0 "$(</pid)" && [ -e "/proc/$(</pid)/fd/0" ]; do :; done; rm /pid ;;
+  stop) kill -KILL "$(</pid)"; while [ -e "/proc/$(</pid)/fd/0" ]; do :; done; rm /pid ;;
   status) [ -e /pid ] ;;
 esac
 END`;

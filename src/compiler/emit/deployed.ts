@@ -8,7 +8,8 @@ import { createKey, digestWith, readKey, secretDigests } from "./digest.ts";
 import { stateDamaged, stateNewer, stateOtherCluster, stateUnreadable } from "./output-codes.ts";
 import { DEPLOYED, KEY } from "./output.ts";
 import { OutputError, outputProblem } from "./problem.ts";
-import { errnoOf, isThere, kindOf, systemReason } from "./system.ts";
+import { errnoOf, isThere, kindOf } from "./system.ts";
+import { systemReason } from "./system-reason.ts";
 import { createFile, replaceFile } from "./whole-file.ts";
 
 /** An output directory, which doesn't have to exist. */

@@ -1,6 +1,6 @@
 // Every problem with the output directory. Unlike diagnostics, they have no place in a cluster file.
 import type { OutputCode } from "./problem.ts";
-import { systemReason } from "./system.ts";
+import { systemReason } from "./system-reason.ts";
 
 export const busy: OutputCode<{ directory: string; pid: number; lock: string }> = {
   code: "output-busy",

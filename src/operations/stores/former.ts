@@ -19,7 +19,8 @@ import { locate } from "../../compiler/emit/output-folder.ts";
 import { withManifestDigests } from "./manifest-digests.ts";
 import { readArchive } from "./read-archive.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../../compiler/emit/problem.ts";
-import { attempt, errnoOf, systemReason } from "../../compiler/emit/system.ts";
+import { attempt, errnoOf } from "../../compiler/emit/system.ts";
+import { systemReason } from "../../compiler/emit/system-reason.ts";
 
 /** The node whose files are needed and not there: its manifest is from an earlier release. */
 interface FilesGone {
