@@ -60,8 +60,8 @@ class Survey:
         service = step.service
         phase = [*self.plan.group(step.group).files, ""].index(step.files) + 1
         phases = sorted(self._phase(host, service) for host in hosts)
-        # A host that was down meanwhile skips the phases that all others have left.
-        if len(phases) > 1 and phases[1] > phase:
+        # A host that was down meanwhile skips the phases that all others have left. A membership change waits for it.
+        if not step.changes_membership and len(phases) > 1 and phases[1] > phase:
             return []
         # The source of a copy only gets its new files after the copy.
         if step.source and self._phase(step.source, service) >= phase:
