@@ -35,3 +35,11 @@ test("a stop announces its downtime if the deployed quorum counts a server that 
   const [stop] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
   expect(stop).toMatchObject({ action: "stop", nodes: ["z3"], wait: "later" });
 });
+
+test("no master leaves while the deployed quorum needs all of them", () => {
+  const five = recordOf(analysisOf(masters(5)).cluster as CheckedCluster);
+  const deployed = { ...five, nodes: five.nodes.filter(({ name }) => !["z4", "z5"].includes(name)) };
+  const analysis = analysisOf(masters(5).replaceAll("1..5", "2..6"));
+  const [first] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
+  expect(first?.action).not.toBe("stop");
+});

@@ -80,7 +80,11 @@ export function voterRounds(
   // An observer can't follow a leader that its list doesn't have as a voter. If it waited for its promotion while another server
   // joined, that server could be elected, and the observer would stop serving.
   const promotes = changes.some((change) => isPromoted(change, voters));
-  return fewAtATime({ staying, joining, leaving: stopFirst ? [] : leaving }, promotes ? 1 : mostPerRound);
+  return fewAtATime(
+    { staying, joining, leaving: stopFirst ? [] : leaving },
+    promotes ? 1 : mostPerRound,
+    deployedQuorum(changes, voters),
+  );
 }
 
 /** So many join or leave in a round, so that others can still fail meanwhile. */
@@ -90,7 +94,11 @@ const mostPerRound = 2;
  * In a round with new ones, those who stay are a majority of the voters before and after it. So the leader has all data, whatever
  * stops, starts late or comes back on the way. A single one can't be a majority of more: up to two join it, one after the other.
  */
-function fewAtATime({ staying, joining, leaving }: VoterChange, mostJoins: number): readonly (readonly string[])[] {
+function fewAtATime(
+  { staying, joining, leaving }: VoterChange,
+  mostJoins: number,
+  firstQuorum: number,
+): readonly (readonly string[])[] {
   const rounds: (readonly string[])[] = [];
   const members = [...staying];
   const toJoin = [...joining];
@@ -98,7 +106,8 @@ function fewAtATime({ staying, joining, leaving }: VoterChange, mostJoins: numbe
   while (toJoin.length > 0) {
     const count = members.length + toLeave.length;
     if (count === 0) break;
-    const leaves = Math.min(toLeave.length, mostPerRound, count - majority(count));
+    const spare = Math.max(0, count - (rounds.length === 0 ? firstQuorum : majority(count)));
+    const leaves = Math.min(toLeave.length, mostPerRound, spare);
     const room = count === 1 ? mostPerRound : Math.min(mostJoins, count - leaves - 1);
     const joins = Math.min(toJoin.length, room);
     // The last ones get the voters of the cluster file, which is no round.
