@@ -235,7 +235,7 @@ def quorum_remains(turn: Turn) -> str | None:
             f"but {turn.describe(others)}."
         )
         if step.changes_membership or step.action != "restart" or turn.healthy(group.members):
-            return " ".join([problem, *_advice_for_lost_data(turn, others)])
+            return " ".join([problem, *_advice_for_members(turn, others)])
         if any(turn.report(each).is_serving is None for each in others):
             return (
                 f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
@@ -336,9 +336,12 @@ def _relapsed(turn: Turn) -> list[str]:
     return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
 
 
-def _advice_for_lost_data(turn: Turn, hosts: Sequence[str]) -> list[str]:
+def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
     """A resync is a restart with the final files, which can't come before the steps of a membership change."""
     lost = [host for host in hosts if turn.report(host).data in ("lost", "none") and host not in turn.joining]
+    is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
+    if not lost and is_waiting and turn.step.changes_membership:
+        return ["If an interrupted membership change has left no quorum, finish it with its own cluster file first."]
     if not lost:
         return []
     if turn.step.changes_membership:
