@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from . import deployed, registration, schedule
@@ -28,6 +28,7 @@ class Check:
     is_required: bool = False
     after_change: Report | None = None
     """The service's report at the end of its own turn, if the step has restarted it."""
+    requires_leader: bool = False
 
 
 class Checkpoint:
@@ -133,6 +134,11 @@ class Checkpoint:
         for group in [group for group in groups if group.service not in run.options.names("unchecked")]:
             reports = {host: run.report(host, group.service) for host in group.members if host in selected}
             is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
+            is_standby = [each is not None and each.status == "working" for each in reports.values()]
+            if group.name == run.plan.registrar and len(reports) == len(group.members) and all(is_standby):
+                leaderless = Check(group.service, run.options.timeout, is_required=True, requires_leader=True)
+                found.update({(host, group.service): leaderless for host in reports})
+                continue
             for host, report in reports.items():
                 if report is None or is_split or _problem(host, Check(group.service), report):
                     found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
@@ -144,13 +150,23 @@ class Checkpoint:
 def check(task: Task) -> Result:
     checkpoint, host = Checkpoint(task.run, task.step), task.host
     own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
-    for each in [each for each in own if each.after_change]:
-        registration.await_leader(task, each.service, each.patience)
     # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
     stable_until = (checkpoint.last_change or 0) + max((each.stable for each in own), default=0)
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
-    checkpoint.results.put({each.service: host.probe(each.service, each.patience) for each in own}, host.name)
+    checkpoint.results.put({each.service: _probe(task, each) for each in own}, host.name)
     return {}
+
+
+def _probe(task: Task, check: Check) -> Report:
+    """A failover can outlast the wait after a step. There, the probe only finds a leader that has exited meanwhile."""
+    waits = check.after_change is not None or check.requires_leader
+    has_leader = registration.await_leader(task, check.service, check.patience) if waits else None
+    if has_leader:
+        task.run.controller.sleep(check.stable)
+    report = task.host.probe(check.service, check.patience)
+    if check.requires_leader and has_leader is False and report.status == "working":
+        return replace(report, status="starting", error="no master leads")
+    return report
 
 
 def check_registered(task: Task) -> Result:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
 from . import schedule
 from .errors import RolloutError, UnreachableError
 from .notes import Table
@@ -46,11 +44,17 @@ def read_clock(task: Task) -> Result:
     return {}
 
 
-def await_leader(task: Task, service: str, seconds: float) -> None:
-    """A standby master is healthy whether or not it could lead. The probe that follows finds a leader that has exited."""
-    if service == _masters(task.run) and service not in task.run.options.names("unchecked"):
-        with suppress(UnreachableError):
-            task.host.call(service, "clock", wait=seconds, variables={"tries": str(round(seconds))})
+def await_leader(task: Task, service: str, seconds: float) -> bool | None:
+    """Whether a master leads; None if that is unknown. A standby is healthy whether or not any master could lead."""
+    if service != _masters(task.run) or service in task.run.options.names("unchecked"):
+        return None
+    try:
+        reply = task.host.call(service, "clock", wait=seconds, variables={"tries": str(round(seconds))})
+    except UnreachableError:
+        return None
+    if any(line.endswith("knows no leader.") for line in reply.lines):
+        return False
+    return reply.status == 0 or None
 
 
 def await_registered(task: Task, index: int | None = None) -> Result:
