@@ -126,7 +126,8 @@ class Watch:
 
     def answered(self, session: Session) -> None:
         if session.reply is None:
-            self.observed[session.host] = self.clock.now
+            if session.name in ("look", "probe"):
+                self.observed[session.host] = self.clock.now
             self.is_cut_off |= session.name != "look"
             if session.name in ("look", "release"):
                 self.unreached.add(session.host)

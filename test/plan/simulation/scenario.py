@@ -193,8 +193,8 @@ class Simulation:
                 world.excuse("lost data that requires a manual recovery")
                 return
             try:
-                if "mesosc_unsafe" in run.output and operator.source != self.change.after:
-                    # The way back can require several rollouts, as any other change.
+                if re.search("mesosc_unsafe|with its own cluster file", run.output):
+                    # The way back is blocked, or requires several rollouts.
                     operator.compile(self.change.after)
                 flags, run = operator.follow_advice(run), None
             except CompileError as error:
@@ -209,7 +209,8 @@ class Simulation:
         """The playbook can't resync a member without a healthy majority, or during a membership change. It has to say so."""
         steps = (run.store.get("survey", "value") or SimpleNamespace(steps=())).steps
         damaged = [host for host in self.world.hosts.values() if host.has_lost_data]
-        if not damaged or not re.search("has no data|resync", run.output):
+        is_foreign = any(each.data and each.data.is_foreign for each in self.world.services())
+        if not damaged or not (is_foreign or re.search("has no data|resync", run.output)):
             return False
         if any(step.hosts and (step.changes_membership or step.action == "start") for step in steps):
             return True
@@ -223,6 +224,8 @@ class Simulation:
         project = self.operator.project
         recorded = {key: each["service"] for key, each in records_in(project.state).items()}
         planned = {key: files.record.service for key, files in project.compiled.final_files().items()}
-        different = sorted(key for key in {*recorded, *planned} if recorded.get(key) != planned.get(key))
+        # Without a plan, a run doesn't contact the hosts that a colleague has removed. The next one does.
+        keys = {*recorded, *planned} if project.plan.is_known else planned
+        different = sorted(key for key in keys if recorded.get(key) != planned.get(key))
         if different:
             self.world.violate("state file", f"after a successful run, it is wrong about {different}")
