@@ -43,8 +43,12 @@ class Clock:
         self.wait(waiter)
 
     def wait(self, waiter: Waiter) -> None:
-        if self._run_events(waiter) is not waiter:
-            waiter.baton.acquire()
+        try:
+            if self._run_events(waiter) is not waiter:
+                waiter.baton.acquire()
+        finally:
+            # If an event has raised an exception, nobody must be given this waiter's turn.
+            waiter.is_over = True
 
     def _run_events(self, own: Waiter | None) -> Waiter | Fork:
         """Until it is some thread's turn."""

@@ -310,7 +310,7 @@ class Shell:
         yield from self.open_records()
         service.undo = None
         if not (service.attempt and service.attempt.is_saved):
-            service.attempt = Attempt((yield from self.state(service)), service.identity, self._is_set("fresh"))
+            service.attempt = Attempt(self.variables["probed"], service.identity, self._is_set("fresh"))
         attempt = service.attempt
         yield from self.refuse(attempt)
         attempt.pending = self.files
