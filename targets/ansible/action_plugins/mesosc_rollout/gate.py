@@ -194,13 +194,13 @@ def members_share_one_history(turn: Turn) -> str | None:
             f"If both remain leaders, each has its own data. {advice}"
         )
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
-    for host in [host for host in turn.hosts if turn.step.starts_service and turn.holds_history(host)]:
+    for host in [host for host in turn.reports if turn.holds_history(host)]:
         report = turn.report(host)
         if report.data != "present" or report.data_id:
             continue
         if report.status == "sole" and ids:
             return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
-        if report.status == "unknown" and (positions or ids):
+        if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
             return (
                 f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
                 "Run the playbook again. If it is this cluster's data and the service hangs, stop the service first."
