@@ -216,9 +216,14 @@ def members_share_one_history(turn: Turn) -> str | None:
 
 def membership_change_reaches_all(turn: Turn) -> str | None:
     """Members that miss a change of the voters could form a quorum of their own."""
-    if not turn.missing:
-        return None
-    return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
+    if turn.missing:
+        return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
+    others = [host for host in turn.group.voters if host not in turn.batch and host not in turn.joining]
+    stopped = [host for host in others if turn.report(host).status == "stopped"]
+    if stopped and turn.step.changes_membership and turn.step.wait == "together":
+        advice = _advice_for_members(turn, stopped) or ["Start it."]
+        return " ".join([f"{turn.describe(stopped)}, and this step can't end without its vote.", *advice])
+    return None
 
 
 def quorum_remains(turn: Turn) -> str | None:
