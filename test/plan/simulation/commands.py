@@ -156,9 +156,10 @@ class Shell:
     def compare_with_project(self, service: Service, digest: str, facts_digest: str) -> bool:
         deployed = service.deployed
         is_interrupted = (service.attempt and service.attempt.is_saved) or (service.is_paused and not service.pid)
+        is_placed = service.placed is not None and service.placed.digest == digest
         if deployed is None:
             self.lines.append(f"new {service.name}")
-        elif is_interrupted or deployed.digest != digest or service.has_drift or service.placed.digest != digest:
+        elif is_interrupted or deployed.digest != digest or service.has_drift or not is_placed:
             self.lines.append(f"changed {service.name}")
         else:
             self.lines.append(f"same {service.name}")

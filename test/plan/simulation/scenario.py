@@ -210,8 +210,10 @@ class Simulation:
         steps = (run.store.get("survey", "value") or SimpleNamespace(steps=())).steps
         damaged = [host for host in self.world.hosts.values() if host.has_lost_data]
         is_foreign = any(each.data and each.data.is_foreign for each in self.world.services())
-        if not damaged or not (is_foreign or re.search("has no data|resync", run.output)):
+        if not damaged or not (is_foreign or re.search("has no data|have the data|left no quorum|resync", run.output)):
             return False
+        if "have the data" in run.output:
+            return True
         if any(step.hosts and (step.changes_membership or step.action == "start") for step in steps):
             return True
         return "can only be resynced from" in run.output and not all(each.has_quorum() for each in self._quorums(run))
