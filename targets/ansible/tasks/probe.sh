@@ -116,10 +116,14 @@ tell_own_obstacle() {
 tell_peer_obstacle() {
   local certificate where=$2:$3
   if [ "$(connection "$2" "$3")" != accepted ]; then tell peer "$1" "$where doesn't accept connections"; return; fi
-  [ -n "${peer_tls-}" ] || return 0
+  uses_peer_tls || as_deployed uses_peer_tls || return 0
   case $2 in *:*) where="[$2]:$3" ;; esac
   certificate=$(timeout "$probe_seconds" openssl s_client -connect "$where" 2>/dev/null | openssl x509 2>/dev/null) || return 0
   openssl x509 -noout -checkend 0 <<<"$certificate" >/dev/null || tell peer "$1" "the certificate at $where has expired"
+}
+
+uses_peer_tls() {
+  [ -n "${peer_tls-}" ]
 }
 
 address_of() {

@@ -253,12 +253,13 @@ class Shell:
             self.tell(service, "data present", service.data.id and f"data-id {service.data.id}")
 
     def tell_obstacles(self, service: Service) -> None:
+        has_tls = any(files and files.has_peer_tls for files in (self.files, service.deployed))
         for node, address, port in self.files.peers if self.files else ():
             peer = self.world.hosts[address].service(service.name)
             own = peer.is_up and peer.process.files.options.get(f"server.{peer.process.files.record.service.get('id')}")
             if not own or port not in own["ports"]:
                 self.tell(service, f"peer {node} {address}:{port} doesn't accept connections")
-            elif self.files.has_peer_tls and peer.process.has_expired_certificate:
+            elif has_tls and peer.process.has_expired_certificate:
                 self.tell(service, f"peer {node} the certificate at {address}:{port} has expired")
 
     def is_empty(self, service: Service) -> bool:
