@@ -17,4 +17,11 @@ describe.each(ansibles)("$name", ({ name, isThere, environment }) => {
     const release = /[\d.]+$/.exec(name)?.[0] ?? "";
     expect(await runInBash(`${playbook} --version`, session)).toContain(`[core ${release}`);
   });
+
+  it.skipIf(!isThere)("fails without the generated inventory, instead of matching no host", async () => {
+    const session = { folder: temporaryFolder({ "c.mesos": walkthrough, "own.ini": "" }), environment };
+    await runInBash("mesosc compile c.mesos -o out/ --format ansible", session);
+    const output = await runInBash("ansible-playbook -i own.ini out/rollout.yml; echo status $?", session);
+    expect(output.replace(/\s+/g, " ")).toMatch(/This playbook requires its own inventory.* status [1-9]/);
+  });
 });
