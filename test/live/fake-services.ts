@@ -44,7 +44,7 @@ function usual({ written, member }: LiveService, services: readonly LiveService[
   };
 }
 
-function answering(answers: Answers): RequestListener {
+export function answering(answers: Answers): RequestListener {
   return ({ url = "" }, response) => {
     response.writeHead(url in answers ? 200 : 404, { "Content-Type": "application/json" });
     response.end(url in answers ? JSON.stringify(answers[url]) : "");

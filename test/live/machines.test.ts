@@ -142,6 +142,30 @@ test("programs that started before their files were changed, or don't run", asyn
   expect(results).toMatch(/^a3 +mesos-slave +gc_delay 3days → 2days /m);
 });
 
+test.each([
+  ["chronos", "2.4.0", "org.apache.mesos.chronos.scheduler.Main", "", "-Xmx512m"],
+  ["chronos", "3.0.2", "org.apache.mesos.chronos.scheduler.Main", "jvm { heap = 512MB }", "-Xmx512m"],
+  ["marathon", "1.1.7", "mesosphere.marathon.Main", "", "-Xmx512m"],
+  ["marathon", "1.4.13", "mesosphere.marathon.Main", "jvm { heap = 1GB }", "-Xmx1024m"],
+])("the JVM arguments that the wrapper of %s %s adds are no difference", async (name, version, main, jvm, heap) => {
+  const text = `${cluster.replace("os =", `versions { ${name} = ${version} }  $&`)}framework ${name} on m1 { ${jvm} }\n`;
+  const { folder, write, run } = await deployed(text);
+  const conf = join(folder, `nodes/m1/etc/${name}/conf`);
+  const options = readdirSync(conf).flatMap((file) => [`--${file}`, readFileSync(join(conf, file), "utf8").trim()]);
+  const servers = "10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181";
+  const implied = name === "chronos" ? ["--zk_hosts", servers, "--master", `zk://${servers}/mesos`] : [];
+  const added = ["-Djava.library.path=/usr/lib", "-Djava.util.logging.SimpleFormatter.format=%2$s%5$s%6$s%n"];
+  const statusWith = (size: string): Promise<Outcome> => {
+    const words = ["java", ...added, size, "-cp", `/usr/bin/${name}`, main, ...options, ...implied];
+    write("m1/mesosc/processes/7", words.map((word) => `${word}\0`).join(""));
+    return run("status", "c.mesos", "--from", "nodes");
+  };
+  write("m1/mesosc/environments/7", "PATH=/usr/bin\0LC_ALL=en_US.UTF-8\0LIBPROCESS_IP=10.0.0.1\0");
+  write("m1/mesosc/services", `7 ${name}\n`);
+  expect((await statusWith(heap)).results).toContain("all 11 services are as written");
+  expect((await statusWith("-Xmx64m")).results).toContain("until it restarts: jvm -Xmx64m");
+});
+
 test("a ZooKeeper that started before its zoo.cfg was changed", async () => {
   const { write, run } = await deployed();
   const path = "/etc/zookeeper/conf/zoo.cfg";

@@ -63,6 +63,23 @@ test("values that run, and values that are written, with their lines", async () 
   expect(exitCode).toBe(1);
 });
 
+test("values that Mesos rounds or fills in are in sync", async () => {
+  const text = cluster(" gc_delay = 3700s  gc_disk_headroom = 0.12345678  http_executor_domain_sockets = true ");
+  const reported = text.replace("3700s", "1.02777777777778hrs").replace("0.12345678", "0.123457");
+  const running = reported.replace(" http_", ' domain_socket_location = "/var/run/mesos/agent.sock"$&');
+  expect((await statusOf(running, { file: text })).results).toContain("all 5 services are as written");
+});
+
+test("JSON is shown unless it may contain a secret", async () => {
+  const domain = '{ fault_domain: { region: { name: "eu" }, zone: { name: "a" } } }';
+  const running = cluster(` domain = ${domain}  executor_environment_variables = { DB_PASSWORD: "moon-42" } `);
+  const { results } = await statusOf(running.replace("masters on m1", `$& { domain = ${domain} }`), {
+    file: cluster(),
+  });
+  expect(results).toContain('domain {"fault_domain":{"region":{"name":"eu"},"zone":{"name":"a"}}}, which isn');
+  expect(results).toContain("executor_environment_variables a secret, which isn't");
+});
+
 test("services that are down, slow, or somebody else", async () => {
   const others: FakeServices = {
     a1: "absent",
@@ -150,8 +167,8 @@ test("with TLS, a login goes only to a service that proves who it is", async () 
     onTestFinished(() => void server.close());
   }
   const { results } = await mesosc(["status", "c.mesos", "--node", "a[1..2]"], { folder });
-  expect(results).toMatch(/^a2 +mesos-slave +TLS: self-signed certificate at port 5051/m);
-  expect(results).toContain(" 1 down\n");
+  expect(results).toMatch(/^a2 +mesos-slave +unknown: it requires credentials, .*TLS: self-signed certificate/m);
+  expect(results).toContain(" 1 unknown\n");
   expect(logins.filter((login) => login !== undefined)).toEqual([]);
 });
 
@@ -325,6 +342,22 @@ test("a ZooKeeper server that is cut off serves only read-only clients", async (
     "z1 zookeeper it is cut off from the others, and answers only read-only clients c.mesos:2",
   );
   expect(exitCode).toBe(1);
+});
+
+test("a ZooKeeper leader's /zookeeper/config is not read: it can be from before a membership change", async () => {
+  const members = [1, 2, 3, 4].map((id) => `server.${id}=127.0.93.2${id}:2888:3888:participant\n`).join("");
+  for (const id of [1, 2, 3]) {
+    const answers: Readonly<Record<string, string>> = {
+      srvr: `Zookeeper version: 3.8.0-1\nMode: ${id === 1 ? "leader" : "follower"}\n`,
+      conf: "conf is not executed because it is not in the whitelist.\n",
+    };
+    const server = createTcp((socket) => socket.once("data", (data) => socket.end(answers[String(data)] ?? members)));
+    await new Promise<void>((resolve) => server.listen(2181, `127.0.93.2${id}`, resolve));
+    onTestFinished(() => new Promise<void>((resolve) => server.close(() => resolve())));
+  }
+  const file = "cluster c { os = debian12 }\nnode z[1..3] at 127.0.93.[21..23]\nensemble main on z*\n";
+  const { results } = await mesosc(["status", "c.mesos"], { folder: temporaryFolder({ "c.mesos": file }) });
+  expect(details(results)).toEqual([expect.stringMatching(/^z\[2\.\.3\] zookeeper server\.4 /)]);
 });
 
 test("machines that left and couldn't be reached", () => {

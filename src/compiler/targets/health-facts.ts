@@ -96,6 +96,10 @@ export interface MembersFacts {
 /** What a running service tells about itself, for `mesosc status`. `HealthFacts` say how to reach it. */
 export interface StatusFacts {
   readonly asks: readonly AskFacts[];
+  /** A request can harm the service, so `status` only connects to its port. The masters report which instance leads. */
+  readonly connectOnly?: boolean;
+  /** The usual port without TLS, if its option has no default. `status` tries it if the TLS port doesn't answer. */
+  readonly plainPort?: number;
   /** The option with the name under which it registers with the masters. */
   readonly registersAs?: OptionName;
   /** The page that it has for Prometheus. */
@@ -119,6 +123,8 @@ export interface AskFacts {
   readonly pages: NonEmpty<Line>;
   /** Only a service that leads the others can answer. */
   readonly of?: "leader";
+  /** More pages, tried after `pages`, that are up to date only on a healthy follower. */
+  readonly followerPages?: readonly Line[];
   /** What the answer tells, and where: `http_config.port` is a field of JSON, and other answers have a line for each field. */
   readonly tells: Readonly<Partial<Record<ToldFact, Line>>>;
   /** Options without a value in the answer are not set. By default, they are not known. */
@@ -127,6 +133,8 @@ export interface AskFacts {
   readonly adds?: Line;
   /** Names of options under which it tells something else. */
   readonly except?: readonly OptionName[];
+  /** The options that have a different name in the answer, by that name. */
+  readonly renames?: Readonly<Record<string, OptionName>>;
 }
 
 /**

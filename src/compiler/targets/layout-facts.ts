@@ -212,6 +212,8 @@ export interface InstanceLayout {
   readonly scriptVariables?: Distinct<Line>;
   /** What the start script puts on Java's command line by itself. A running program has it, too. `$NAME` is a variable. */
   readonly startWords?: Distinct<string>;
+  /** The JVM arguments that the start script uses if the service has none of its own. */
+  readonly fallbackJvmWords?: Distinct<string>;
   /** Arguments of the JVM that the templates add by themselves. `import` and `status` don't take them for settings. */
   readonly ownJvmWords?: Distinct<string>;
   /** What the names of variables begin with in which the start script hands options over. */

@@ -17,6 +17,7 @@ export function asItRuns(service: ProgramArguments, process: ProgramArguments, f
     behaviour: service.behaviour,
     isPackagingKnown: service.isPackagingKnown,
     options: withTheirFiles(running.options, service.options),
+    jvm: hasFallbackJvm(running, service) ? [] : running.jvm,
     secrets: new Set([...service.secrets, ...running.secrets]),
     id: running.id ?? service.id,
     unused: [
@@ -25,6 +26,11 @@ export function asItRuns(service: ProgramArguments, process: ProgramArguments, f
       ...changedSinceStart(service, running, files),
     ],
   };
+}
+
+/** Whether the JVM's arguments are only the start script's fallback, which is not a setting. */
+function hasFallbackJvm({ jvm }: ProgramArguments, service: ProgramArguments): boolean {
+  return service.jvm.length === 0 && jvm.join(" ") === service.layout.fallbackJvmWords?.join(" ");
 }
 
 type Options = ProgramArguments["options"];

@@ -5,6 +5,7 @@ import { TextUnknown } from "../../support/secret.ts";
 import { askService } from "./ask-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { findProblems } from "./find-problems.ts";
+import { withRegisteredLeaders } from "./registrations.ts";
 import { runningService } from "./running-record.ts";
 import { hostNameIn, servicesOf } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
@@ -43,7 +44,7 @@ export async function askCluster(
   };
   await Promise.all(Array.from({ length: maxAtOnce }, work));
   if (missing.size > 0) throw new TextUnknown([...missing]);
-  const all = withSilentLeaders(found);
+  const all = withRegisteredLeaders(withSilentLeaders(found));
   const { problems, agents } = findProblems(cluster, all);
   const diverged = await divergedServers(all, milliseconds);
   return { cluster, from: "programs", services: all, problems: [...problems, ...diverged], agents };

@@ -1,8 +1,8 @@
 // Asks one service for its state and configuration: the questions are data of its target.
 import { isObject, parseJson } from "../../support/json.ts";
-import { healthOf } from "../../compiler/model/health.ts";
+import { healthOf, type Health } from "../../compiler/model/health.ts";
 import type { AskFacts, ToldFact } from "../../compiler/targets/target.ts";
-import { openConnection, type Answer, type Connection, type NoAnswer } from "./connection.ts";
+import { openConnection, type Answer, type Connection, type Door, type NoAnswer } from "./connection.ts";
 import { isAt, type LiveService } from "./service.ts";
 
 /** Of an answer, whatever its format is. */
@@ -32,6 +32,8 @@ export interface Told {
   readonly options: readonly ToldOptions[];
   /** The IP address that answered. */
   readonly reached: string | undefined;
+  /** Whether it answered at its `otherDoor`: with TLS although the cluster file has none, or the reverse. */
+  readonly hasOtherTls: boolean;
 }
 
 export const nothingTold: Told = {
@@ -43,6 +45,7 @@ export const nothingTold: Told = {
   facts: {},
   options: [],
   reached: undefined,
+  hasOtherTls: false,
 };
 
 /** Most answers have some kilobytes; a leader's list of 10,000 agents has 30 MB. */
@@ -54,23 +57,42 @@ export async function askService(
   milliseconds: number,
   asks: readonly AskFacts[] = service.member.role.target.status.asks,
 ): Promise<Told> {
-  const { door, member } = service;
+  const { door, otherDoor } = service;
   if (door === undefined) return nothingTold;
-  const connection = openConnection(door);
+  const { told, isSilent } = await askAt({ ...service, door }, milliseconds, asks);
+  if (isRecognized(told) || isSilent || otherDoor === undefined) return told;
+  const { told: other } = await askAt({ ...service, door: otherDoor, otherDoor: door }, milliseconds, asks);
+  return isRecognized(other) ? { ...other, hasOtherTls: true } : told;
+}
+
+function isRecognized({ state }: Told): boolean {
+  return state !== "down" && state !== "strange";
+}
+
+async function askAt(
+  service: LiveService & { readonly door: Door },
+  milliseconds: number,
+  asks: readonly AskFacts[],
+): Promise<{ readonly told: Told; readonly isSilent: boolean }> {
+  const connection = openConnection(service.door);
   try {
-    const health = healthOf(member);
+    const health = probedHealth(service);
     const page = health?.request ?? "";
     const first = await connection.ask(page, { milliseconds, bytes: sizes.usual });
-    const state = stateOf(first, page, service);
-    const told = { ...nothingTold, ...state, reached: connection.reached };
-    if (state.state === "down" || state.state === "strange" || health === undefined) return told;
-    const leads = "body" in first && health.leads !== undefined && hasMatch(first, health.leads);
-    const known = new Map([[page, first]]);
-    const read = pageReader(connection, known, milliseconds);
-    return await askMore(asks, { ...told, leads }, service, read);
+    const told = { ...nothingTold, ...stateOf(first, page, service), reached: connection.reached };
+    if ("why" in first) return { told, isSilent: first.silence };
+    if (!isRecognized(told) || health === undefined) return { told, isSilent: false };
+    const read = pageReader(connection, new Map([[page, first]]), milliseconds);
+    const leads = hasMatch(first, health.leads);
+    return { told: await askMore(asks, { ...told, leads }, service, read), isSilent: false };
   } finally {
     connection.close();
   }
+}
+
+/** Undefined if a connection is the only probe. */
+function probedHealth({ member }: LiveService): Health | undefined {
+  return member.role.target.status.connectOnly === true ? undefined : healthOf(member);
 }
 
 type ReadPage = (page: string, bytes: number) => Promise<Answer | NoAnswer>;
@@ -94,8 +116,10 @@ async function askMore(asks: readonly AskFacts[], told: Told, service: LiveServi
   // Masters without a leader name themselves, so the name of the leader counts only if nothing else says who leads.
   const goesByName = told.state === "closed" || healthOf(service.member)?.leads === undefined;
   for (const asked of asks) {
-    const { pages, of, tells } = asked;
+    const { of, tells, followerPages = [] } = asked;
     if (of === "leader" && !leads) continue;
+    const isFollower = told.state === "working" && !leads;
+    const pages = isFollower ? [...asked.pages, ...followerPages] : asked.pages;
     const found = await firstFields(pages, of === undefined ? sizes.usual : sizes.leader, read, service);
     if (found.isDiscreet) isDiscreet = true;
     const { fields } = found;
@@ -105,9 +129,16 @@ async function askMore(asks: readonly AskFacts[], told: Told, service: LiveServi
       if (isNeeded && found.why !== undefined) refused.add(found.why);
       continue;
     }
+    // After a failover between two requests, the service forwards this one to the new leader.
+    const leader = of === "leader" && tells.leader !== undefined ? fieldAt(fields, tells.leader) : undefined;
+    if (typeof leader === "string" && !isAt(service, leader, told.reached)) {
+      facts.leader = leader;
+      leads = false;
+      continue;
+    }
     for (const [fact, path] of Object.entries(tells) as [ToldFact, string][]) {
       const value = path === "*" ? fields : fieldAt(fields, path);
-      if (value === undefined) continue;
+      if (value === undefined || value === null) continue;
       if (fact === "options") options.push({ values: value as Fields, asked });
       else facts[fact] = value;
     }
@@ -152,9 +183,15 @@ async function firstFields(
 }
 
 /** Why a service refuses a question, with the setting that is the cause. */
-function refusalIn({ status, body }: Answer, page: string, { door, member }: LiveService): string | undefined {
+function refusalIn(
+  { status, body }: Answer,
+  page: string,
+  { door, otherDoor, member }: LiveService,
+): string | undefined {
   const health = healthOf(member);
   if (status === 401) {
+    if (door?.login === "" && otherDoor !== undefined && otherDoor.login !== "")
+      return "it requires credentials, which mesosc doesn't send without the TLS of the cluster file";
     const option = health?.login === undefined ? "" : ` in \`${health.login}\``;
     return door?.login === "" ? "it wants a login that the cluster file doesn't have" : `it refuses the login${option}`;
   }
@@ -174,8 +211,11 @@ function stateOf(
   service: LiveService,
 ): Pick<Told, "state" | "why"> & Partial<Told> {
   const { target } = service.member.role;
-  if ("why" in answer) return { state: "down", why: answer.why };
-  const health = healthOf(service.member);
+  if ("why" in answer) {
+    const { why, isTlsRefusal } = answer;
+    return isTlsRefusal === true ? { state: "closed", why, refused: [why] } : { state: "down", why };
+  }
+  const health = probedHealth(service);
   if (health === undefined) return { state: "working", why: "" };
   const refusal = refusalIn(answer, page, service);
   if (refusal !== undefined) return { state: "closed", why: refusal, refused: [refusal] };

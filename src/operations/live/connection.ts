@@ -38,6 +38,8 @@ export interface Answer {
 export interface NoAnswer {
   readonly why: string;
   readonly silence: boolean;
+  /** A TLS server is running there, but it or mesosc rejected the other's certificate or ciphers. */
+  readonly isTlsRefusal?: boolean;
 }
 
 export interface Connection {
@@ -105,7 +107,10 @@ export function openConnection(door: Door): Connection {
       const hasUntriedLogin = login === "" && door.login !== "";
       if (!wantsLogin || !hasUntriedLogin) return answer;
       login = Buffer.from(reveal(door.login)).toString("base64");
-      return get(request, limits);
+      const retried = await get(request, limits);
+      return "why" in retried && retried.isTlsRefusal === true
+        ? { ...retried, why: `it requires credentials, and its certificate can't be verified (${retried.why})` }
+        : retried;
     },
     get reached(): string | undefined {
       return reached;
@@ -199,9 +204,13 @@ function reasonOf(error: NodeJS.ErrnoException, limits: Limits): NoAnswer {
   const { code = "", message } = error;
   if (code === "ETIMEDOUT") return silent(limits);
   if (code.startsWith("HPE_")) return { why: "it doesn't speak HTTP", silence: false };
-  const isTls = /^(ERR_TLS|ERR_SSL|CERT_|DEPTH_|SELF_|UNABLE_)/.test(code);
+  const alert = /(?:ssl|tls)[\w/.]* alert ([a-z ]+)/.exec(message)?.[1];
+  if (alert !== undefined) return { why: `it rejects the TLS handshake (${alert})`, silence: true, isTlsRefusal: true };
+  const isTlsRefusal = /^(ERR_TLS_CERT|CERT_|DEPTH_|SELF_|UNABLE_)/.test(code);
+  const isTls = isTlsRefusal || /^(ERR_TLS|ERR_SSL)/.test(code);
+  if (message.includes("wrong version number")) return { why: "it doesn't speak TLS", silence: false };
   // Node 24 adds advice about its own switches.
   const [problem = ""] = message.split(/[\n;]/);
   const inGeneral = isTls ? `TLS: ${problem}` : code || message;
-  return { why: reasons[code] ?? inGeneral, silence: false };
+  return { why: reasons[code] ?? inGeneral, silence: false, isTlsRefusal };
 }

@@ -45,6 +45,10 @@ function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   if (told.state === "starting")
     problems.push(diagnose(serviceDown, node.span, { ...names, at: undefined, why: told.why }));
   for (const why of told.refused) problems.push(diagnose(statusUnknown, member.span, { ...names, why }));
+  if (told.hasOtherTls) {
+    const modes = door?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
+    problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "TLS", ...modes }));
+  }
   // A difference can be the reason why it doesn't work.
   return [...problems, ...differencesIn(status)];
 }
@@ -97,7 +101,11 @@ function leaderProblems(role: Role, members: readonly ServiceStatus[]): readonly
   const answering = members.filter(isAnswering);
   if (!elects || !wereAllAsked || answering.length === 0) return [];
   const leaders = answering.filter(({ told }) => told.leads).map(({ service }) => service.node.name);
-  const mayHaveHiddenLeader = answering.some(({ told }) => told.state === "closed") || members.some(mayLeadSilently);
+  // A release without the page that names the leader, or a service that runs without elections.
+  const isUnreported =
+    rollout.health?.leads === undefined && answering.every(({ told }) => told.facts.leader === undefined);
+  const mayHaveHiddenLeader =
+    isUnreported || answering.some(({ told }) => told.state === "closed") || members.some(mayLeadSilently);
   if (leaders.length === 1 || (leaders.length === 0 && mayHaveHiddenLeader)) return [];
   return [{ diagnostic: diagnose(leaderMissing, role.span, { role: role.name, leaders: leaders.join(", ") }) }];
 }

@@ -6,6 +6,7 @@ import agentUnknown from "../../compiler/record/codes/agent-unknown.ts";
 import serviceUnregistered from "../../compiler/record/codes/service-unregistered.ts";
 import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
 import { isObject } from "../../support/json.ts";
+import { isAt } from "./service.ts";
 import { isAnswering, type Problem, type Registration, type ServiceStatus } from "./status.ts";
 
 export interface RegisteredAgents {
@@ -61,21 +62,49 @@ export function frameworkProblems(
 ): readonly Problem[] {
   const { frameworks, frameworkCount } = master.told.facts;
   if (!Array.isArray(frameworks)) return [];
-  const active = objectsIn(frameworks).filter((each) => each["active"] !== false);
+  const active = activeFrameworks(master);
   const names = new Set(active.map(({ name }) => name));
   // The list has only those that the login may see.
   const hasHidden =
     typeof frameworkCount === "number" ? frameworkCount > active.length : master.told.state === "closed";
   const problems: Problem[] = [];
   for (const [{ target }, members] of byRole) {
-    const leader = members.find(({ told }) => told.leads);
-    const option = target.status.registersAs;
-    if (leader === undefined || option === undefined) continue;
-    const name = effectiveText(leader.service.member, option);
-    if (name === undefined || names.has(name)) continue;
-    problems.push(hasHidden ? maybeHidden(leader) : unregistered(leader, master));
+    const candidates = members.filter((each) =>
+      target.status.connectOnly === true ? isAnswering(each) : each.told.leads,
+    );
+    for (const candidate of candidates) {
+      const name = frameworkName(candidate);
+      if (name === undefined || names.has(name)) continue;
+      problems.push(hasHidden ? maybeHidden(candidate) : unregistered(candidate, master));
+    }
   }
   return problems;
+}
+
+/** Marks the leaders of the frameworks that get no requests: the leader is the instance that has registered. */
+export function withRegisteredLeaders(services: readonly ServiceStatus[]): readonly ServiceStatus[] {
+  const frameworks = services.filter(({ told }) => told.leads).flatMap(activeFrameworks);
+  return services.map((status) => {
+    const { service, told } = status;
+    if (service.member.role.target.status.connectOnly !== true || !isAnswering(status)) return status;
+    const name = frameworkName(status);
+    const { pid, hostname } = frameworks.find((each) => name !== undefined && each["name"] === name) ?? {};
+    // The port in `pid` is that of the scheduler's driver.
+    const hosts = [pid, hostname].filter((each) => typeof each === "string").map((each) => each.replace(/:\d+$/, ""));
+    return hosts.some((host) => isAt(service, host, told.reached))
+      ? { ...status, told: { ...told, leads: true } }
+      : status;
+  });
+}
+
+function activeFrameworks(master: ServiceStatus): readonly Readonly<Record<string, unknown>>[] {
+  return objectsIn(master.told.facts.frameworks).filter((each) => each["active"] !== false);
+}
+
+/** The name under which the service registers; undefined if that is unknown, or if it doesn't register. */
+function frameworkName({ service: { member } }: ServiceStatus): string | undefined {
+  const option = member.role.target.status.registersAs;
+  return option === undefined ? undefined : effectiveText(member, option);
 }
 
 function objectsIn(list: unknown): readonly Readonly<Record<string, unknown>>[] {

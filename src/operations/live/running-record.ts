@@ -14,6 +14,7 @@ import {
   toldValue,
 } from "../../compiler/record/value.ts";
 import { Secret } from "../../support/secret.ts";
+import { secretWord } from "../arguments/add-variable.ts";
 import type { Told, ToldOptions } from "./ask-service.ts";
 import type { LiveService } from "./service.ts";
 
@@ -57,11 +58,20 @@ function optionsIn(
   const { target } = member.role;
   const known: KnownOption[] = [];
   const mentioned = new Set<string>();
-  for (const [name, value] of Object.entries(values)) {
-    if (asked.except?.includes(name) === true) continue;
+  const renames = new Map(Object.entries(asked.renames ?? {}));
+  const except = new Set(asked.except);
+  for (const [field, value] of Object.entries(values)) {
+    const name = renames.get(field) ?? field;
+    if (except.has(name)) continue;
     const option = findOption(target, member.release, name) ?? findOption(target, release ?? member.release, name);
-    const text = toldText(value, asked.adds);
-    if (option === undefined || text === undefined || option.facts.managed?.follows !== undefined) continue;
+    if (option === undefined || option.facts.managed?.follows !== undefined) continue;
+    if (value === null || (Array.isArray(value) && value.length === 0)) {
+      // An empty list in the cluster file has the same effect.
+      known.push([option.name, written.options[option.name] === "" ? "" : undefined]);
+      continue;
+    }
+    const text = toldText(value, option, asked.adds);
+    if (text === undefined) continue;
     mentioned.add(option.name);
     const own = written.options[option.name];
     const read = readTold(option, text, own ?? defaultOf(target, member.release, option.name));
@@ -71,7 +81,7 @@ function optionsIn(
   const listsServers = [...mentioned].some(isServer);
   for (const name of Object.keys(written.options)) {
     const wouldMention = asked.tellsAll === true || (listsServers && isServer(name));
-    if (wouldMention && !mentioned.has(name)) known.push([name, undefined]);
+    if (wouldMention && !mentioned.has(name) && !except.has(name)) known.push([name, undefined]);
   }
   return known;
 }
@@ -81,12 +91,15 @@ function isServer(name: string): boolean {
   return /^server\.\d+$/.test(name);
 }
 
-/** Undefined for a value that isn't set. */
-function toldText(value: unknown, adds = ""): string | undefined {
-  if (value === null || value === undefined || value === "") return undefined;
+/** Undefined for an empty value, and for an object that is an internal form of the value, such as a Scala duration. */
+function toldText(value: unknown, option: Option, adds = ""): string | undefined {
+  if (value === undefined || value === "" || (isObject(value) && option.type !== "json")) return undefined;
   if (Array.isArray(value)) return value.join(",");
   const text = typeof value === "string" ? value : JSON.stringify(value);
-  return adds !== "" && text.endsWith(adds) ? text.slice(0, -adds.length) : text;
+  // Enumerations are reported by the names of their constants: `Off` for `off`.
+  const choices = option.values ?? [];
+  const choice = choices.includes(text) ? text : choices.find((each) => each.toLowerCase() === text.toLowerCase());
+  return choice ?? (adds !== "" && text.endsWith(adds) ? text.slice(0, -adds.length) : text);
 }
 
 type Reading = { readonly value: RecordValue } | "as written" | "not known";
@@ -99,19 +112,29 @@ function readTold(option: Option, text: string, expected: RecordValue | undefine
   const own = isSecret(expected) ? undefined : printRecordValue(expected ?? "");
   if (own === text || own === `file://${text}`) return "as written";
   if (expected !== undefined && isNameForContent(option, text, own)) return "not known";
+  const shown = (value: RecordValue): Reading => ({
+    value: own === undefined || mayBeSecret(option, text) ? new Secret(text) : value,
+  });
   // Some structured values are reported only in a form that nothing else reads.
   if (option.type === "json") {
     const value = parseJson(text);
     if (value === undefined && expected !== undefined) return "not known";
-    return own !== undefined && isSameJson(value, parseJson(own)) ? "as written" : { value: new Secret(text) };
+    return own !== undefined && isSameJson(value, parseJson(own))
+      ? "as written"
+      : shown(value === undefined ? text : JSON.stringify(value));
   }
-  if (own !== undefined && isSameList(text, own)) return "as written";
-  if (readText(text, option) === undefined) return expected === undefined ? "as written" : { value: new Secret(text) };
+  if (own !== undefined && (isSameList(text, own) || isRounded(option, text, own))) return "as written";
+  if (readText(text, option) === undefined) return expected === undefined ? "as written" : shown(text);
   const value = toldValue(text, option, "argument");
   // Programs hide the login in another way each, or leave it out.
   if (isServerList(value) && isServerList(expected))
     return { value: { servers: value.servers, path: value.path, login: expected.login } };
   return { value: typeof value === "string" && own === undefined ? new Secret(value) : value };
+}
+
+/** For a value that the option's type doesn't take apart: JSON, or one that the type rejects. */
+function mayBeSecret({ facts }: Option, text: string): boolean {
+  return facts.sensitive === true || secretWord.test(text) || /:[^\s@]*@/.test(text);
 }
 
 /** Of a file, programs report only the name. That can't be compared with a content, and a content can't with a name. */
@@ -124,6 +147,15 @@ function isNameForContent({ type }: Option, told: string, written: string | unde
 /** A default that depends on the machine, or on how the program was built. */
 function hasVaryingDefault({ facts, release }: Option): boolean {
   return eraAt(facts.default ?? [], release)?.words !== undefined;
+}
+
+/** Mesos prints numbers with 6 digits, and durations with 15: `3700secs` becomes `1.02777777777778hrs`. */
+function isRounded(option: Option, reported: string, written: string): boolean {
+  if (option.type === "number") return Number(reported) === Number(Number(written).toPrecision(6));
+  if (option.type !== "duration") return false;
+  const [left, right] = [readText(reported, option), readText(written, option)];
+  if (left?.kind !== "duration" || right?.kind !== "duration") return false;
+  return Math.abs(left.milliseconds - right.milliseconds) <= right.milliseconds * 1e-13;
 }
 
 /** `{ foo, gpus }` for `gpus,foo`, and `0.5` for `0.50`. */

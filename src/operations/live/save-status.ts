@@ -24,7 +24,9 @@ export function withStatus(
     const own = candidates.filter((line) => remaining.has(line) && isAbout(line, written));
     const former = own.find((line) => line.node.name === host.name) ?? own[0];
     if (former !== undefined) remaining.delete(former);
-    if (status.told.state === "working" && status.told.options.length > 0)
+    const { state: health, options, hasOtherTls } = status.told;
+    // The settings behind a different TLS mode are unknown.
+    if (health === "working" && options.length > 0 && !hasOtherTls)
       texts.push(serviceLine(cluster.name, host, merged(status, former?.service), digestOf));
     else if (former !== undefined) texts.push(former.text);
   }

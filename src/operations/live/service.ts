@@ -1,5 +1,7 @@
 // The services of a cluster, with the configuration that their programs should have, and where to ask them.
-import { portsOf } from "../../compiler/model/ports.ts";
+import { inEra } from "../../compiler/catalog/release.ts";
+import { effectiveText } from "../../compiler/model/effective-text.ts";
+import { portsOf, portsOfAll } from "../../compiler/model/ports.ts";
 import { installationOf } from "../../compiler/generate/installation.ts";
 import { membersOn, type Cluster, type Member, type Node, type Setting } from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
@@ -17,6 +19,8 @@ export interface LiveService {
   readonly written: ServiceRecord;
   /** Undefined if it has no port. */
   readonly door: Door | undefined;
+  /** Where it listens if it runs with TLS and the cluster file has none, or the reverse. Undefined if that is unknown. */
+  readonly otherDoor: Door | undefined;
   /** By which others know its machine. */
   readonly names: ReadonlySet<string>;
 }
@@ -28,9 +32,10 @@ export function servicesOf(cluster: Cluster): readonly LiveService[] {
     for (const member of membersOn(cluster, node)) {
       const written = serviceRecord(member);
       if (written === undefined) continue;
-      const hosts = [...member.settings.values()].filter(({ option }) => hostTypes.has(option.type));
-      const names = new Set([node.name, node.address?.text ?? node.name, ...hosts.map(({ text }) => text)]);
-      services.push({ node, member, written, door: doorOf(cluster, member, names), names });
+      const names = new Set([...nodeNames(member), ...configuredNames(member)]);
+      const door = doorOf(cluster, member, names);
+      const otherDoor = door === undefined ? undefined : otherDoorOf(cluster, member, door, names);
+      services.push({ node, member, written, door, otherDoor, names });
     }
   }
   return services;
@@ -45,6 +50,14 @@ export function hostNameIn({ nodes }: Cluster): HostName {
 /** Settings of these types say what the machine is called, such as `hostname` and `advertise_ip`. */
 const hostTypes: ReadonlySet<string> = new Set(["host", "ip", "ipv4", "ipv6"]);
 
+function nodeNames({ node }: Member): readonly string[] {
+  return [node.name, node.address?.text ?? node.name];
+}
+
+function configuredNames({ settings }: Member): readonly string[] {
+  return [...settings.values()].filter(({ option }) => hostTypes.has(option.type)).map(({ text }) => text);
+}
+
 function doorOf(cluster: Cluster, member: Member, names: ReadonlySet<string>): Door | undefined {
   const endpoint = endpointOf(installationOf(cluster, member));
   if (endpoint === undefined) {
@@ -57,6 +70,23 @@ function doorOf(cluster: Cluster, member: Member, names: ReadonlySet<string>): D
   return { host: address, port, login, tls: client };
 }
 
+/** Credentials that the cluster file protects with TLS are never sent without it. */
+function otherDoorOf(cluster: Cluster, member: Member, door: Door, names: ReadonlySet<string>): Door | undefined {
+  const health = healthOf(member);
+  const facts = health?.tls?.find((each) => inEra(each, member.release));
+  if (facts === undefined) return undefined;
+  const isSecure = door.tls !== undefined;
+  const other: Door = isSecure
+    ? { ...door, tls: undefined, login: "" }
+    : { ...door, tls: { names: [...names], certificate: undefined } };
+  if (facts.port === undefined) return other;
+  const option = isSecure ? (health?.port ?? member.role.target.ports[0]?.setting ?? "") : facts.port;
+  const port = Number(effectiveText(member, option) ?? (isSecure ? member.role.target.status.plainPort : undefined));
+  const neighbors = membersOn(cluster, member.node).filter((each) => each !== member);
+  const isTaken = portsOfAll(neighbors).some((each) => each.port === port);
+  return port > 0 && !isTaken ? { ...other, port } : undefined;
+}
+
 /** If the cluster file has the service's certificate and key itself, not only their paths on the node. */
 function certificateOf(member: Member): Text | undefined {
   const keyOptions = healthOf(member)?.tls?.map(({ key }) => key) ?? [];
@@ -67,10 +97,18 @@ function certificateOf(member: Member): Text | undefined {
   return setting === undefined ? undefined : passedText(setting);
 }
 
-/** Whether `HOST:PORT`, or a URL with it, is where the service listens. `reached` is its IP address. */
-export function isAt({ names, door }: LiveService, place: string, reached?: string): boolean {
+/** Whether `HOST:PORT`, or a URL with it, refers to this instance and to no other of its role. `reached` is its IP address. */
+export function isAt({ member, door, otherDoor }: LiveService, place: string, reached?: string): boolean {
   const [, host = "", port] = /^(?:.*\/\/)?(?:[^/]*@)?\[?(.*?)\]?(?::(\d+))?\/?$/.exec(place) ?? [];
-  if (port !== undefined && Number(port) !== door?.port) return false;
-  const [withoutDomain = ""] = host.split(".");
-  return host === reached || names.has(host) || names.has(withoutDomain);
+  if (port !== undefined && ![door?.port, otherDoor?.port].includes(Number(port))) return false;
+  const [shortName = ""] = host.split(".");
+  // Instances can share a setting or a short name, so the most specific match decides.
+  const tests: readonly ((each: Member) => boolean)[] = [
+    (each) => nodeNames(each).includes(host),
+    (each) => configuredNames(each).includes(host),
+    (each) => each === member && host === reached,
+    (each) => [...nodeNames(each), ...configuredNames(each)].includes(shortName),
+  ];
+  const matching = tests.map((test) => member.role.members.filter(test)).find(({ length }) => length > 0);
+  return matching?.length === 1 && matching[0] === member;
 }
