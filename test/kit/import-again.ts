@@ -2,16 +2,21 @@
 import { storeOf } from "../../src/operations/arguments/node-files.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import { importCluster, type Imported } from "../../src/operations/import/import-cluster.ts";
+import type { NodeSource } from "../../src/operations/import/imported-node.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { targets } from "./init.ts";
 
-export function importAgain(cluster: CheckedCluster): Promise<Imported> {
-  const sources = [...generate(cluster).nodes()].map(({ node, files, address, os, releases }) => ({
+/** The generated files of each node, with the facts that the collector would add. */
+export function generatedHosts(cluster: CheckedCluster): readonly NodeSource[] {
+  return [...generate(cluster).nodes()].map(({ node, files, address, os, releases }) => ({
     name: node,
     files: storeOf(files),
     address,
     os,
     releases,
   }));
-  return importCluster(sources, { name: cluster.name, targets });
+}
+
+export function importAgain(cluster: CheckedCluster): Promise<Imported> {
+  return importCluster(generatedHosts(cluster), { name: cluster.name, targets });
 }

@@ -5,6 +5,8 @@ import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { isSameService, isSameValue, withHosts, type HostName } from "../../compiler/record/compare.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress } from "../../compiler/record/value.ts";
+import { asTyped } from "../../compiler/text/decode.ts";
+import { ifKnown, mapText, Secret } from "../../support/secret.ts";
 import type { ImportedNode, ImportedProgram } from "./imported-node.ts";
 import type { ImportedCluster } from "./infer-roles.ts";
 
@@ -47,7 +49,7 @@ function runningRecord(
   hostName: HostName,
 ): ServiceRecord {
   const given = written === undefined ? program : withPaths(program, written);
-  const { options: told, ...record } = programRecord(given, program.release, address);
+  const { options: told, ...record } = withUntypedCharacters(programRecord(given, program.release, address), written);
   const ownLine = `server.${String(record.id)}`;
   const options = Object.entries(told).map(([name, value]): NamedValue => {
     return [name, withHosts(name === ownLine ? atAddress(value, address) : value, hostName)];
@@ -56,6 +58,30 @@ function runningRecord(
   const writtenServers = serversIn(written?.options ?? {});
   if (writtenServers.length === 1 && serversIn(told).length < 2) options.push(...writtenServers);
   return { ...record, role: written?.role, options: Object.fromEntries(options) };
+}
+
+/** Hosts' files are read without Windows line endings and invisible characters, so a value that lacks only those is in sync. */
+function withUntypedCharacters(record: ServiceRecord, written: ServiceRecord | undefined): ServiceRecord {
+  if (written === undefined) return record;
+  return {
+    ...record,
+    options: restoreValues(record.options, written.options),
+    environment: restoreValues(record.environment, written.environment),
+  };
+}
+
+function restoreValues<Value extends RecordValue>(
+  read: Readonly<Record<string, Value>>,
+  written: Readonly<Record<string, Value>>,
+): Readonly<Record<string, Value>> {
+  const restored = Object.entries(written).filter(([name, value]) => {
+    const found = Object.hasOwn(read, name) ? read[name] : undefined;
+    if (found === undefined || !(typeof value === "string" || value instanceof Secret)) return false;
+    // Of a final CRLF, a record keeps the CR.
+    const typed = ifKnown(() => mapText(value, (text) => asTyped(text).replace(/\r$/, "")));
+    return typed !== undefined && isSameValue(found, typed) === true;
+  });
+  return { ...read, ...Object.fromEntries(restored) };
 }
 
 /** A server that accepts connections at all addresses is still known to the others by its own one. */

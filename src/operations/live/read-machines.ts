@@ -39,7 +39,7 @@ export interface Machines {
 }
 
 export async function readMachines(
-  sources: AsyncIterable<NodeSource>,
+  sources: Iterable<NodeSource> | AsyncIterable<NodeSource>,
   cluster: CheckedCluster,
   targets: Targets,
 ): Promise<Machines | { readonly unclear: readonly string[] }> {

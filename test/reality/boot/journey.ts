@@ -10,6 +10,7 @@ import { closeLabs, type Lab } from "./lab.ts";
 import { makeNodes, type Node } from "./node.ts";
 import { canBootZooKeeper } from "./prerequisites.ts";
 import { quickAnsible } from "./quick-ansible.ts";
+import { expectRecognized } from "./recognized.ts";
 import { serveSsh } from "./ssh.ts";
 import type { Trees } from "./trees.ts";
 
@@ -21,6 +22,8 @@ export interface Journey<Name extends string> {
   rollOut(text: string, options?: string, prefix?: string): Promise<string>;
   /** The same for a rollout that has to get to its end on all machines. */
   succeed(text: string, options?: string): Promise<string>;
+  /** After a successful rollout of `prod.mesos`: see `expectRecognized`. `hosts` are those of the cluster file, by node name. */
+  expectRecognized(hosts: Readonly<Record<string, Node>>): Promise<void>;
 }
 
 export function canTravel(): boolean {
@@ -63,5 +66,5 @@ export async function beginJourney<Name extends string>(
     return output;
   }
 
-  return { nodes, session, rollOut, succeed };
+  return { nodes, session, rollOut, succeed, expectRecognized: (hosts) => expectRecognized(session, hosts) };
 }
