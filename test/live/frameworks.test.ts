@@ -111,6 +111,7 @@ test("Marathon's defaults are in sync, and the standby doesn't get the leader's 
 const settings = [
   ["new_group_enforce_role = top", { new_group_enforce_role: "Top" }, "new_group_enforce_role off, not top"],
   ["enable_features = [vips, secrets]", { features: ["secrets", "vips"] }, "enable_features without"],
+  ["max_instances_per_offer = 7", { max_instances_per_offer: 7 }, "max_instances_per_offer 5, not 7"],
   ["launch_tokens = 7", { launch_token: 7 }, "launch_tokens 100, not 7"],
   ["leader_proxy_read_timeout = 3s", { leader_proxy_read_timeout_ms: 3000 }, "read_timeout 10000, not 3000"],
   ["leader_proxy_connection_timeout = 3s", { leader_proxy_connection_timeout_ms: 3000 }, "timeout 5000, not 3000"],
@@ -130,10 +131,14 @@ test("a value that the option's type rejects is shown, not called a secret", asy
   expect(results).toContain("f1 marathon new_group_enforce_role Deep, not off");
 });
 
-test("Marathon 1.4 reports `max_tasks_per_offer` as `max_instances_per_offer`", async () => {
-  const config = { max_instances_per_offer: 5, hostname: "127.0.94.11" };
+test.each([
+  ["", 5],
+  ["max_tasks_per_offer = 7", 7],
+  ["max_instances_per_offer = 7", 7],
+])("Marathon 1.4 reports one limit for two options: %s", async (setting, limit) => {
+  const config = { max_instances_per_offer: limit };
   const answers = marathon({}, { version: "1.4.13", marathon_config: config, event_subscriber: null });
-  expect(await marathonStatus("", answers, { version: "1.4.13" })).toContain(inSync);
+  expect(await marathonStatus(setting, answers, { version: "1.4.13" })).toContain(inSync);
 });
 
 test("Marathon 0.8 reports derived values, and Scala durations", async () => {

@@ -133,7 +133,7 @@ export interface AskFacts {
   readonly adds?: Line;
   /** Names of options under which it tells something else. */
   readonly except?: readonly OptionName[];
-  /** The options that have a different name in the answer, by that name. */
+  /** The option that a field of the answer reports, if the release has that option, and the field's own name isn't set. */
   readonly renames?: Readonly<Record<string, OptionName>>;
 }
 

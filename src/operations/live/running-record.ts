@@ -58,12 +58,14 @@ function optionsIn(
   const { target } = member.role;
   const known: KnownOption[] = [];
   const mentioned = new Set<string>();
+  const optionNamed = (name: string): Option | undefined =>
+    findOption(target, member.release, name) ?? findOption(target, release ?? member.release, name);
   const renames = new Map(Object.entries(asked.renames ?? {}));
   const except = new Set(asked.except);
   for (const [field, value] of Object.entries(values)) {
-    const name = renames.get(field) ?? field;
-    if (except.has(name)) continue;
-    const option = findOption(target, member.release, name) ?? findOption(target, release ?? member.release, name);
+    if (except.has(field)) continue;
+    const renamed = Object.hasOwn(written.options, field) ? undefined : renames.get(field);
+    const option = optionNamed(renamed ?? field) ?? optionNamed(field);
     if (option === undefined || option.facts.managed?.follows !== undefined) continue;
     if (value === null || (Array.isArray(value) && value.length === 0)) {
       // An empty list in the cluster file has the same effect.
