@@ -149,6 +149,8 @@ export interface Detour extends Era {
   readonly login?: true;
   /** It applies unless old and new servers are known to accept each other's credentials. */
   readonly peerCredentials?: true;
+  /** It applies unless the masters' new `credentials` are known to have the service's former credential. */
+  readonly formerCredential?: true;
   /** A regular expression: only the part of the value that it matches counts. */
   readonly part?: Text;
   /** Another option that changes as well; `mesos-master.credentials` if it is one of another program. */

@@ -52,7 +52,7 @@ agents on a[1..2] { credential = { principal: "agents", secret: secret("env:AGEN
 });
 
 /** Whether masters compare the principals and secrets of a role with their own `credentials`. */
-function areCompared({ target }: Role, master: Member): boolean {
+export function areCompared({ target }: Role, master: Member): boolean {
   const { checkedIf } = target.contracts.registration ?? {};
   if (checkedIf === undefined) return !usesModule(master, "authenticators");
   const isChecked = checkedIf.some((condition) => meets(master, condition) === true);

@@ -9,6 +9,7 @@ import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts
 import { isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
+import { acceptsFormerCredential } from "./former-credential.ts";
 import { groupOf } from "./groups.ts";
 import { releaseOf, type PlannedChange } from "./planned-change.ts";
 
@@ -43,8 +44,15 @@ function meetsConditions(detour: Detour, change: PlannedChange, all: readonly Pl
   if (detour.unless !== undefined && changesHere(detour.unless)) return false;
   if (detour.with !== undefined && !changesHere(detour.with) && !changedAnywhere(all).has(detour.with)) return false;
   if (detour.peerCredentials === true && canAuthenticate(change, all)) return false;
+  if (detour.formerCredential === true && staysAccepted(change, all)) return false;
   if (!waitsForOthers(detour)) return true;
   return all.some(({ service }) => service.name !== change.service.name);
+}
+
+/** Whether the restarted masters accept the service until its own restart. */
+function staysAccepted(change: PlannedChange, all: readonly PlannedChange[]): boolean {
+  const masters = all.find(({ kind, target }) => target.role === "masters" && kind !== "removed");
+  return masters !== undefined && acceptsFormerCredential(masters, change);
 }
 
 /** Whether the restarted server and those with the old files accept each other. Credentials that can't be compared don't match. */

@@ -107,11 +107,11 @@ function withOptions(member: Member, options: readonly InterimSetting[]): Member
   const invalidOptions = new Set(member.invalidOptions);
   for (const { name, value } of options) {
     settings.delete(name);
-    // Nobody knows the value any more, but it has one.
-    if (value instanceof SecretDigest) invalidOptions.add(name);
+    // A former secret counts as set, with an unknown value.
+    if (typeof value === "object") invalidOptions.add(name);
     const option = optionOf(member, name);
-    if (option === undefined || value === undefined) continue;
-    const read = readText(String(value), option);
+    if (option === undefined || typeof value !== "string") continue;
+    const read = readText(value, option);
     if (read !== undefined) settings.set(name, makeSetting(option, read, origin));
   }
   return { ...member, settings, invalidOptions };

@@ -20,7 +20,7 @@ export function intermediateRelease(
 ): string | undefined {
   const works = (from: State, to: State): boolean =>
     statesBetween(from, to, samples).every((state) => {
-      const mixed = mixedCluster(cluster, samples, state);
+      const mixed = mixedCluster(cluster, samples.map(state));
       return problemsIn(mixed).every((problem) => unrelated.has(messageOf(problem))) && areSupported(mixed.roles);
     });
   const changing = samples.filter(({ change }) => changesRelease(change));

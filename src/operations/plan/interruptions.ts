@@ -3,12 +3,8 @@ import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../compiler/diagnostics/describe.ts";
 import type { CheckedCluster, Cluster } from "../../compiler/model/cluster.ts";
 import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
-import { groupOf } from "./groups.ts";
-import { withSettings } from "./interim.ts";
 import { intermediateRelease } from "./intermediate-release.ts";
-import { beforeChange, mixedCluster, problemsIn, samplesOf, type Sample } from "./mixed-cluster.ts";
-import type { PlannedChange } from "./planned-change.ts";
-import { settingsIn } from "./round-settings.ts";
+import { isDeployed, mixedCluster, problemsIn, type GroupState, type GroupStates } from "./mixed-cluster.ts";
 import type { Step } from "./step.ts";
 import { startsServices } from "./steps.ts";
 
@@ -21,13 +17,13 @@ interface Interruption {
 
 export function findInterruptions(
   cluster: CheckedCluster,
-  changes: readonly PlannedChange[],
+  states: readonly GroupStates[],
   steps: readonly Step[],
 ): readonly Diagnostic[] {
-  const samples = samplesOf(cluster, changes);
+  const samples = states.flatMap(([state]) => state.samples);
   if (samples.length < 2) return [];
   const problemsAfter = (count: number): readonly Diagnostic[] =>
-    problemsIn(clusterAfter(steps.slice(0, count), cluster, samples));
+    problemsIn(clusterAfter(steps.slice(0, count), cluster, states));
   // What is wrong before or after the change isn't caused by its steps.
   const unrelated = new Set([...problemsAfter(0), ...problemsAfter(steps.length)].map(messageOf));
 
@@ -41,19 +37,22 @@ export function findInterruptions(
   }
   if (interruptions.size === 0) return [];
 
-  const release = intermediateRelease(cluster, samples, unrelated);
+  const release = intermediateRelease(cluster, samples.filter(isDeployed), unrelated);
   const first = release === undefined ? undefined : `roll out ${release} first, and then this change`;
   return [...interruptions].map(([message, { problem, from, until }]) =>
     diagnose(wayUnsafe, problem.span, { problem: `between steps ${from} and ${until}, ${message}`, first }),
   );
 }
 
-function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, samples: readonly Sample[]): Cluster {
-  const lastSteps = new Map(steps.filter(startsServices).map((step) => [step.group, step]));
-  return mixedCluster(cluster, samples, (sample) => {
-    const { member, change } = sample;
-    const step = lastSteps.get(groupOf(change.service));
-    if (step === undefined) return beforeChange(sample);
-    return step.round === undefined ? member : withSettings(member, settingsIn(step.round, change));
-  });
+function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, states: readonly GroupStates[]): Cluster {
+  const deploying = steps.filter((step) => startsServices(step) || step.action === "replace");
+  const lastSteps = new Map(deploying.map((step) => [step.group, step]));
+  const isCurrent = ({ group, completed }: GroupState): boolean => {
+    const step = lastSteps.get(group.group);
+    return step === undefined ? completed === 0 : completed > 0 && group.way.rounds[completed - 1] === step.round;
+  };
+  return mixedCluster(
+    cluster,
+    states.flatMap((own) => own.find(isCurrent)?.members ?? []),
+  );
 }

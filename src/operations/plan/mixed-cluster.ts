@@ -3,10 +3,12 @@ import { checks } from "../../compiler/checks/checks.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { membersOf, type CheckedCluster, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
-import { firstOfEach } from "../../support/group-by.ts";
+import { firstOfEach, groupBy } from "../../support/group-by.ts";
+import { groupOf } from "./groups.ts";
 import { withSettings } from "./interim.ts";
 import { changeFinder, type PlannedChange } from "./planned-change.ts";
-import { formerSetting } from "./round-settings.ts";
+import { formerSetting, settingsIn } from "./round-settings.ts";
+import type { GroupChange } from "./way.ts";
 
 /** A service that stands for all of its group with the same change. */
 export interface Sample {
@@ -18,21 +20,60 @@ export interface Sample {
 /** What each service has at some time. */
 export type State = (sample: Sample) => Member;
 
-export function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
-  const changeOf = changeFinder(changes);
+/** A group after some of its stages. */
+export interface GroupState {
+  readonly group: GroupChange;
+  readonly completed: number;
+  readonly samples: readonly Sample[];
+  /** The samples that run in this state, with their settings at that time. */
+  readonly members: readonly Member[];
+}
+
+/** The state of a group before the change, and after each stage. */
+export type GroupStates = readonly [GroupState, ...GroupState[]];
+
+export function statesOf(groups: readonly GroupChange[], cluster: CheckedCluster): readonly GroupStates[] {
+  const all = samplesOf(
+    cluster,
+    groups.flatMap(({ changes }) => changes),
+  );
+  const byGroup = groupBy(all, ({ change }) => groupOf(change.service));
+  return groups.map((group) => {
+    const samples: readonly Sample[] = byGroup.get(group.group) ?? [];
+    const inRounds = group.way.rounds.map((round) =>
+      samples.map(({ member, change }) => withSettings(member, settingsIn(round, change))),
+    );
+    const stateAfter = (completed: number, members: readonly Member[]): GroupState => ({
+      group,
+      completed,
+      samples,
+      members,
+    });
+    const later = [...inRounds, samples.map(afterChange)].map((members, index) => stateAfter(index + 1, members));
+    return [stateAfter(0, samples.filter(isDeployed).map(beforeChange)), ...later];
+  });
+}
+
+/** A removed service has no member to check. */
+function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
+  const changeOf = changeFinder(changes.filter(({ kind }) => kind !== "removed"));
   const all: Sample[] = [];
   for (const member of membersOf(cluster.roles)) {
     const change = changeOf(member);
-    if (change?.kind === "changed") all.push({ member, change });
+    if (change !== undefined) all.push({ member, change });
   }
   return firstOfEach(all, sampleKey);
+}
+
+export function isDeployed({ change }: Sample): boolean {
+  return change.kind !== "added";
 }
 
 function sampleKey({ member, change }: Sample): string {
   const settings = change.changes.map(({ kind, name, before = "", after = "" }) =>
     [kind, name, printRecordValue(before), printRecordValue(after)].join(),
   );
-  return [member.role.name, change.service.name, ...settings].join("\0");
+  return [member.role.name, change.service.name, change.kind, ...settings].join("\0");
 }
 
 export function beforeChange({ member, change }: Sample): Member {
@@ -45,13 +86,12 @@ export function afterChange({ member }: Sample): Member {
   return member;
 }
 
-/** Its only members are the samples. */
-export function mixedCluster(cluster: CheckedCluster, samples: readonly Sample[], state: State): Cluster {
-  const withSamples = (role: Role): Role => ({
-    ...role,
-    members: samples.filter(({ member }) => member.role === role).map(state),
-  });
-  const roles = cluster.roles.map(withSamples).filter(({ members, kind }) => members.length > 0 || kind === "ensemble");
+/** The cluster with only these members. */
+export function mixedCluster(cluster: CheckedCluster, members: readonly Member[]): Cluster {
+  const byRole = groupBy(members, ({ role }) => role);
+  const roles = cluster.roles
+    .filter((role) => byRole.has(role) || role.kind === "ensemble")
+    .map((role): Role => ({ ...role, members: byRole.get(role) ?? [] }));
   return {
     ...cluster,
     roles,

@@ -14,9 +14,9 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { classifyChanges } from "./classify.ts";
 import { fileComparer, type DigestFiles } from "./file-changes.ts";
-import { findInterruptions } from "./interruptions.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
-import { stopsFirst, withMovedServers } from "./moved-servers.ts";
+import { withMovedServers } from "./moved-servers.ts";
+import { orderSteps } from "./order.ts";
 import type { Outside } from "./outside-item.ts";
 import { changesOutside } from "./outside.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
@@ -66,9 +66,8 @@ export function planChange(
     hostName,
   );
   const groups = groupChanges(changes, cluster).map((group) => withSeparateData(group, cluster, deployed, hostName));
-  const steps = [...stopUnreached(all), ...stopsFirst(stepsFor(groups))];
-  const problems = [...obstaclesIn(groups, cluster), ...findInterruptions(cluster, changes, steps)];
-  const unsafe = withAllowReasons(problems, analysis.files);
+  const { steps, problems } = orderSteps(groups, cluster, stopUnreached(all));
+  const unsafe = withAllowReasons([...obstaclesIn(groups, cluster), ...problems], analysis.files);
   return {
     nodes: {
       added: nodesThatAre("added", changes),

@@ -1,21 +1,31 @@
-// Puts the changes of a cluster into an order that keeps it running and its data safe.
+// The steps of all groups, for an order of their stages. `order.ts` chooses the order.
 import type { RoundFacts } from "../../compiler/catalog/option.ts";
 import { stepsIn } from "./stage-steps.ts";
 import { stagesFor } from "./stages.ts";
 import type { GroupChange } from "./way.ts";
 import type { Step } from "./step.ts";
 
+/** A group occurs once for each of its stages. */
+export type Order = readonly GroupChange[];
+
+/** Start order, except for the last stage of a group whose final settings wait for the other groups. */
+export function defaultOrder(groups: readonly GroupChange[]): Order {
+  const early = groups.flatMap((group) => {
+    const { rounds, comesLast } = group.way;
+    return Array.from({ length: rounds.length + (comesLast ? 0 : 1) }, () => group);
+  });
+  return [...early, ...groups.filter(({ way }) => way.comesLast)];
+}
+
 /** The groups are in start order. */
-export function stepsFor(groups: readonly GroupChange[]): readonly Step[] {
-  const steps: Step[] = [];
-  const atTheEnd: Step[] = [];
-  for (const group of groups) {
-    const stepsByStage = stagesFor(group).map(stepsIn);
-    if (group.way.pauses) steps.push(...pausesBefore(stepsByStage[0] ?? []));
-    if (group.way.comesLast) atTheEnd.push(...(stepsByStage.pop() ?? []));
-    steps.push(...withStopForClients(stepsByStage.flat()));
-  }
-  return [...steps, ...atTheEnd];
+export function stepsFor(groups: readonly GroupChange[], order: Order = defaultOrder(groups)): readonly Step[] {
+  const remaining = new Map(groups.map((group) => [group, stepsByStage(group)]));
+  return order.flatMap((group) => remaining.get(group)?.shift() ?? []);
+}
+
+function stepsByStage(group: GroupChange): (readonly Step[])[] {
+  const [first = [], ...others] = withStopForClients(stagesFor(group).map(stepsIn));
+  return [group.way.pauses ? [...pausesBefore(first), ...first] : first, ...others];
 }
 
 /** Whether the nodes run with new files afterwards. */
@@ -29,11 +39,12 @@ function pausesBefore(steps: readonly Step[]): readonly Step[] {
 }
 
 /** Clients have time until the last step whose settings let in the old ones. */
-function withStopForClients(steps: readonly Step[]): readonly Step[] {
-  const last = steps.findLast((step) => startsServices(step) && factsForClients(step).length > 0);
-  if (last === undefined) return steps;
+function withStopForClients(stages: readonly (readonly Step[])[]): readonly (readonly Step[])[] {
+  const last = stages.flat().findLast((step) => startsServices(step) && factsForClients(step).length > 0);
+  if (last === undefined) return stages;
   const results = new Set(factsForClients(last).map(({ result }) => result));
-  return steps.map((step) => (step === last ? { ...step, awaitsClients: [...results].join(", ") } : step));
+  const awaiting = { ...last, awaitsClients: [...results].join(", ") };
+  return stages.map((steps) => steps.map((step) => (step === last ? awaiting : step)));
 }
 
 function factsForClients({ round }: Step): readonly RoundFacts[] {

@@ -25,7 +25,7 @@ export interface Way {
   readonly rounds: readonly Round[];
   /** Undefined if no detour has rounds. */
   readonly final: FinalSettings | undefined;
-  /** Whether the last settings wait until all other groups have theirs. */
+  /** Whether, in the default order, the last stage follows the other groups. */
   readonly comesLast: boolean;
   /** Whether all old services stop before the first new one starts. */
   readonly pauses: boolean;
@@ -77,7 +77,7 @@ function hasMoved({ changes, service, target }: PlannedChange): boolean {
   });
 }
 
-function changesPath({ before, after }: Change): boolean {
+export function changesPath({ before, after }: Change): boolean {
   return isServerList(before) && isServerList(after) && before.path !== after.path;
 }
 

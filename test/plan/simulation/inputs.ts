@@ -179,14 +179,19 @@ function firstRollout({ service, after }: Rollout, name: string): Rollout {
   return { name: `first rollout: ${name}`, service, before: "", after };
 }
 
-function agents(count: number, options: string): string {
+function agents(count: number, options: string, masters = ""): string {
   return `cluster c { }
 node m1 at 10.0.8.1
 node a[1..${String(count)}] at 10.0.7.[1..${String(count)}]
 ensemble main on m1
-masters on m1
+masters on m1 { ${masters} }
 agents on a* { ${options} }
 `;
+}
+
+function mesosTls(more = ""): string {
+  const files = 'LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c"';
+  return `environment { LIBPROCESS_SSL_ENABLED = true  ${files}  ${more} }`;
 }
 
 /** One change of each shape. These get the most faults. */
@@ -221,5 +226,21 @@ export const typicalRollouts: readonly Rollout[] = [
     service: "mesos-slave",
     before: agents(21, ""),
     after: agents(20, "gc_delay = 1days"),
+  },
+  {
+    name: "agents: between two restarts of the masters",
+    service: "mesos-master",
+    before: agents(2, ""),
+    after: agents(2, mesosTls("LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true"), mesosTls()),
+  },
+  {
+    name: "agents: before the masters",
+    service: "mesos-slave",
+    before: agents(
+      2,
+      'credential = { principal: a, secret: "12345678" }',
+      'credentials = [{ principal: a, secret: "12345678" }]',
+    ),
+    after: agents(2, ""),
   },
 ];
