@@ -104,7 +104,7 @@ test.each([
     "dnsOn = false  httpOn = false",
     "`httpOn = false` and `dnsOn = false` cannot be used together",
   ],
-  ["mesos-dns = 0.10.1", 'resolvers = ["10.0.0.53", "10.0.0.54:5353", "2001:db8::1", "[2001:db8::1]:53"]', undefined],
+  ["mesos-dns = 0.10.1", 'resolvers = ["10.0.0.53", "10.0.0.54:5353", "2001:db8::1", "[2001:db8::2]:53"]', undefined],
 ])("%s { %s }: %s", (version, settings, message) => {
   const text = cluster('whitelist = ["elsewhere"]', `1.11.0  ${version}`, `framework mesos-dns on m3 { ${settings} }`);
   // It needs no offers.

@@ -47,7 +47,7 @@ test.each([
   ["3.4.14", 'jvm { options = ["-XX:MaxRAMPercentage=75"] }'],
   ["3.8.4", 'jvm { options = ["-XX:InitialRAMPercentage=5"] }'],
   // Clients
-  ["3.8.4", "jute.maxbuffer = 1GB", "must be at most"],
+  ["3.8.4", "jute.maxbuffer = 1GB", "must be between 1B and 1073741823B"],
   ["3.9.3", "jute.maxbuffer = 1GB"],
   ["3.8.4", "localSessionsEnabled = true", "keeps clients from creating ephemeral nodes"],
   ["3.8.4", "localSessionsEnabled = true  localSessionsUpgradingEnabled = true"],
@@ -74,10 +74,10 @@ test.each([
   // Values with which the server exits, or lets nobody in
   ["3.8.4", 'dataDir = "file:///srv/zk"', "expected an absolute path, not a URL"],
   ["3.9.6", 'prefix = "/opt/apache-zookeeper-3.9.5-bin"', "is named after 3.9.5"],
-  ["3.8.4", "connection_throttle_fill_time = 0  connection_throttle_tokens = 9", "must be at least 1"],
-  ["3.8.4", "intBufferStartingSizeBytes = 16B", "must be at least 32B"],
-  ["3.8.4", "nio.numSelectorThreads = 0", "must be at least 1"],
-  ["3.8.4", "znode.container.checkIntervalMs = 0", "must be more than 0ms"],
+  ["3.8.4", "connection_throttle_fill_time = 0  connection_throttle_tokens = 9", "must be between 1 and"],
+  ["3.8.4", "intBufferStartingSizeBytes = 16B", "must be between 32B and"],
+  ["3.8.4", "nio.numSelectorThreads = 0", "must be between 1 and"],
+  ["3.8.4", "znode.container.checkIntervalMs = 0", "must be between 1ms and"],
 ])("%s with %s: %s", (release, settings, message?: string) => {
   const messages = analyse(ensemble(release, settings)).map((diagnostic) => inWords(diagnostic).message);
   expect(messages).toEqual(message === undefined ? [] : [expect.stringContaining(message)]);

@@ -18,7 +18,7 @@ test("the page of an option", async () => {
 
 Number of masters that must agree on each change to the registry.
 
-    type         a whole number, at least 1
+    type         a whole number, between 1 and 2147483647
     default      none
     mesosc sets  a majority of the masters
     releases     since 0.19.0

@@ -21,6 +21,8 @@ export interface Condition {
   readonly lacking?: Text;
   /** Its value is a path below this directory. */
   readonly below?: Text;
+  /** Its value is a power of two. */
+  readonly powerOfTwo?: true;
   /** It has settings in this section of the cluster file. */
   readonly section?: "jvm";
   /** The program was installed in one of these ways. */

@@ -1,5 +1,6 @@
 // Describes an option across releases, for `explain` and the editor.
 import { formatCondition, listOf, ownCondition, type Condition, type Conditional } from "./condition.ts";
+import { describeLimits, describeRange, specialValues } from "./number-range.ts";
 import {
   optionIn,
   type Caution,
@@ -12,7 +13,6 @@ import {
 import { releaseRanges, valuesByRelease, type ReleaseRange } from "./presence.ts";
 import { eraAt, inEra, type Era, type Release } from "./release.ts";
 import { expectedOf } from "./types.ts";
-import { describeLimits } from "./types/limits.ts";
 
 export type OptionDescription = ReturnType<typeof describeOption>;
 
@@ -88,8 +88,10 @@ export function describeOption(
     compared: ranged(facts.compared, (rule) => ({ words: comparisonWords(rule) })),
     /** When the program ignores it. */
     ineffective: ranged(facts.ineffective, (caution) => ({ why: caution.why, condition: unsaidCondition(caution) })),
-    /** When something doesn't work later. */
-    risky: ranged(facts.risky, (caution) => ({ text: riskText(facts.name, caution) })),
+    /** When the program exits, or something doesn't work later. */
+    risky: ranged([...(facts.fatal ?? []), ...(facts.risky ?? [])], (caution) => ({
+      text: riskText(facts.name, caution),
+    })),
     /** Who else has to know of a change. */
     outside: ranged(facts.outside, ({ text }) => ({ text: `After a change, ${text}.` })),
     /** Changes that have no safe way. Those of a release are in the documentation of upgrades. */
@@ -204,10 +206,9 @@ function typeWords(facts: OptionFacts, release: Release): string {
   const option = optionIn(facts, release);
   if (option === undefined) return "";
   const { minimum, maximum, above } = option;
-  const range =
-    minimum === undefined && maximum === undefined && above === undefined
-      ? ""
-      : `, ${describeLimits({ minimum, maximum, above }, String)}`;
+  const limits = (minimum ?? maximum ?? above) === undefined ? undefined : describeLimits(option, String);
+  const bounds = describeRange(option) ?? limits;
+  const range = [bounds === undefined ? "" : `, ${bounds}`, ...specialValues(option)].join("; ");
   const off = option.form === "flag" ? "; can only be enabled" : "";
   // `words` depend on the release and are listed separately.
   const { values, ...open } = option;

@@ -50,8 +50,22 @@ export type Unit = "mesos" | "ns" | "us" | "ms" | "s" | "min" | "h" | "d" | "tic
  */
 export type Limit = number | string;
 
+/** The integer type in which a program stores a number. */
+export type IntegerType = "int32" | "int64" | "uint16" | "uint32";
+
+/** How a program stores a number. `numbers` in its manifest provides the defaults for its options. */
+export interface NumberFacts {
+  /**
+   * Limits whole numbers, and durations and sizes in the option's `unit`. If it is set, mesosc also warns of 0 and negative
+   * values, unless `zero` or `minusOne` gives them a meaning.
+   */
+  readonly storedAs?: IntegerType;
+  /** `tolerated` if the program may start with a number that doesn't fit, which is then a warning. `fatal` by default. */
+  readonly overflow?: "fatal" | "tolerated";
+}
+
 /** A type and its parameters. */
-export interface TypeFacts {
+export interface TypeFacts extends NumberFacts {
   readonly type: TypeName;
   readonly unit?: Unit;
   /** The allowed words, if they are a fixed list. */
@@ -60,6 +74,19 @@ export interface TypeFacts {
   readonly maximum?: Limit;
   /** Exclusive minimum. */
   readonly above?: Limit;
+  /** The largest value that works as intended, in `unit`. Larger ones are a warning. */
+  readonly softMaximum?: number;
+  /** What 0 means, as the rest of a sentence: `disables purging`. */
+  readonly zero?: Text;
+  /** What -1 means, as the rest of a sentence: `means no limit`. */
+  readonly minusOne?: Text;
+  /**
+   * For `zk`: the port of servers that are given without one. By default, the port is required.
+   * @asType integer
+   */
+  readonly defaultPort?: number;
+  /** For `zk`: whether the password can contain `/`. */
+  readonly slashInPassword?: boolean;
   /**
    * A regular expression that the text, or each item of a list, must match.
    * @minLength 1
@@ -120,8 +147,14 @@ export interface Outside extends Conditional {
 /** When a setting does not do what it says. */
 export interface Caution extends Conditional {
   readonly sources?: Sources;
-  /** For `risky`, what the setting does: `keeps the masters from …`. For `insecure`, a sentence with `{role}` and `{release}`. */
+  /** For `risky` and `fatal`, what the setting does: `keeps the masters from …`. For `insecure`, a sentence with `{role}` and `{release}`. */
   readonly why: Text;
+}
+
+/** When a program exits or can't work because of a value. */
+export interface Failure extends Caution {
+  /** What to do. */
+  readonly help: Text;
 }
 
 /** When a security setting doesn't protect anything. */
@@ -272,6 +305,10 @@ export interface OptionFacts extends Era, TypeFacts {
   readonly ineffective?: NonEmpty<Caution>;
   /** When the program accepts the option, and something does not work later. */
   readonly risky?: NonEmpty<Caution>;
+  /** When the program exits, or can't work at all. */
+  readonly fatal?: NonEmpty<Failure>;
+  /** The value is the name of a Mesos role, or JSON with such names in `role` and `roles`. */
+  readonly namesRoles?: boolean;
   readonly insecure?: NonEmpty<SecurityGap>;
   /** Who else needs to know of the value, such as clients. */
   readonly outside?: NonEmpty<Outside>;

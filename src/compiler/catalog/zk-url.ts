@@ -9,8 +9,14 @@ export interface ZkUrl {
   readonly path: string;
 }
 
+/** Whether the first `/` after the scheme belongs to a password: what precedes it is not a list of servers. */
+export function hasSlashInPassword(text: string): boolean {
+  return /^zk:\/\/[^/@,]*:(?!\d+(?:,[^/@]*)?\/)[^/@]*\/[^]*@/.test(text);
+}
+
 /** Splits `zk://user:password@zk1:2181,zk2:2181/mesos`, and checks none of the parts. */
 export function splitZkUrl(text = ""): ZkUrl | undefined {
-  const [, login, servers, path = ""] = /^zk:\/\/(?:([^/]*)@)?([^/]+)(.*)$/s.exec(text) ?? [];
-  return servers === undefined ? undefined : { login, servers: servers.split(","), path };
+  const syntax = hasSlashInPassword(text) ? /^zk:\/\/(.*)@([^/]*)(.*)$/s : /^zk:\/\/(?:([^/]*)@)?([^/]*)(.*)$/s;
+  const [, login, servers, path = ""] = syntax.exec(text) ?? [];
+  return servers === undefined ? undefined : { login, servers: servers === "" ? [] : servers.split(","), path };
 }

@@ -2,27 +2,32 @@
 import { type OptionFacts, optionIn } from "../catalog/option.ts";
 import type { Member, Role, Setting } from "../model/cluster.ts";
 import { firstOfEach } from "../../support/group-by.ts";
-import { writtenSettings } from "../model/member-settings.ts";
+import { settingGroups } from "../model/member-settings.ts";
 import { applies } from "../model/conditions.ts";
 import { isIneffective, keysWith } from "../model/option-relations.ts";
 import { spanKey } from "../model/spans.ts";
 import type { Span } from "../text/source.ts";
 
-type CautionKind = "ineffective" | "insecure" | "risky";
+type CautionKind = "fatal" | "ineffective" | "insecure" | "risky";
 type CautionsOf<Kind extends CautionKind> = NonNullable<OptionFacts[Kind]>[number];
 
-/** A caution, and one of the members that it applies to. */
-interface Cautioned<Kind extends CautionKind> {
+/** A setting, and one of the members that have it. */
+export interface MemberSetting {
   readonly setting: Setting;
   readonly member: Member;
-  readonly caution: CautionsOf<Kind>;
   readonly span: Span;
 }
 
-/** The written settings and variables of a role to which such a caution applies. */
+/** A caution, and one of the members that it applies to. */
+interface Cautioned<Kind extends CautionKind> extends MemberSetting {
+  readonly caution: CautionsOf<Kind>;
+}
+
+/** The written settings and variables of a role to which such a caution applies; for `fatal`, also derived settings. */
 export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): Generator<Cautioned<Kind>> {
+  const which = kind === "fatal" ? "all" : "written";
   for (const key of keysWith(role, kind)) {
-    for (const { setting, members, span } of writtenSettings(role.members, key)) {
+    for (const { setting, members, span } of settingGroups(role.members, key, which)) {
       const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
       for (const caution of cautions) {
         const member = members.find((each) => applies(caution, each, setting) && counts(kind, setting, each));
@@ -33,12 +38,25 @@ export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): G
   if (role.members.some(({ environment }) => environment.length > 0)) yield* cautionedVariables(role, kind);
 }
 
-/** Only for programs with the releases of the library that reads the variables. */
 function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind): readonly Cautioned<Kind>[] {
+  const found = variablesWith(role, kind).flatMap(({ setting, member, span }) => {
+    const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
+    return cautions
+      .filter((caution) => counts(kind, setting, member) && applies(caution, member, setting))
+      .map((caution) => ({ setting, member, caution, span }));
+  });
+  return firstOfEach(found, ({ caution, span }) => `${spanKey(span)} ${caution.why}`);
+}
+
+/**
+ * The environment variables whose data has `fact`, as settings. Only for programs with the releases of the library that reads
+ * the variables.
+ */
+export function variablesWith(role: Role, fact: keyof OptionFacts): readonly MemberSetting[] {
   const lists = role.target.variables.filter(({ program }) => program === role.target.program);
-  const found = role.members.flatMap((member) =>
+  return role.members.flatMap((member) =>
     member.environment.flatMap(({ name, text, origin, keySpan }) => {
-      const option = lists.map(({ known }) => known.get(name)).find((facts) => facts?.[kind] !== undefined);
+      const option = lists.map(({ known }) => known.get(name)).find((facts) => facts?.[fact] !== undefined);
       const own = option && optionIn(option, member.release);
       if (own === undefined) return [];
       const setting: Setting = {
@@ -50,16 +68,12 @@ function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind): r
         keySpan,
         valueSpan: keySpan,
       };
-      const cautions: readonly CautionsOf<Kind>[] = counts(kind, setting, member) ? (own.facts[kind] ?? []) : [];
-      return cautions
-        .filter((caution) => applies(caution, member, setting))
-        .map((caution) => ({ setting, member, caution, span: keySpan }));
+      return [{ setting, member, span: keySpan }];
     }),
   );
-  return firstOfEach(found, ({ caution, span }) => `${spanKey(span)} ${caution.why}`);
 }
 
-/** What the program ignores does no harm. */
+/** What the program ignores does no harm, unless it exits before it gets to ignore it. */
 function counts(kind: CautionKind, setting: Setting, member: Member): boolean {
-  return kind === "ineffective" || !isIneffective(setting, member);
+  return kind === "ineffective" || kind === "fatal" || !isIneffective(setting, member);
 }

@@ -1,5 +1,6 @@
 // environment-unknown: an environment variable that libprocess does not read, or cannot parse.
 import wrongType from "../catalog/codes/wrong-type.ts";
+import { describeRange } from "../catalog/number-range.ts";
 import { type OptionFacts, optionIn } from "../catalog/option.ts";
 import { inReleases, releaseRanges } from "../catalog/presence.ts";
 import { type Release, inEra } from "../catalog/release.ts";
@@ -107,5 +108,8 @@ function* checkValue(
     return;
   }
   if (typeof text !== "string" || (option.type === "boolean" && /^[01]$/.test(text))) return;
-  if (readText(text, option) === undefined) yield diagnose(wrongType, span, { ...expected, found: `\`${text}\`` });
+  if (readText(text, option) !== undefined) return;
+  const range = describeRange(option);
+  const hint = range === undefined ? {} : { hint: `it must be ${range}` };
+  yield diagnose(wrongType, span, { ...expected, found: `\`${text}\``, ...hint });
 }

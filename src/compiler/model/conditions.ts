@@ -27,7 +27,8 @@ export function meets(member: Member, condition: Condition, own?: Setting): bool
   return own === undefined || settingMeets(own, condition);
 }
 
-function settingMeets(setting: Setting, { is, not, like, unlike, lacking, below }: Condition): boolean | undefined {
+function settingMeets(setting: Setting, condition: Condition): boolean | undefined {
+  const { is, not, like, unlike, lacking, below, powerOfTwo } = condition;
   return ifKnown(
     () =>
       (is === undefined || wordOf(is, setting) !== undefined) &&
@@ -35,17 +36,18 @@ function settingMeets(setting: Setting, { is, not, like, unlike, lacking, below 
       (like === undefined || matches(passedText(setting), new RegExp(like))) &&
       (unlike === undefined || !matches(passedText(setting), new RegExp(unlike))) &&
       (lacking === undefined || !setting.text.includes(lacking)) &&
+      (powerOfTwo === undefined || /^10*$/.test(Number(setting.text).toString(2))) &&
       (below === undefined || setting.text.startsWith(`${below}/`)),
   );
 }
 
 function optionMeets(member: Member, option: string, condition: Condition): boolean | undefined {
-  const { is, not, like, unlike, lacking, below } = condition;
+  const { is, not, like, unlike, lacking, below, powerOfTwo } = condition;
   const facts = member.role.target.options.get(option);
   if (facts === undefined) return isNameSet(member, option);
   if (member.invalidOptions.has(option)) return undefined;
   const setting = settingOf(member, option);
-  if ([like, unlike, lacking, below].some((each) => each !== undefined)) {
+  if ([like, unlike, lacking, below, powerOfTwo].some((each) => each !== undefined)) {
     return setting !== undefined && settingMeets(setting, condition);
   }
   // A variable sets the option to a value that is not checked here.

@@ -1,5 +1,6 @@
 // Turns the files of target folders into targets. Options are parsed when they are first used.
 import type { MessageFacts } from "../catalog/message.ts";
+import { isNumeric } from "../catalog/number-range.ts";
 import type { OptionFacts } from "../catalog/option.ts";
 import type { Shape, Shapes } from "../catalog/shape.ts";
 import type { Source } from "../text/source.ts";
@@ -148,10 +149,10 @@ function namesOf(options: ReadonlyMap<string, OptionFacts>): readonly string[] {
   return [...options.values()].flatMap(({ name, aliases = [] }) => [name, ...aliases.map((alias) => alias.name)]);
 }
 
-/** Adds the environment variable and the shapes to a freshly parsed row. */
+/** Adds the environment variable, the shapes and the program's defaults for numbers to a freshly parsed row. */
 function linkOption(
   row: OptionRow,
-  { environmentPrefix: prefix, fileUrls = {} }: ProgramManifest,
+  { environmentPrefix: prefix, fileUrls = {}, numbers }: ProgramManifest,
   shapes: Shapes,
 ): OptionFacts {
   const { environment = prefix === undefined ? null : prefix + capitals(row.name) } = row;
@@ -159,7 +160,7 @@ function linkOption(
   else if (row.environment === null) delete row.environment;
   if (row.shape !== undefined || row.type === "resources") row.shapes = shapes;
   if ((fileUrls[row.name] ?? fileUrls["*"]) !== undefined) row.takesFileUrl = true;
-  return row as OptionFacts;
+  return (numbers !== undefined && isNumeric(row) ? { ...numbers, ...row } : row) as OptionFacts;
 }
 
 function capitals(name: string): string {

@@ -3,7 +3,7 @@
 import type { Condition, Conditional, OptionCondition } from "../catalog/condition.ts";
 import type { Distinct, Line, NonEmpty, OptionName, SettingName, Sources, Text } from "../catalog/data-types.ts";
 import type { MessageFacts } from "../catalog/message.ts";
-import type { OptionFacts } from "../catalog/option.ts";
+import type { NumberFacts, OptionFacts } from "../catalog/option.ts";
 import type { Era, Release } from "../catalog/release.ts";
 import type { RoleKind } from "../catalog/role-kind.ts";
 import type { Source } from "../text/source.ts";
@@ -90,10 +90,18 @@ export interface Traits {
   readonly "needs-both-session-limits"?: NonEmpty<Era>;
   /** Does not start if it authenticates others and has no credentials. */
   readonly "needs-credentials"?: NonEmpty<Era>;
+  /** Accepts hierarchical roles such as `eng/web`. */
+  readonly "nests-roles"?: NonEmpty<Era>;
   /** It takes `1` for true and `0` for false. */
   readonly "reads-digits-as-booleans"?: NonEmpty<Era>;
   /** Does not understand IPv6 addresses of servers. */
   readonly "splits-addresses-at-colons"?: NonEmpty<Era>;
+  /** Does not start with malformed or duplicate items in `masters`, `resolvers` or `IPSources`. */
+  readonly "validates-dns-lists"?: NonEmpty<Era>;
+  /** Does not start with malformed or overlapping `zoneResolvers`. */
+  readonly "validates-dns-zones"?: NonEmpty<Era>;
+  /** Rejects frameworks whose role has an invalid name. */
+  readonly "validates-roles"?: NonEmpty<Era>;
 }
 
 /** @expects a list of layouts */
@@ -152,6 +160,8 @@ export interface ProgramManifest {
    * @expects a prefix of environment variables such as "MARATHON_"
    */
   readonly environmentPrefix?: string;
+  /** How the program stores the numbers, durations and sizes of options that don't specify it themselves. */
+  readonly numbers?: NumberFacts;
   /** A trailing `*` matches any suffix. */
   readonly freeVariables?: Distinct<VariablePattern>;
   /** `zookeeper.`: the program also reads its options from Java system properties with this prefix. */
@@ -178,7 +188,7 @@ export interface ProgramManifest {
 }
 
 /** What a program has even if its manifest doesn't say it. */
-type Defaulted = Required<Omit<ProgramManifest, "environmentPrefix" | "propertyPrefix" | "variables">>;
+type Defaulted = Required<Omit<ProgramManifest, "environmentPrefix" | "propertyPrefix" | "variables" | "numbers">>;
 
 /** A program that runs on nodes, such as Marathon. */
 export interface ProgramTarget extends Defaulted, Pick<ProgramManifest, "environmentPrefix" | "propertyPrefix"> {

@@ -1,8 +1,10 @@
 // Values with units: duration, size and rate, converted to the unit that each program expects.
 import { plainText, type Datum } from "../datum.ts";
+import { maxMesosDuration } from "../number-range.ts";
 import type { Option } from "../option.ts";
+import type { Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
-import { isWithin, type Scale } from "./limits.ts";
+import { isWithin, plainScale, type Scale } from "./limits.ts";
 import { refuse } from "./text.ts";
 
 interface Unit {
@@ -70,8 +72,11 @@ function ownUnit({ unit }: Option): number | undefined {
   return found && found.size / nanosecondsInMillisecond;
 }
 
-/** Mesos stores nanoseconds in a signed 64-bit integer and aborts if a value is larger. */
-const maxMesosDuration = "15250weeks";
+/** Durations and sizes are never negative, but some options give -1 a meaning. */
+function readMinusOne(datum: Datum, { minusOne }: Option): Value | undefined {
+  const isSpecial = minusOne !== undefined && datum.kind === "word" && datum.text === "-1";
+  return isSpecial ? { kind: "number", value: -1, text: "-1" } : undefined;
+}
 
 /** A plain number is in the unit of the option. Ticks are converted when they are printed. */
 export const duration: ValueType = {
@@ -81,6 +86,8 @@ export const duration: ValueType = {
     return `a duration such as 30s${unit === undefined ? "" : `, or a number of ${unit.words}`}`;
   },
   read(datum, option, report) {
+    const special = readMinusOne(datum, option);
+    if (special !== undefined) return special;
     const text = plainText(datum);
     if (text === undefined) return refuse(datum, option, this.expects(option), report);
     const plain = /^\d+$/.test(text) ? Number(text) : undefined;
@@ -96,7 +103,8 @@ export const duration: ValueType = {
     }
     const scale = { unit: unit ?? 1, name: unit === undefined ? "ms" : (option.unit ?? ""), parse: parseDuration };
     // Limits in ticks cannot be checked here: the length of a tick is another setting, `tickTime`.
-    if (option.unit !== "ticks" && !isWithin(milliseconds, option, scale, datum, option, report)) return undefined;
+    if (option.unit === "ticks") return { kind: "duration", milliseconds };
+    if (!isWithin(milliseconds, option, scale, datum, option, report)) return undefined;
     const longest = { maximum: option.unit === "mesos" ? maxMesosDuration : undefined };
     if (!isWithin(milliseconds, longest, scale, datum, option, report)) return undefined;
     return unit === undefined || isWhole(milliseconds / unit)
@@ -134,6 +142,8 @@ export const size: ValueType = {
     return `a size such as 512MB${plain}`;
   },
   read(datum, option, report) {
+    const special = readMinusOne(datum, option);
+    if (special !== undefined) return special;
     const text = plainText(datum) ?? "";
     const unit = unitNamed(sizeUnits, option.unit);
     const bytes = unit !== undefined && /^\d+$/.test(text) ? Number(text) * unit.size : parseSize(text);
@@ -167,6 +177,7 @@ export const rate: ValueType = {
     const [, count = "", time = ""] = /^(\d+)\/(\S+)$/.exec(plainText(datum) ?? "") ?? [];
     const milliseconds = parseDuration(time) ?? 0;
     if (Number(count) === 0 || milliseconds === 0) return refuse(datum, option, this.expects(option), report);
+    if (!isWithin(Number(count), {}, plainScale, datum, option, report)) return undefined;
     return { kind: "text", text: `${count}/${printMilliseconds(milliseconds)}` };
   },
 };

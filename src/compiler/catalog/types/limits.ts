@@ -2,6 +2,7 @@
 import { diagnose } from "../../diagnostics/code.ts";
 import outOfRange from "../codes/out-of-range.ts";
 import { showDatum, type Datum } from "../datum.ts";
+import { describeLimits, describeRange, overflows, type Limits } from "../number-range.ts";
 import type { Option } from "../option.ts";
 import type { Report } from "../value-type.ts";
 
@@ -18,12 +19,6 @@ export interface Scale {
 /** For numbers without a unit. */
 export const plainScale: Scale = { unit: 1, name: "", parse: () => undefined };
 
-export interface Limits {
-  readonly minimum?: number | string | undefined;
-  readonly maximum?: number | string | undefined;
-  readonly above?: number | string | undefined;
-}
-
 /** Reports an amount that is outside the limits. `amount` is in the base unit of the type. */
 export function isWithin(
   amount: number,
@@ -36,22 +31,10 @@ export function isWithin(
   const amountOf = (limit: number | string | undefined): number =>
     (typeof limit === "number" ? limit * scale.unit : scale.parse(limit ?? "")) ?? Number.NaN;
   // Comparisons with NaN, a missing limit, are false.
-  if (!(amount < amountOf(minimum) || amount > amountOf(maximum) || amount <= amountOf(above))) return true;
+  const isOutside = amount < amountOf(minimum) || amount > amountOf(maximum) || amount <= amountOf(above);
+  if (!isOutside && !overflows(amount / scale.unit, option)) return true;
   const show = (limit: number | string): string => (typeof limit === "number" ? `${limit}${scale.name}` : limit);
-  report(
-    diagnose(outOfRange, datum.span, {
-      key: option.name,
-      found: showDatum(datum),
-      range: describeLimits({ minimum, maximum, above }, show),
-    }),
-  );
+  const range = describeRange(option, amount / scale.unit) ?? describeLimits({ minimum, maximum, above }, show);
+  report(diagnose(outOfRange, datum.span, { key: option.name, found: showDatum(datum), range }));
   return false;
-}
-
-/** `between 1secs and 15mins`, `at least 10`, `more than 0`. */
-export function describeLimits({ minimum, maximum, above }: Limits, show: (limit: number | string) => string): string {
-  const least = above === undefined ? undefined : `more than ${show(above)}`;
-  if (maximum === undefined) return least ?? `at least ${show(minimum ?? 0)}`;
-  if (least !== undefined) return `${least} and at most ${show(maximum)}`;
-  return minimum === undefined ? `at most ${show(maximum)}` : `between ${show(minimum)} and ${show(maximum)}`;
 }

@@ -2,9 +2,10 @@
 import { diagnose } from "../../diagnostics/code.ts";
 import wrongType from "../codes/wrong-type.ts";
 import { plainText, showDatum } from "../datum.ts";
+import type { Limits } from "../number-range.ts";
 import type { Value } from "../value.ts";
 import type { ValueType } from "../value-type.ts";
-import { isWithin, plainScale, type Limits } from "./limits.ts";
+import { isWithin, plainScale } from "./limits.ts";
 import { isAllowed, refuse } from "./text.ts";
 
 const wordsForTrue = ["true", "yes", "on", "1"];

@@ -9,6 +9,7 @@ import { isKnown, joinTexts, revealOutline, Secret, type Text } from "../../../s
 import type { Option } from "../option.ts";
 import type { HostPort, Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
+import { hasSlashInPassword, splitZkUrl } from "../zk-url.ts";
 import { refuse, textType } from "./text.ts";
 
 /** Ports that are often used by mistake: ZooKeeper's peer and election ports, and those of masters and agents. */
@@ -33,6 +34,7 @@ function readServers(
     if (part === "") fault("empty-server", Math.min(start, text.length - 1), ",");
     else if (/\s/.test(part)) fault("blank", start, part);
     else if (part.startsWith("[")) fault("brackets", start, part);
+    else if (colon < 0 && option.defaultPort !== undefined) servers.push({ host: part, port: option.defaultPort });
     else if (colon < 0 || port === "") fault("missing-port", start, part);
     else if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65535)
       fault("bad-port", start + colon + 1, port);
@@ -49,11 +51,11 @@ function readServers(
 }
 
 /** The rest of such a URL can't be told from the password: one that contains `/`, or that is repeated for each server. */
-function hasMisplacedCredentials(text: string): boolean {
+function hasMisplacedCredentials(text: string, { slashInPassword = false }: Option): boolean {
   if (!text.startsWith("zk://")) return text.includes("@");
-  const rest = text.slice("zk://".length);
-  const hasSlashInPassword = /^[^/@,]*:(?!\d+(?:,[^/@]*)?\/)[^/@]*\/[^]*@/.test(rest);
-  return hasSlashInPassword || /^[^/]*@[^/@]*:\d+,[^/]*@/.test(rest);
+  // With a second `@`, it is unclear where the password ends.
+  if (hasSlashInPassword(text)) return !slashInPassword || text.indexOf("@") !== text.lastIndexOf("@");
+  return /^zk:\/\/[^/]*@[^/@]*:\d+,[^/]*@/.test(text);
 }
 
 /** For a value that may contain a password. */
@@ -66,17 +68,21 @@ function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefi
   const text = plainText(datum);
   if (text === undefined) return refuse(datum, option, zk.expects(option), report);
   if (text === "") return report(diagnose(emptyValue, datum.span, { key: option.name }));
-  if (hasMisplacedCredentials(text))
+  if (hasMisplacedCredentials(text, option))
     return reportWithoutText(text.startsWith("zk://") ? "misplaced-credentials" : "scheme", datum, option, report);
   const fail = (fault: ZkFault, start: number, end = text.length): undefined => {
     if (start === 0 && text.includes("@")) return reportWithoutText(fault, datum, option, report);
     const data = { fault, text: text.slice(start, end), key: option.name };
     return report(diagnose(zkMalformed, partSpan(datum, start, end), data));
   };
-  const [, login, hosts = "", path = ""] = /^zk:\/\/(?:([^/]*)@)?([^/]*)(.*)$/s.exec(text) ?? [];
+  const { login, servers: names = [], path = "" } = splitZkUrl(text) ?? {};
+  const hosts = names.join(",");
   const slash = text.length - path.length;
   const [second, double] = [text.indexOf("zk://", 5), path.indexOf("//")];
   if (!text.startsWith("zk://")) return fail("scheme", 0);
+  // What looks like a server without a port may be the start of misplaced credentials.
+  if (path.includes("@") && names.some((name) => !name.includes(":")))
+    return reportWithoutText("misplaced-credentials", datum, option, report);
   if (second >= 0) return fail("second-scheme", second, second + 5);
   if (/,[^,/]*:\d+/.test(path)) return fail("path-per-server", slash);
   if (double >= 0) return fail("double-slash", slash + double, slash + double + 2);

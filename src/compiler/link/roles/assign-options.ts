@@ -84,7 +84,8 @@ function optionsOf(entry: Entry, release: Release, context: RoleContext): readon
       }
       if (key === "master" || !isZkPart(from)) return [];
       const interpret: Interpret = (datum, complain) => {
-        const zk = readZk(datum, context.statePath, { ...context, report: complain });
+        const syntax = option.type === "zk" && option.name === key ? option : undefined;
+        const zk = readZk(datum, context.statePath, { ...context, report: complain }, syntax);
         return zk === undefined ? undefined : zkPart(zk.value, from);
       };
       return [{ option, interpret }];

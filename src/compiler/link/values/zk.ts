@@ -1,6 +1,7 @@
 // Reads ZooKeeper URLs: ensembles by name, `zk://` URLs, and the parts that some programs take separately.
 import zkMalformed from "../../catalog/codes/zk-malformed.ts";
 import { partSpan, plainText, type Datum } from "../../catalog/datum.ts";
+import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
 import { isUnknown, type HostPort, type Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
@@ -51,10 +52,18 @@ export function isEnsemblePath(datum: Datum): boolean {
   return text !== undefined && text !== "" && !text.includes(":") && !/[\s,@]/.test(text) && !text.startsWith("/");
 }
 
-/** Reads `main/mesos`, `main` (with `fallbackPath`) or `zk://…`; undefined after a reported error. */
-export function readZk(datum: Datum, fallbackPath: string, context: ZkContext): ZkString | undefined {
+/**
+ * Reads `main/mesos`, `main` (with `fallbackPath`) or `zk://…`; undefined after a reported error. `option` determines the syntax
+ * of a URL.
+ */
+export function readZk(
+  datum: Datum,
+  fallbackPath: string,
+  context: ZkContext,
+  option: Option = languageOption("zk"),
+): ZkString | undefined {
   if (isEnsemblePath(datum)) return readEnsemblePath(datum, fallbackPath, context);
-  const value = readValue(datum, languageOption("zk"), context.report);
+  const value = readValue(datum, option, context.report);
   return value?.kind === "zk" || isUnknown(value) ? { value, ensemble: undefined } : undefined;
 }
 
