@@ -79,7 +79,7 @@ describe("numbers", () => {
     ["zookeeper", "txnLogSizeLimitInKb = -1", ""],
     ["zookeeper", "preAllocSize = -1", "error wrong-type"],
     ["zookeeper", "initLimit = 0s", unsupported],
-    ["zookeeper", "tickTime = 2s  initLimit = 30d", unsupported],
+    ["zookeeper", "initLimit = 30d", unsupported],
     ["zookeeper", "leader.maxConcurrentSnapSyncs = 0", fatal],
   ])("%s: %s", (program, settings, expected) => {
     expect(verdict(cluster(program, settings))).toBe(expected);
@@ -91,6 +91,12 @@ describe("numbers", () => {
     ]);
     expect(messages("number-unsupported", cluster("zookeeper", "maxInProcessingDeadWatchers = -2"))).toEqual([
       "`maxInProcessingDeadWatchers` is -2, but should be between 0 and 2147483647, or -1",
+    ]);
+  });
+
+  test("a duration is converted with the tickTime that mesosc writes", () => {
+    expect(messages("number-unsupported", cluster("zookeeper", "initLimit = 30d"))).toEqual([
+      "`initLimit` is 1296000 ticks of 2000ms, but should be at most 1073741 ticks",
     ]);
   });
 

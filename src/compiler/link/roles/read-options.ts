@@ -20,10 +20,11 @@ export function createSettingsReader(
   const sources = [...assigned.values(), ...deriveOptions(effective, release, assigned, context)];
   const shared = sources.filter(({ isPerNode }) => !isPerNode);
   const perNode = sources.filter(({ isPerNode }) => isPerNode).map(sharingEqualSettings);
+  const tickTime = sources.find(({ option }) => option.name === "tickTime");
   let common: OptionSettings | undefined;
   let tick: number | undefined;
   return (node) => {
-    tick ??= tickOf(assigned.get("tickTime"), node, release, context);
+    tick ??= tickOf(tickTime, node, release, context);
     common ??= readAll(shared, node, tick, { settings: new Map(), invalidOptions: new Set() });
     return perNode.length === 0 ? common : readAll(perNode, node, tick, common);
   };
