@@ -10,3 +10,6 @@ export const quickJava = [
   "-XX:-PrintWarnings",
   "-Xverify:none",
 ].join(" ");
+
+/** The options of `quickJava` that Java 8 accepts. */
+export const quickJava8 = quickJava.replace(/-XX:CompileThresholdScaling=\d+ /, "");

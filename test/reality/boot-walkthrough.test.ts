@@ -6,7 +6,7 @@ import { patience } from "../kit/patience.ts";
 import { eventually } from "./boot/eventually.ts";
 import { ask, askJson } from "./boot/http.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
-import { leadingMarathon } from "./boot/marathon.ts";
+import { leadingMarathon, runApp } from "./boot/marathon.ts";
 import {
   leadingMaster,
   masterState,
@@ -171,7 +171,15 @@ describe.skipIf(!canBootZooKeeper())("the walkthrough's six machines", () => {
   it("restart a killed agent, which keeps its id and its tasks", async () => {
     const { slave1 } = nodes;
     const id = await registeredAgent(lab, slave1);
-    const task = await ask(lab, slave1, { port: 5051, path: "/double/task", method: "POST" });
+    await settled();
+    await runApp(lab, await leadingMarathon(lab, [nodes.master1, nodes.master2]), {
+      id: "/web",
+      cmd: "exec sleep 6000",
+      instances: 3,
+    });
+    const task = (): Promise<string> => said(slave1, "pgrep", "--full", "--exact", "sleep 6000");
+    await expect.poll(task, { timeout: patience }).toMatch(/^\d+$/);
+    const pid = await task();
     const first = await mainProcess(slave1, "mesos-slave");
     await slave1.run("kill", "-KILL", first);
     const second = await untilRestarted(slave1, "mesos-slave", first);
@@ -179,8 +187,7 @@ describe.skipIf(!canBootZooKeeper())("the walkthrough's six machines", () => {
     await slave1.run("systemctl", "restart", "mesos-slave");
     await untilRestarted(slave1, "mesos-slave", second);
     expect(await registeredAgent(lab, slave1)).toBe(id);
-    const { pid } = JSON.parse(task?.body ?? "{}") as { readonly pid?: number };
-    expect(await said(slave1, "ps", "-p", String(pid), "-o", "comm=")).toBe("sleep");
+    expect(await task()).toBe(pid);
   });
 
   it("restart a killed Chronos, which leads again", async () => {

@@ -66,7 +66,7 @@ describe.skipIf(!canTravel())("the playbook", () => {
     expect(count).toBeGreaterThan(0);
     expect(lost).toBe(0);
     const leader = await leadingMaster(lab, [z1, z2, z3]);
-    expect(await leader.journal("mesos-master")).toContain("Recovered 1 slaves from the Registry");
+    expect(await leader.journal("mesos-master")).toContain("Recovered 1 agents from the registry");
     expect(await said(z2, "ls", "/etc/mesos-master")).not.toContain("log_auto_initialize");
   });
 

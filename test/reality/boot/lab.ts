@@ -31,7 +31,8 @@ ip link add bridge type bridge
 ip address add "$2/24" dev bridge
 ip link set bridge up
 echo ready
-exec cat >/dev/null`;
+# With this signal ignored, the kernel reaps the orphans that the first process inherits.
+exec env --ignore-signal=CHLD cat >/dev/null`;
 
 const openLabs = new Map<string, { readonly init: ChildProcessWithoutNullStreams; readonly folder: string }>();
 

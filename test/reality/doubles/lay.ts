@@ -29,6 +29,10 @@ export interface Laying {
   };
   /** The real java, which runs everything except the two frameworks. */
   readonly java?: string;
+  /** The version of the `java` on the PATH. The default is 8, on which all frameworks run. */
+  readonly javaVersion?: number | undefined;
+  /** More Java installations for `JAVA_HOME`, with their versions: `{ "/usr/lib/jvm/java-8": 8 }`. */
+  readonly javaHomes?: Readonly<Record<string, number>> | undefined;
 }
 
 const library = "/usr/lib/mesosc-doubles";
@@ -51,7 +55,7 @@ export async function bundleDoubles(): Promise<Bundles> {
 
 /** Writes all programs, wrappers and libraries of a node, and replaces existing files. */
 export function layDoubles(bundles: Bundles, laying: Laying): void {
-  const { tree, root, releases, packaging, java = "/usr/bin/java" } = laying;
+  const { tree, root, releases, packaging, java = "/usr/bin/java", javaVersion = 8, javaHomes = {} } = laying;
   // They mostly wait, so compilers and threads for garbage cost more than they save.
   const node = `${process.execPath} --no-opt --single-threaded`;
   const put = (path: string, text: string, mode = 0o644): void => {
@@ -84,7 +88,8 @@ export function layDoubles(bundles: Bundles, laying: Laying): void {
   put(`${mesosPrefix}/lib/libmesos.so`, `${releases.mesos}\n`);
   if (packaging.mesos !== "tarball") putScript("/usr/bin/mesos-init-wrapper", mesosInitWrapper(root, packaging.mesos));
 
-  putScript("/usr/local/bin/java", javaScript(`${node} ${root}${library}/java.js`, java));
+  for (const [home, version] of Object.entries({ "/usr/local": javaVersion, ...javaHomes }))
+    putScript(`${home}/bin/java`, javaScript(`${node} ${root}${library}/java.js ${String(version)}`, version, java));
   layMarathon(laying, put, putScript);
   if (packaging.chronos === "tarball") put(`/opt/chronos-${releases.chronos}/chronos.jar`, "");
   else putScript("/usr/bin/chronos", chronosFramework(root, releases.chronos, "2016-07-29"));
@@ -108,9 +113,12 @@ function layMarathon({ root, releases, packaging }: Laying, put: Put, putScript:
   }
 }
 
-function javaScript(command: string, java: string): string {
+/** A `java` that runs the two frameworks with `command`, and everything else with `java`. */
+export function javaScript(command: string, version: number, java: string): string {
+  const name = version > 8 ? `${String(version)}.0.2` : `1.${String(version)}.0_392`;
   return [
     "#!/bin/sh",
+    `[ "$*" != -version ] || { echo 'openjdk version "${name}"' >&2; exit; }`,
     "for word; do",
     `    case $word in mesosphere.marathon.* | *.scheduler.Main) exec ${command} "$@" ;; esac`,
     "done",

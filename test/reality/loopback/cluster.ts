@@ -18,7 +18,7 @@ export async function startCluster(
   folder: string,
   text: string,
   services: Readonly<Record<string, readonly string[]>>,
-  laying: Pick<Laying, "releases" | "packaging">,
+  laying: Pick<Laying, "releases" | "packaging" | "javaVersion" | "javaHomes">,
 ): Promise<RunningCluster> {
   const compiled = await compile({ source: { text }, folder });
   const errors = compiled.diagnostics.filter(({ severity }) => severity === "error");
@@ -38,7 +38,7 @@ export async function startCluster(
     void started.end.then((end) => {
       // At the end of the tests, the folder goes before the last program.
       const again = (): void => (existsSync(join(folder, "out")) ? start(node, service) : undefined);
-      if (typeof end === "number") setTimeout(again, 500);
+      if (typeof end === "number" || end === "SIGABRT") setTimeout(again, 500);
     });
   };
   for (const [node, names] of Object.entries(services)) for (const name of names) start(node, name);

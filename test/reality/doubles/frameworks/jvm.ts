@@ -1,11 +1,14 @@
-// Reads the Java command line of a framework.
+// Reads the Java command line of a framework, and applies the differences between versions of Java.
 import { existsSync } from "node:fs";
 import { Refusal } from "../shared/refusal.ts";
 import type { Place } from "../shared/settings.ts";
+import type { Options } from "./options.ts";
 
 export interface JavaCommand {
   /** From `-Dname=value`. */
   readonly properties: ReadonlyMap<string, string>;
+  /** The `-X` and module options. */
+  readonly flags: readonly string[];
   readonly classPath: string;
   readonly mainClass: string;
   readonly args: readonly string[];
@@ -13,6 +16,7 @@ export interface JavaCommand {
 
 export function readJavaCommand(words: readonly string[]): JavaCommand {
   const properties = new Map<string, string>();
+  const flags: string[] = [];
   let classPath = "";
   let index = 0;
   for (; words[index]?.startsWith("-") === true; index++) {
@@ -20,9 +24,45 @@ export function readJavaCommand(words: readonly string[]): JavaCommand {
     const [, name, value = ""] = /^-D([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
     if (word === "-cp") classPath = words[++index] ?? "";
     else if (name !== undefined) properties.set(name, value);
-    else if (!/^-(?:X|server$)/.test(word)) throw new Refusal(`Unrecognized option: ${word}`);
+    else if (word === "--add-opens") flags.push(word, words[++index] ?? "");
+    else if (/^-(?:X|server$|-add-opens=)/.test(word)) flags.push(word);
+    else throw new Refusal(`Unrecognized option: ${word}`);
   }
-  return { properties, classPath, mainClass: words[index] ?? "", args: words.slice(index + 1) };
+  return { properties, flags, classPath, mainClass: words[index] ?? "", args: words.slice(index + 1) };
+}
+
+export interface Jvm {
+  /** The major version, such as 8 or 17. */
+  readonly version: number;
+  /** Whether Guice 4 can call `ClassLoader.defineClass`. */
+  readonly allowsReflection: boolean;
+}
+
+/** The inputs of a simulated framework. */
+export interface Launch {
+  readonly release: string;
+  readonly options: Options;
+  readonly place: Place;
+  readonly jvm: Jvm;
+}
+
+export const reflectionError =
+  "java.lang.reflect.InaccessibleObjectException: Unable to make protected final java.lang.Class " +
+  "java.lang.ClassLoader.defineClass(java.lang.String,byte[],int,int,java.security.ProtectionDomain) accessible";
+
+/** Java 8 rejects `--add-opens`, and doesn't read `JDK_JAVA_OPTIONS`. */
+export function startJvm(
+  version: number,
+  command: JavaCommand,
+  environment: Readonly<Record<string, string | undefined>>,
+): Jvm {
+  const variables = ["JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", ...(version > 8 ? ["JDK_JAVA_OPTIONS"] : [])];
+  const flags = [...variables.flatMap((name) => environment[name]?.split(/\s+/) ?? []), ...command.flags];
+  const opening = flags.find((flag) => flag.startsWith("--add-opens"));
+  if (version <= 8 && opening !== undefined && !flags.includes("-XX:+IgnoreUnrecognizedVMOptions"))
+    throw new Refusal(`Unrecognized option: ${opening}\nError: Could not create the Java Virtual Machine.`);
+  const opensJavaLang = /--add-opens[= ]java\.base\/java\.lang=ALL-UNNAMED/.test(flags.join(" "));
+  return { version, allowsReflection: version < 16 || opensJavaLang };
 }
 
 const jvmDefault = "/usr/java/packages/lib:/usr/lib64:/lib64:/lib:/usr/lib";

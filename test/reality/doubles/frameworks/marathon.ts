@@ -1,41 +1,157 @@
 // Simulates the process of Marathon, without its start scripts.
-import { json, notFound } from "../shared/http.ts";
+import { json, notFound, type Answer, type Asked } from "../shared/http.ts";
+import type { KnownOption } from "../shared/options.ts";
+import { Refusal, say } from "../shared/refusal.ts";
 import { isFrom } from "../shared/releases.ts";
+import { openSession, type Session } from "../shared/session.ts";
+import { afterSeconds } from "../shared/timers.ts";
 import { readZkUrl } from "../shared/zk-url.ts";
-import type { Place } from "../shared/settings.ts";
-import { runFramework } from "./framework.ts";
-import type { Options } from "./options.ts";
+import { hostnameOf, startDriver, type Driver } from "./driver.ts";
+import { contend, exitAfterClosing, noLeader } from "./election.ts";
+import { reflectionError, type Launch } from "./jvm.ts";
+import { respondForApps, schedule, type Workload } from "./marathon-apps.ts";
+import { reportedSettings } from "./marathon-info.ts";
+import { loadStored } from "./store.ts";
+import { forward, serveFramework } from "./web-server.ts";
 
-export function runMarathon(release: string, options: Options, place: Place): Promise<void> {
+/** From CrashStrategy.scala. */
+const exitCodes = {
+  noZooKeeper: 100,
+  zooKeeperLost: 101,
+  leadershipLost: 103,
+  rejected: 106,
+  exception: 107,
+  removed: 110,
+};
+
+type Crash = (reason: keyof typeof exitCodes, message: string) => void;
+
+/** Older versions step down, or wait for the session to expire. */
+const failsFastSince = "1.5.0";
+
+export async function runMarathon(launch: Launch, known: readonly KnownOption[]): Promise<void> {
+  const { release, options, place, jvm } = launch;
+  const hasExitCodes = isFrom(release, "1.6.549");
+  const exceptionStatus = hasExitCodes ? exitCodes.exception : 1;
+  if (!jvm.allowsReflection) throw new Refusal(reflectionError, exceptionStatus);
+  const zk = readZkUrl(options("zk"));
+  const scheme = options("disable_http") === "true" ? "https" : "http";
+  const address = `${hostnameOf(options)}:${options(`${scheme}_port`) ?? ""}`;
+  const session = openSession(zk.servers, Number(options("zk_session_timeout")), 2 / 3);
+  let isExiting = false;
+  const exit = (status: number, message: string): void => {
+    if (isExiting) return;
+    isExiting = true;
+    say(message);
+    exitAfterClosing(session, status);
+  };
+  const crash: Crash = (reason, message) => exit(hasExitCodes ? exitCodes[reason] : 137, message);
+  process.on("SIGTERM", () => exit(143, "Shutting down"));
+  void session.lost.then(() => crash("zooKeeperLost", "Leadership ended: the ZooKeeper session is lost"));
+  if (isFrom(release, failsFastSince))
+    await requireConnection(session, Number(options("zk_connection_timeout")), crash);
+
+  let election = noLeader;
+  let api: Promise<LeaderApi> | undefined;
+  await serveFramework(options, place, exceptionStatus, async (asked) => {
+    if (api !== undefined) return (await api)(asked);
+    if (election.leader === undefined || election.leader === address)
+      return { status: 502, body: "Could not determine the current leader" };
+    return forward(`${scheme}://${election.leader}`, asked).catch((error: NodeJS.ErrnoException) =>
+      error.code === "EPROTO" ? { status: 500 } : { status: 502, body: "Connection to leader refused." },
+    );
+  });
   const usesCurator = isFrom(release, "1.3.0") && options("leader_election_backend") !== "twitter_commons";
-  const name = options("framework_name") ?? "marathon";
-  // As InfoResource.scala of Marathon 1.11 has them.
-  const configuration = (names: string) =>
-    Object.fromEntries(names.split(" ").map((each) => [each, options(each) ?? null]));
-  return runFramework({
+  const candidacy = {
+    path: `${zk.path}/${usesCurator ? "leader-curator" : "leader"}`,
+    label: usesCurator ? "latch-" : "member_",
+    address,
+  };
+  const failed = (): Promise<never> => {
+    crash("zooKeeperLost", "Leadership ended: a request to ZooKeeper failed");
+    return new Promise(() => {});
+  };
+  await contend(session, candidacy, (result) => {
+    election = result;
+    if (result.isElected)
+      api ??= lead(launch, {
+        session,
+        path: zk.path,
+        address,
+        settings: reportedSettings(known, options),
+        crash,
+      }).catch(failed);
+    else if (api !== undefined) crash("leadershipLost", "Leadership ended: another instance leads");
+  }).catch(failed);
+}
+
+/** Resolves once connected. Marathon exits if that takes too long, and whenever the connection drops. */
+function requireConnection(session: Session, timeoutMilliseconds: number, crash: Crash): Promise<void> {
+  const timer = setTimeout(
+    () => crash("noZooKeeper", "Failed to connect to ZK. Marathon will exit now."),
+    timeoutMilliseconds,
+  );
+  return new Promise((resolve) => {
+    session.onConnection((isConnected) => {
+      clearTimeout(timer);
+      if (isConnected) resolve();
+      else crash("zooKeeperLost", "Leadership ended: the connection to ZooKeeper is lost");
+    });
+  });
+}
+
+type LeaderApi = (asked: Asked) => Promise<Answer>;
+
+interface Elected {
+  readonly session: Session;
+  readonly path: string;
+  readonly address: string;
+  readonly settings: object;
+  readonly crash: Crash;
+}
+
+async function lead(
+  { release, options, place }: Launch,
+  { session, path, address, settings, crash }: Elected,
+): Promise<LeaderApi> {
+  const frameworkId = await loadStored(session, `${path}/state/framework-id`, "");
+  const workload = await loadStored<Workload>(session, `${path}/state/apps`, { apps: [], instances: [] });
+  const disconnected = (): void => {
+    if (isFrom(release, failsFastSince))
+      crash("leadershipLost", "Leadership ended: disconnected from the Mesos master");
+  };
+  const silenceSeconds =
+    (Number(options("mesos_heartbeat_interval") ?? 0) / 1000) *
+    Number(options("mesos_heartbeat_failure_threshold") ?? 0);
+  const heartbeats = afterSeconds(silenceSeconds, disconnected);
+  const killed = new Set<string>();
+  const driver: Driver = startDriver(
     options,
     place,
-    name,
-    zk: readZkUrl(options("zk")),
-    folder: usesCurator ? "leader-curator" : "leader",
-    idNode: "framework:id",
-    label: usesCurator ? "latch-" : "member_",
-    timeoutMilliseconds: Number(options("zk_session_timeout")),
-    answer({ path }, leader) {
-      if (path === "/ping") return { status: 200, body: "pong" };
-      if (path === "/v2/leader") return json({ leader });
-      if (path !== "/v2/info") return notFound;
-      return json({
-        name,
-        version: release,
-        leader,
-        marathon_config: configuration(
-          "checkpoint executor failover_timeout framework_name ha hostname leader_proxy_connection_timeout_ms " +
-            "local_port_max local_port_min master mesos_role mesos_user reconciliation_interval task_launch_timeout webui_url",
-        ),
-        zookeeper_config: configuration("zk zk_timeout zk_session_timeout zk_max_versions"),
-        http_config: configuration("http_port https_port"),
-      });
+    { id: frameworkId.get(), name: options("framework_name") ?? "marathon" },
+    {
+      subscribed(id) {
+        clearTimeout(heartbeats);
+        say(`Registered as ${id}`);
+        if (id !== frameworkId.get()) void frameworkId.set(id);
+        // The masters list the framework as active in between.
+        if (isFrom(release, "1.9.32")) afterSeconds(2, () => driver.update());
+      },
+      disconnected,
+      error: (message) => crash(message === "Framework has been removed" ? "removed" : "rejected", `Error: ${message}`),
+      changed: () => schedule(workload, driver, killed),
     },
-  });
+  );
+  return async (asked) => {
+    if (asked.path === "/ping") return { status: 200, body: "pong" };
+    if (asked.path === "/v2/leader") return json({ leader: address });
+    if (asked.path === "/v2/info") {
+      const id = frameworkId.get() === "" ? null : frameworkId.get();
+      return json({ name: "marathon", version: release, elected: true, leader: address, frameworkId: id, ...settings });
+    }
+    if (!/^\/v2\/(?:apps|tasks)/.test(asked.path)) return notFound;
+    const answer = await respondForApps(workload, asked);
+    schedule(workload, driver, killed);
+    return answer;
+  };
 }

@@ -1,6 +1,6 @@
 // Who may do what with a simulated Mesos program: logins, ACLs and disabled endpoints.
 import { readFileSync } from "node:fs";
-import type { Answer, Asked } from "../shared/http.ts";
+import { basicCredentials, type Answer, type Asked } from "../shared/http.ts";
 import { isFrom } from "../shared/releases.ts";
 import type { FlagValues, Given } from "./flags.ts";
 
@@ -21,6 +21,8 @@ export interface Access {
   refusal(asked: Asked): Answer | undefined;
   /** Whether the ACLs let the sender of a request do something, such as `view_flags`, with an object. */
   allows(asked: Asked, action: string, object?: string): boolean;
+  /** The same for a principal that authenticated in another way. */
+  permits(principal: string | undefined, action: string, object?: string): boolean;
   /** `unchecked`: nobody has credentials to compare it with. */
   judge(login: Login | undefined): "accepted" | "refused" | "missing" | "unchecked";
 }
@@ -36,7 +38,9 @@ export function accessOf(values: FlagValues, given: Given, option: "credentials"
     contentOf(values.text("firewall_rules"), given),
   );
   const disabled = new Set(rules?.disabled_endpoints?.paths);
-  const isClosed = values.text("authenticate_http_readonly") === "true" && isFrom(given.release, "1.0.0");
+  const realmOf = ({ path }: Asked): string => (path.endsWith("/api/v1") ? "readwrite" : "readonly");
+  const isClosed = (asked: Asked): boolean =>
+    values.text(`authenticate_http_${realmOf(asked)}`) === "true" && isFrom(given.release, "1.0.0");
   const judge: Access["judge"] = (login) => {
     if (login === undefined) return "missing";
     if (logins === undefined) return "unchecked";
@@ -44,10 +48,8 @@ export function accessOf(values: FlagValues, given: Given, option: "credentials"
       ? "accepted"
       : "refused";
   };
-  const allows: Access["allows"] = (asked, action, object) => {
+  const permits: Access["permits"] = (principal, action, object) => {
     if (acls === undefined) return true;
-    // Without `authenticate_http_readonly`, nobody looks at the login.
-    const principal = isClosed ? loginIn(asked)?.principal : undefined;
     for (const { principals, ...others } of (acls[action] ?? []) as readonly Rule[]) {
       const [objects] = Object.values(others);
       if (matches(principal, principals) && matches(object, objects))
@@ -55,15 +57,19 @@ export function accessOf(values: FlagValues, given: Given, option: "credentials"
     }
     return acls["permissive"] !== false;
   };
+  // An endpoint that doesn't require authentication ignores the credentials.
+  const allows: Access["allows"] = (asked, action, object) =>
+    permits(isClosed(asked) ? loginIn(asked)?.principal : undefined, action, object);
   return {
+    permits,
     judge,
     allows,
     refusal(asked) {
       const { path } = asked;
       if (disabled.has(path)) return { status: 403, body: `Endpoint '${path}' is disabled` };
       if (open.test(path)) return undefined;
-      if (isClosed && judge(loginIn(asked)) !== "accepted")
-        return { status: 401, headers: { "WWW-Authenticate": 'Basic realm="mesos-readonly"' } };
+      if (isClosed(asked) && judge(loginIn(asked)) !== "accepted")
+        return { status: 401, headers: { "WWW-Authenticate": `Basic realm="mesos-${realmOf(asked)}"` } };
       const needsRight = path === "/metrics/snapshot" && isFrom(given.release, "1.0.0");
       return needsRight && !allows(asked, "get_endpoints", path) ? { status: 403 } : undefined;
     },
@@ -81,11 +87,9 @@ function isAllowed(name: string | undefined, { type, values = [] }: Entity = {})
   return name !== undefined && values.includes(name);
 }
 
-function loginIn({ headers }: Asked): Login | undefined {
-  const encoded = /^Basic (.*)$/.exec(headers.authorization ?? "")?.[1];
-  if (encoded === undefined) return undefined;
-  const [principal = "", secret = ""] = Buffer.from(encoded, "base64").toString("utf8").split(/:(.*)/s);
-  return { principal, secret };
+function loginIn(asked: Asked): Login | undefined {
+  const [principal, secret = ""] = basicCredentials(asked)?.split(/:(.*)/s) ?? [];
+  return principal === undefined ? undefined : { principal, secret };
 }
 
 /** Of a flag whose value is a text, a path, or `file://` with a path. */

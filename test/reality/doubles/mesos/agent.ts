@@ -1,103 +1,108 @@
-// Simulates mesos-slave and mesos-agent: finds the leading master, registers, and serves its port.
-import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { json, notFound, type Answer, type Asked } from "../shared/http.ts";
+// Simulates mesos-slave and mesos-agent: recovery, registration, tasks and shutdown.
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Link } from "../shared/link.ts";
 import { Refusal, say } from "../shared/refusal.ts";
 import { isFrom } from "../shared/releases.ts";
-import { accessOf, ownLogin, type Access } from "./access.ts";
-import { detectMaster, type MasterInfo } from "./detector.ts";
-import type { FlagValues, Given } from "./flags.ts";
-import { keepRegistered } from "./register.ts";
+import { accessOf, ownLogin } from "./access.ts";
+import { respond, type AgentState } from "./agent-http.ts";
+import { openExecutors } from "./executors.ts";
+import { secondsOf, type FlagValues, type Given } from "./flags.ts";
+import type { FromAgent, ToAgent } from "./messages.ts";
+import { followMaster } from "./register.ts";
 import { listen } from "./run.ts";
-import { told } from "./told.ts";
-
-interface State {
-  master: MasterInfo | undefined;
-  id: string;
-  isRegistered: boolean;
-}
 
 export async function runAgent(given: Given, values: FlagValues): Promise<void> {
-  const state: State = { master: undefined, id: "", isRegistered: false };
+  const { release, place } = given;
   const access = accessOf(values, given, "http_credentials");
-  const { ip, hostname, port } = await listen(values, given, (asked) =>
-    answer(asked, state, given.release, values, access),
+  const held: { state?: AgentState } = {};
+  const { announced } = await listen(values, given, (asked) =>
+    held.state === undefined ? { status: 503 } : respond(held.state, asked),
   );
-  const remember = recover(state, values, given, JSON.stringify([values.text("attributes"), values.text("resources")]));
+  const { ip, hostname, port } = announced;
+  const meta = place(`${values.text("work_dir") ?? "/tmp/mesos"}/meta`);
+  const identity = recoverIdentity(meta, values, release);
+  let link: Link<FromAgent, ToAgent> | undefined;
+  const executors = openExecutors(meta, secondsOf(values.text("recovery_timeout")), (taskId) =>
+    link?.send({ type: "ended", taskId }),
+  );
+  // A new agent destroys the containers of its predecessor.
+  for (const { id, agentId } of executors.tasks()) if (agentId !== identity.id) executors.kill(id, 0);
+  say("Finished recovery");
+  const info = { id: identity.id, hostname, port, pid: `slave(1)@${ip}:${String(port)}`, version: release };
+  const state: AgentState = { info, values, access, executors, master: undefined };
+  held.state = state;
+
+  let isTerminating = false;
+  const shutDown = async (message: string): Promise<void> => {
+    say(message);
+    isTerminating = true;
+    for (const { id } of executors.tasks())
+      executors.kill(id, secondsOf(values.text("executor_shutdown_grace_period")));
+    do await pause(100);
+    while (executors.tasks().length > 0);
+    if (!isFrom(release, "1.5.0")) identity.forget();
+    process.exit(0);
+  };
+  process.on("SIGUSR1", () => {
+    link?.send({ type: "unregister" });
+    void shutDown("Received SIGUSR1 signal; unregistering and shutting down");
+  });
+
+  const handle = (message: ToAgent): void => {
+    if (message.type === "ping") link?.send({ type: "pong" });
+    else if (message.type === "launch") executors.launch(message.task);
+    else if (message.type === "kill") executors.kill(message.taskId, message.maxGraceSeconds);
+    else if (message.type === "registered") {
+      if (message.id !== state.info.id) identity.store(message.id);
+      state.info = { ...info, id: message.id };
+    } else if (message.type === "refused") throw new Refusal(message.reason);
+    else void shutDown(`Agent asked to shut down because '${message.reason}'`);
+  };
   const login = ownLogin(values, given);
-  const registration = {
+  followMaster<FromAgent, ToAgent>(values.text("master"), {
     kind: "agent",
-    name: "",
-    user: "",
-    hostname,
-    pid: `slave(1)@${ip}:${String(port)}`,
-    login,
-  } as const;
-  keepRegistered(
-    () => state.master,
-    () => ({ ...registration, id: state.id }),
-    (id) => {
-      state.isRegistered = true;
-      if (id !== state.id) remember(id);
-      state.id = id;
+    detected(master) {
+      state.master = master;
     },
-    (why) => {
-      say(why);
-      process.exit(1);
+    connected(opened) {
+      if (isTerminating) return;
+      link = opened;
+      link.onMessage(handle);
+      const tasks = executors.tasks().filter(({ agentId }) => agentId === state.info.id);
+      link.send({ type: "register", info: state.info, login, tasks });
     },
-  );
-  await detectMaster(values.text("master"), (leader) => {
-    if (leader?.id !== state.master?.id) state.isRegistered = false;
-    state.master = leader;
   });
 }
 
-/** What the agent was before must be what it is now. Returns what stores its id. */
-function recover(state: State, values: FlagValues, { place }: Given, info: string): (id: string) => void {
-  const folder = place(`${values.text("work_dir") ?? "/tmp/mesos"}/meta/slaves`);
-  const latest = `${folder}/latest`;
-  mkdirSync(folder, { recursive: true });
-  if (existsSync(latest)) {
-    const former = JSON.parse(readFileSync(latest, "utf8")) as { readonly id: string; readonly info: string };
-    const grows = values.text("reconfiguration_policy") === "additive";
-    if (former.info !== info && !grows) throw new Refusal("Incompatible slave info detected");
-    state.id = former.id;
-  }
-  say("Finished recovery");
-  return (id) => writeFileSync(latest, JSON.stringify({ id, info }));
+interface Identity {
+  /** Empty for a new agent. */
+  readonly id: string;
+  store(id: string): void;
+  forget(): void;
 }
 
-function answer(asked: Asked, state: State, release: string, values: FlagValues, access: Access): Answer {
-  const refusal = access.refusal(asked);
-  if (refusal !== undefined) return refusal;
-  const path = asked.path.replace(/^\/slave\(1\)(?=\/)/, "");
-  switch (path) {
-    case "/health":
-      return { status: 200 };
-    case "/version":
-      return isFrom(release, "0.26.0") ? json({ version: release }) : notFound;
-    case "/flags":
-      if (!isFrom(release, "0.26.0")) return notFound;
-      return access.allows(asked, "view_flags") ? json({ flags: values.shown() }) : { status: 403 };
-    case "/state":
-    case "/state.json": {
-      const isKnown = path === "/state" ? isFrom(release, "0.25.0") : !isFrom(release, "1.8.0");
-      const flags = access.allows(asked, "view_flags") ? { flags: values.shown() } : {};
-      const master = state.master && { master_hostname: state.master.hostname };
-      const tasks = isFrom(release, "0.23.0") ? {} : { killed_tasks: 0 };
-      return isKnown ? told(release, { version: release, id: state.id, ...master, ...tasks, ...flags }) : notFound;
-    }
-    case "/metrics/snapshot":
-      // Whether it has found a master. That one may refuse it.
-      return json({ "slave/registered": state.master === undefined ? 0 : 1 });
-    case "/double/state":
-      return json({ id: state.id, registered: state.isRegistered });
-    case "/double/task": {
-      // Simulates an executor: a child process with its own session, which must outlive the agent.
-      const task = spawn("/bin/sleep", ["600"], { detached: true, stdio: "ignore" });
-      task.unref();
-      return json({ pid: task.pid });
-    }
-  }
-  return notFound;
+/** Follows the link `slaves/latest`. Fails if the agent's settings don't match the stored ones. */
+function recoverIdentity(meta: string, values: FlagValues, release: string): Identity {
+  const latest = `${meta}/slaves/latest`;
+  const settings = JSON.stringify(["attributes", "resources", "port"].map((name) => values.text(name)));
+  mkdirSync(`${meta}/slaves`, { recursive: true });
+  const stored = existsSync(latest)
+    ? (JSON.parse(readFileSync(`${latest}/slave.info`, "utf8")) as { readonly id: string; readonly settings: string })
+    : { id: "", settings };
+  if (stored.settings !== settings && values.text("reconfiguration_policy") !== "additive")
+    throw new Refusal(
+      `Failed to perform recovery: Incompatible ${isFrom(release, "1.0.0") ? "agent" : "slave"} info detected.`,
+    );
+  const forget = (): void => rmSync(latest, { force: true });
+  return {
+    id: stored.id,
+    forget,
+    store(id) {
+      mkdirSync(`${meta}/slaves/${id}`);
+      writeFileSync(`${meta}/slaves/${id}/slave.info`, JSON.stringify({ id, settings }));
+      forget();
+      symlinkSync(`${meta}/slaves/${id}`, latest);
+    },
+  };
 }

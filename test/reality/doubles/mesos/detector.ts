@@ -16,15 +16,19 @@ export const masterLabels = ["info_", "json.info_"];
 /** Calls back with the leading master now and after each change. Replaces a lost session by a new one. */
 export async function detectMaster(
   url: string | undefined,
+  stop: AbortSignal,
   tell: (leader: MasterInfo | undefined) => void,
 ): Promise<void> {
   const { servers, path } = readZkUrl(url);
-  for (;;) {
+  while (!stop.aborted) {
     const session = openSession(servers, 10_000);
     watchGroup(session, path, masterLabels, ([leader]) => {
       tell(leader === undefined ? undefined : (JSON.parse(leader.data) as MasterInfo));
     });
+    const close = (): void => session.close();
+    stop.addEventListener("abort", close);
     await session.lost;
+    stop.removeEventListener("abort", close);
     tell(undefined);
     say("Lost leading master");
   }

@@ -87,5 +87,7 @@ function shownAs({ names: [name], type }: KnownOption, value: string): string {
 /** The seconds of a duration such as `4secs`. */
 export function secondsOf(text = ""): number {
   const [, number, unit = ""] = /^([\d.]+)(\w+)$/.exec(text) ?? [];
-  return Number(number) * ({ ms: 0.001, mins: 60, hrs: 3600, days: 86_400 }[unit] ?? 1);
+  return (
+    Number(number) * ({ ns: 1e-9, us: 1e-6, ms: 0.001, mins: 60, hrs: 3600, days: 86_400, weeks: 604_800 }[unit] ?? 1)
+  );
 }

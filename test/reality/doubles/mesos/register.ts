@@ -1,37 +1,52 @@
-// How a simulated agent or framework registers with the leading master, and stays connected.
-import { ask } from "../shared/http.ts";
-import type { MasterInfo } from "./detector.ts";
-import type { Registration, Reply } from "./registrations.ts";
+// How a simulated agent or framework stays connected to the leading master.
+import { setTimeout as pause } from "node:timers/promises";
+import { openLink, type Link } from "../shared/link.ts";
+import { detectMaster, type MasterInfo } from "./detector.ts";
 
-/** Registers with each new leader, and again after a lost connection. */
-export function keepRegistered(
-  masterNow: () => MasterInfo | undefined,
-  registration: () => Registration,
-  tell: (id: string) => void,
-  refused: (why: string) => void,
-): void {
-  const tryOnce = async (): Promise<void> => {
-    const master = masterNow();
-    if (master === undefined) return;
-    const at = `http://${master.ip}:${String(master.port)}/double`;
-    const { status, body } = await ask(`${at}/register`, { method: "POST", body: JSON.stringify(registration()) });
-    const reply = status === 200 ? (JSON.parse(body) as Reply) : undefined;
-    if (reply !== undefined && "refused" in reply) refused(reply.refused);
-    if (reply === undefined || !("id" in reply)) return;
-    tell(reply.id);
-    const link = ask(`${at}/link`, { method: "POST", body: reply.id, timeout: 0 });
-    // A frozen master keeps its connections, but another one leads.
-    while (masterNow()?.id === master.id && !(await isOver(link, 250)));
-  };
-  const again = (): void => void tryOnce().then(wait, wait);
-  const wait = (): void => void setTimeout(again, 300);
-  again();
+export interface MasterClient<Outgoing, Incoming> {
+  readonly kind: "agent" | "framework";
+  /** The leader in ZooKeeper has changed. */
+  detected(master: MasterInfo | undefined): void;
+  /** Registers over a new link. */
+  connected(link: Link<Outgoing, Incoming>): void;
 }
 
-function isOver(link: Promise<unknown>, milliseconds: number): Promise<boolean> {
-  const end = link.then(
-    () => true,
-    () => true,
-  );
-  return Promise.race([end, new Promise<false>((resolve) => setTimeout(() => resolve(false), milliseconds))]);
+/** Connects to each new leader, and again after a lost connection. Returns a function that disconnects for good. */
+export function followMaster<Outgoing, Incoming>(
+  url: string | undefined,
+  client: MasterClient<Outgoing, Incoming>,
+): () => void {
+  const stop = new AbortController();
+  let master: MasterInfo | undefined;
+  let link: Link<Outgoing, Incoming> | undefined;
+  // A frozen master never closes its connections.
+  let abandon = (): void => {};
+  const connect = async (leader: MasterInfo): Promise<void> => {
+    const opened = await openLink<Outgoing, Incoming>(
+      `http://${leader.ip}:${String(leader.port)}/double/${client.kind}`,
+    );
+    if (opened === undefined || master !== leader) return opened?.close();
+    client.connected((link = opened));
+    await Promise.race([opened.closed, new Promise<void>((resolve) => (abandon = resolve))]);
+  };
+  const change = (leader: MasterInfo | undefined): void => {
+    master = leader;
+    link?.close();
+    abandon();
+  };
+  void detectMaster(url, stop.signal, (leader) => {
+    if (leader?.id === master?.id || stop.signal.aborted) return;
+    change(leader);
+    client.detected(leader);
+  });
+  void (async () => {
+    while (!stop.signal.aborted) {
+      if (master !== undefined) await connect(master);
+      await pause(300);
+    }
+  })();
+  return () => {
+    stop.abort();
+    change(undefined);
+  };
 }

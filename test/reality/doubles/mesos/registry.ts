@@ -1,17 +1,37 @@
 // The master's replicated log, as far as the quorum matters: which replicas vote, and whether they can read and write.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { Refusal, say } from "../shared/refusal.ts";
+import { setTimeout as pause } from "node:timers/promises";
+import { Refusal } from "../shared/refusal.ts";
 import { joinGroup, membersOf } from "../shared/group.ts";
 import { ask, json, notFound, type Answer, type Asked } from "../shared/http.ts";
 import type { Session } from "../shared/session.ts";
+import { secondsOf } from "./flags.ts";
+
+export interface DrainInfo {
+  readonly state: "DRAINING" | "DRAINED";
+  readonly config: { readonly max_grace_period?: { readonly nanoseconds: number }; readonly mark_gone: boolean };
+}
+
+/** The stored state of an agent, which survives a failover of the masters. */
+export interface AgentEntry {
+  readonly hostname: string;
+  readonly port: number;
+  readonly status: "admitted" | "unreachable" | "gone";
+  readonly isDeactivated?: boolean;
+  readonly drain?: DrainInfo | undefined;
+}
 
 export interface Registry {
   /** Whether this replica has caught up with the others. */
   isVoting(): boolean;
-  /** Resolves when the log is read. Ends the process after the default of `registry_fetch_timeout`. */
+  /** Reads the log from a quorum, and writes it back. Aborts the process after a timeout. */
   recover(): Promise<void>;
-  /** Resolves when a quorum stored the agent. Ends the process after the default of `registry_store_timeout`. */
-  admit(agent: string): Promise<void>;
+  /** By agent ID. Empty before the recovery. */
+  agents(): ReadonlyMap<string, AgentEntry>;
+  /** Resolves when a quorum has stored the result; undefined removes the agent. Aborts the process after a timeout. */
+  update(id: string, change: (entry: AgentEntry | undefined) => AgentEntry | undefined): Promise<void>;
+  /** The `registrar/` metrics that exist only in a leader, once it has read the log. */
+  metrics(): Readonly<Record<string, number>>;
   /** Responds to other masters at `logPath`. */
   answer(asked: Asked): Answer;
 }
@@ -21,6 +41,8 @@ export interface RegistryOptions {
   readonly quorum: number;
   /** Whether the replicas may start a new log when all of them are there. */
   readonly autoInitialize: boolean;
+  /** `registry_fetch_timeout` and `registry_store_timeout`, as Mesos durations. */
+  readonly timeouts: Readonly<Record<"fetch" | "store", string>>;
   /** Session, path and address of this master. */
   readonly ensemble: { readonly session: Session; readonly path: string; readonly at: string };
 }
@@ -30,7 +52,7 @@ export const logPath = "/double/log";
 /** The data of a replica; the highest position is the newest. */
 interface Log {
   readonly position: number;
-  readonly agents: readonly string[];
+  readonly agents: readonly (readonly [id: string, entry: AgentEntry])[];
 }
 
 /** The description of a replica in ZooKeeper. */
@@ -47,7 +69,7 @@ const label = "replica_";
  * quorum. So a log with too large a quorum never starts, and one with too small a quorum works without a majority.
  */
 export async function openRegistry(options: RegistryOptions): Promise<Registry> {
-  const { folder, quorum, autoInitialize, ensemble } = options;
+  const { folder, quorum, autoInitialize, timeouts, ensemble } = options;
   const { session, at } = ensemble;
   mkdirSync(`${folder}/replicated_log`, { recursive: true });
   // It exists once this replica votes.
@@ -94,31 +116,48 @@ export async function openRegistry(options: RegistryOptions): Promise<Registry> 
   };
   await keepTrying();
 
-  /** The responses of a quorum. */
-  const quorumOf = async (seconds: number, failure: string, send?: Log): Promise<readonly Log[]> => {
-    const end = Date.now() + seconds * 1000;
+  const metrics: Record<string, number> = {};
+  /** The responses of a quorum. `failure` starts the message after a timeout. */
+  const quorumOf = async (failure: string, send?: Log): Promise<readonly Log[]> => {
+    const operation = send === undefined ? "fetch" : "store";
+    const start = Date.now();
     for (;;) {
+      // No quorum responds faster than its disks.
+      await pause(20);
+      if (Date.now() - start > secondsOf(timeouts[operation]) * 1000)
+        throw new Refusal(`${failure}: Failed to perform ${operation} within ${timeouts[operation]}`, "SIGABRT");
       const logs = isVoting() ? await voters(send).catch(() => []) : [];
-      if (logs.length >= quorum) return logs;
-      if (Date.now() > end) throw new Refusal(failure);
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      if (logs.length >= quorum) {
+        metrics[`registrar/state_${operation}_ms`] = Date.now() - start;
+        metrics["registrar/registry_size_bytes"] = JSON.stringify(newest(logs)).length;
+        return logs;
+      }
+      await pause(80);
     }
   };
-  const store = async (agent: string): Promise<void> => {
-    const { position, agents } = read();
-    if (agents.includes(agent)) return;
-    await quorumOf(5, `Failed to admit slave ${agent}`, { position: position + 1, agents: [...agents, agent] });
+  let agents: ReadonlyMap<string, AgentEntry> = new Map();
+  const store: Registry["update"] = async (id, change) => {
+    const entry = change(agents.get(id));
+    if (JSON.stringify(entry) === JSON.stringify(agents.get(id))) return;
+    const changed = new Map(agents);
+    if (entry === undefined) changed.delete(id);
+    else changed.set(id, entry);
+    await quorumOf("Failed to update registry", { position: read().position + 1, agents: [...changed] });
+    agents = changed;
   };
-  let admitted = Promise.resolve();
+  let stored = Promise.resolve();
   return {
     isVoting,
     async recover() {
-      const log = newest(await quorumOf(60, "Failed to recover registrar"));
-      write(log);
-      say(`Recovered ${String(log.agents.length)} slaves from the Registry`);
+      const failure = "Recovery failed: Failed to recover registrar";
+      const log = newest(await quorumOf(failure));
+      await quorumOf(failure, { ...log, position: log.position + 1 });
+      agents = new Map(log.agents);
     },
+    agents: () => agents,
     // One after another, because each write depends on the previous one.
-    admit: (agent) => (admitted = admitted.then(() => store(agent))),
+    update: (id, change) => (stored = stored.then(() => store(id, change))),
+    metrics: () => metrics,
     answer({ method, body }) {
       if (!isVoting()) return notFound;
       if (method === "PUT") {

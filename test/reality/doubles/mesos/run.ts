@@ -1,6 +1,8 @@
 // Starts a simulated Mesos program, and serves its port.
+import { existsSync } from "node:fs";
+import type { Server } from "node:http";
 import { serve, type Answering } from "../shared/http.ts";
-import { runProgram } from "../shared/refusal.ts";
+import { Refusal, runProgram } from "../shared/refusal.ts";
 import { ownSettings, placeUnder } from "../shared/settings.ts";
 import { loadFlags, type FlagValues, type Given } from "./flags.ts";
 
@@ -13,7 +15,11 @@ export function runMesos(
     const [args, environment, place] = [process.argv.slice(2), process.env, placeUnder(root)];
     if (args.includes("--version")) return void process.stdout.write(`mesos ${releases.mesos}\n`);
     const given = { release: releases.mesos, options: options[program], args, environment, place };
-    await main(given, loadFlags(given));
+    const values = loadFlags(given);
+    const modules = values.text("modules_dir");
+    if (modules !== undefined && !existsSync(place(modules)))
+      throw new Refusal(`Error loading modules: Error loading module manifests from '${modules}' directory`);
+    await main(given, values);
   });
 }
 
@@ -24,11 +30,15 @@ export interface Announced {
   readonly port: number;
 }
 
-export async function listen(values: FlagValues, { environment }: Given, answering: Answering): Promise<Announced> {
+export async function listen(
+  values: FlagValues,
+  { environment }: Given,
+  answering: Answering,
+): Promise<{ readonly announced: Announced; readonly server: Server }> {
   const ip = values.text("ip") ?? environment["LIBPROCESS_IP"];
   const port = Number(values.text("port"));
-  await serve(ip, port, answering);
+  const server = await serve(ip, port, answering);
   const announced = values.text("advertise_ip") ?? ip ?? "0.0.0.0";
   const hostname = values.text("hostname") ?? announced;
-  return { ip: announced, hostname, port: Number(values.text("advertise_port") ?? port) };
+  return { announced: { ip: announced, hostname, port: Number(values.text("advertise_port") ?? port) }, server };
 }

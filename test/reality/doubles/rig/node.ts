@@ -16,7 +16,7 @@ export function layNode(
   processes: Processes,
   bundles: Bundles,
   tree: string,
-  laying: Pick<Laying, "releases" | "packaging">,
+  laying: Pick<Laying, "releases" | "packaging" | "javaVersion" | "javaHomes">,
 ): LaidNode {
   layDoubles(bundles, { ...laying, tree, root: tree, java: "/bin/false" });
   return {

@@ -9,7 +9,11 @@ export function hasZooKeeper(): boolean {
   return classPath.every((jar) => existsSync(jar));
 }
 
-export function startZooKeeper(processes: Processes, configuration: string): Running {
+export function zooKeeperCommand(configuration: string): readonly string[] {
   const jvm = ["-Xmx128m", ...quickJava.split(" "), "-cp", classPath.join(":")];
-  return processes.start(["java", ...jvm, "org.apache.zookeeper.server.quorum.QuorumPeerMain", configuration]);
+  return ["java", ...jvm, "org.apache.zookeeper.server.quorum.QuorumPeerMain", configuration];
+}
+
+export function startZooKeeper(processes: Processes, configuration: string): Running {
+  return processes.start(zooKeeperCommand(configuration));
 }

@@ -1,5 +1,7 @@
 // Web server and client of the simulated programs.
-import { createServer, request, type IncomingHttpHeaders, type IncomingMessage, type Server } from "node:http";
+import http, { type IncomingHttpHeaders, type IncomingMessage, type RequestListener, type Server } from "node:http";
+import https from "node:https";
+import type { SecureContextOptions } from "node:tls";
 import { Refusal } from "./refusal.ts";
 
 export interface Asked {
@@ -10,8 +12,6 @@ export interface Asked {
   readonly url: string;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
-  /** Resolves when the client is gone. */
-  readonly closed: Promise<void>;
 }
 
 export interface Answer {
@@ -29,8 +29,13 @@ export function json(value: unknown, status = 200): Answer {
 }
 
 /** Resolves when the server listens; rejects with Node's error, such as EADDRINUSE. */
-export function serve(address: string | undefined, port: number, answering: Answering): Promise<Server> {
-  const server = createServer((incoming, outgoing) => {
+export function serve(
+  address: string | undefined,
+  port: number,
+  answering: Answering,
+  tls?: SecureContextOptions,
+): Promise<Server> {
+  const listener: RequestListener = (incoming, outgoing) => {
     void (async () => {
       const url = incoming.url ?? "/";
       const asked: Asked = {
@@ -39,7 +44,6 @@ export function serve(address: string | undefined, port: number, answering: Answ
         url,
         headers: incoming.headers,
         body: await bodyOf(incoming),
-        closed: new Promise((resolve) => incoming.socket.once("close", () => resolve())),
       };
       const { status, headers = {}, body = "" } = await answering(asked);
       outgoing.writeHead(status, { ...headers, "Content-Length": Buffer.byteLength(body) });
@@ -49,7 +53,8 @@ export function serve(address: string | undefined, port: number, answering: Answ
       // An error in a handler ends the program.
       if (error instanceof Refusal) throw error;
     });
-  });
+  };
+  const server = tls === undefined ? http.createServer(listener) : https.createServer(tls, listener);
   return new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen(port, address, () => resolve(server));
@@ -60,17 +65,18 @@ export interface Question {
   readonly method?: string;
   readonly headers?: IncomingHttpHeaders;
   readonly body?: string;
-  /** In milliseconds; 0 waits forever. */
+  /** In milliseconds. */
   readonly timeout?: number;
 }
 
-/** Sends a request; rejects without a response in time. */
+/** Sends a request; rejects without a response in time. It doesn't verify the server's certificate. */
 export function ask(
   url: string,
   { method = "GET", headers = {}, body = "", timeout = 2000 }: Question = {},
 ): Promise<Required<Answer>> {
   return new Promise((resolve, reject) => {
-    const outgoing = request(url, { method, headers, timeout, agent: false }, (incoming) => {
+    const options = { method, headers, timeout, agent: false, rejectUnauthorized: false };
+    const outgoing = (url.startsWith("https:") ? https : http).request(url, options, (incoming) => {
       bodyOf(incoming).then((text) => {
         const type = incoming.headers["content-type"];
         resolve({
@@ -84,6 +90,21 @@ export function ask(
     outgoing.on("error", reject);
     outgoing.end(body);
   });
+}
+
+/** `user:password` from the request's `Authorization` header. */
+export function basicCredentials({ headers }: Asked): string | undefined {
+  const encoded = /^Basic (.*)$/.exec(headers.authorization ?? "")?.[1];
+  return encoded === undefined ? undefined : Buffer.from(encoded, "base64").toString("utf8");
+}
+
+/** The request's body; undefined if it isn't JSON. */
+export function jsonBody<T>({ body }: Asked): T | undefined {
+  try {
+    return JSON.parse(body) as T;
+  } catch {
+    return undefined;
+  }
 }
 
 async function bodyOf(message: IncomingMessage): Promise<string> {

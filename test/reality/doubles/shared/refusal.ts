@@ -2,7 +2,15 @@
 import { writeSync } from "node:fs";
 
 /** Thrown where the real program would exit. */
-export class Refusal extends Error {}
+export class Refusal extends Error {
+  /** The exit code, or the signal of a failed assertion in Mesos. */
+  readonly status: number | "SIGABRT";
+
+  constructor(message: string, status: number | "SIGABRT" = 1) {
+    super(message);
+    this.status = status;
+  }
+}
 
 export function say(text: string): void {
   writeSync(2, `${text}\n`);
@@ -12,7 +20,9 @@ export function say(text: string): void {
 export function runProgram(main: () => Promise<void>): void {
   const die = (reason: unknown): never => {
     say(reason instanceof Refusal ? reason.message : `the simulation is broken: ${(reason as Error).stack ?? ""}`);
-    process.exit(1);
+    const status = reason instanceof Refusal ? reason.status : 1;
+    if (status === "SIGABRT") process.kill(process.pid, status);
+    process.exit(status === "SIGABRT" ? 134 : status);
   };
   process.on("unhandledRejection", die);
   process.on("uncaughtException", die);

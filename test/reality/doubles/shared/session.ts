@@ -14,13 +14,15 @@ export interface Session {
   data(path: string): Promise<string | undefined>;
   /** Writes a persistent node. */
   put(path: string, data: string): Promise<void>;
+  /** Calls back when the connection is established, and when it drops. The session can outlive a connection. */
+  onConnection(listener: (isConnected: boolean) => void): void;
   close(): void;
 }
 
-/** `servers` is `host:port,host:port`. */
-export function openSession(servers: string, timeoutMilliseconds: number): Session {
+/** `servers` is `host:port,host:port`. The client drops a connection that is silent for `readShare` of the timeout. */
+export function openSession(servers: string, timeoutMilliseconds: number, readShare = 1 / 3): Session {
   const client = zookeeper.createClient(servers, { sessionTimeout: timeoutMilliseconds, spinDelay: 1000, retries: 0 });
-  const lost = watchLife(client, Math.min(timeoutMilliseconds / 10, 1000));
+  const lost = watchLife(client, Math.min(timeoutMilliseconds / 10, 1000), readShare);
   client.connect();
 
   const create = (path: string, data: string, mode: number): Promise<string> =>
@@ -52,6 +54,13 @@ export function openSession(servers: string, timeoutMilliseconds: number): Sessi
       );
       if (made === undefined) await promised((done) => client.setData(path, Buffer.from(data), done));
     },
+    onConnection(listener) {
+      let wasConnected = false;
+      client.on("state", (state: State) => {
+        const isConnected = state === zookeeper.State.SYNC_CONNECTED;
+        if (isConnected !== wasConnected) listener((wasConnected = isConnected));
+      });
+    },
     close: () => client.close(),
   };
 }
@@ -61,7 +70,7 @@ export function openSession(servers: string, timeoutMilliseconds: number): Sessi
  * response closes the connection. Without any response until the session timeout, the session counts as lost, as in Mesos,
  * whatever the servers think.
  */
-function watchLife(client: Client, everyMilliseconds: number): Promise<void> {
+function watchLife(client: Client, everyMilliseconds: number, readShare: number): Promise<void> {
   const manager = (client as unknown as { connectionManager: { socket?: { destroy(): void } } }).connectionManager;
   return new Promise((resolve) => {
     let alive = Date.now();
@@ -72,7 +81,7 @@ function watchLife(client: Client, everyMilliseconds: number): Promise<void> {
       const silence = Date.now() - alive;
       const timeout = client.getSessionTimeout();
       if (isConnected && silence > timeout) return end();
-      if (silence > timeout / 3 && Date.now() - lastEnded > timeout / 3) {
+      if (silence > timeout * readShare && Date.now() - lastEnded > timeout / 3) {
         lastEnded = Date.now();
         manager.socket?.destroy();
       }

@@ -1,0 +1,87 @@
+// Marathon's apps: enough of `/v2/apps` to run commands, and the scheduling that replaces lost tasks.
+import { randomUUID } from "node:crypto";
+import { json, jsonBody, notFound, type Answer, type Asked } from "../shared/http.ts";
+import type { Driver } from "./driver.ts";
+import type { Stored } from "./store.ts";
+
+interface App {
+  readonly id: string;
+  readonly cmd: string;
+  readonly instances: number;
+  readonly cpus: number;
+  readonly mem: number;
+  readonly taskKillGracePeriodSeconds?: number;
+}
+
+interface Instance {
+  readonly id: string;
+  readonly appId: string;
+  readonly slaveId: string;
+  readonly host: string;
+  readonly state: "TASK_RUNNING";
+}
+
+export interface Workload {
+  readonly apps: readonly App[];
+  readonly instances: readonly Instance[];
+}
+
+/** Kills the tasks that belong to no instance, and launches missing instances on the agents with the fewest. */
+export function schedule(workload: Stored<Workload>, driver: Driver, killed: Set<string>): void {
+  const view = driver.view();
+  if (view === undefined) return;
+  const { apps, instances: before } = workload.get();
+  const alive = before.filter(
+    ({ id, slaveId }) => view.tasks.some((task) => task.id === id) || view.recoveredAgents.includes(slaveId),
+  );
+  const instances = apps.flatMap((app) => alive.filter(({ appId }) => appId === app.id).slice(0, app.instances));
+  for (const { id, agentId } of view.tasks) {
+    const isReachable = view.offers.some((agent) => agent.id === agentId);
+    if (!isReachable) killed.delete(id);
+    if (!isReachable || killed.has(id) || instances.some((instance) => instance.id === id)) continue;
+    killed.add(id);
+    driver.kill(id);
+  }
+  const load = (agentId: string): number => instances.filter(({ slaveId }) => slaveId === agentId).length;
+  for (const { id: appId, cmd, cpus, mem, instances: wanted, taskKillGracePeriodSeconds = 3 } of apps) {
+    while (instances.filter((instance) => instance.appId === appId).length < wanted) {
+      const [agent] = [...view.offers].sort((one, other) => load(one.id) - load(other.id));
+      if (agent === undefined) break;
+      const name = appId.slice(1);
+      const id = `${name}.${randomUUID()}`;
+      instances.push({ id, appId, slaveId: agent.id, host: agent.hostname, state: "TASK_RUNNING" });
+      driver.launch({ id, name, agentId: agent.id, command: cmd, cpus, mem, graceSeconds: taskKillGracePeriodSeconds });
+    }
+  }
+  if (JSON.stringify(instances) !== JSON.stringify(before)) void workload.set({ apps, instances });
+}
+
+/** Responds to `/v2/tasks` and to the paths below `/v2/apps`. */
+export async function respondForApps(workload: Stored<Workload>, asked: Asked): Promise<Answer> {
+  const { apps, instances } = workload.get();
+  const { method, path } = asked;
+  const tasksOf = (app: App): readonly Instance[] => instances.filter(({ appId }) => appId === app.id);
+  const model = (app: App): object => ({ ...app, tasksRunning: tasksOf(app).length });
+  const save = async (changed: readonly App[], answer: Answer): Promise<Answer> =>
+    (await workload.set({ apps: changed, instances })) ? answer : { status: 503 };
+  if (path === "/v2/tasks") return json({ tasks: instances });
+  if (path === "/v2/apps") {
+    if (method === "GET") return json({ apps: apps.map(model) });
+    const { id, cmd, ...given } = jsonBody<Partial<App>>(asked) ?? {};
+    if (id === undefined || cmd === undefined) return json({ message: "Object is not valid" }, 422);
+    const app: App = { id: id.replace(/^\/?/, "/"), cmd, instances: 1, cpus: 1, mem: 128, ...given };
+    if (apps.some((other) => other.id === app.id))
+      return json({ message: `An app with id [${app.id}] already exists.` }, 409);
+    return save([...apps, app], json(model(app), 201));
+  }
+  const [, id, tasks] = /^\/v2\/apps(\/.+?)(\/tasks)?$/.exec(path) ?? [];
+  const app = apps.find((each) => each.id === id);
+  if (app === undefined) return notFound;
+  if (method === "GET")
+    return json(tasks === undefined ? { app: { ...model(app), tasks: tasksOf(app) } } : { tasks: tasksOf(app) });
+  if (method !== "DELETE" || tasks !== undefined) return { status: 405 };
+  return save(
+    apps.filter((other) => other !== app),
+    json({ deploymentId: randomUUID() }),
+  );
+}
