@@ -5,7 +5,7 @@
 #
 # It changes nothing on the node, apart from a temporary directory that it removes again.
 # It writes a tar archive to standard output. That can contain passwords, also those in the environment of running programs, so
-# keep it to yourself.
+# keep it to yourself. Private keys, key stores and keytabs are left out.
 set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
@@ -142,9 +142,9 @@ for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc
     "etc/init/$name"* "etc/init.d/$name"* "etc/rc.d/init.d/$name"* \
     "etc/systemd/system/$name"* "lib/systemd/system/$name"* "usr/lib/systemd/system/$name"*
 done
-# Key stores and private keys stay where they are: import needs their paths only.
+# Of the files that programs name, only small text files can be configuration.
 sort -u "$work/mesosc/files" | while read -r file; do
-  [ -f "$file" ] && [ "$(wc -c <"$file")" -lt 100000 ] && grep -qI . "$file" && ! grep -q 'PRIVATE KEY' "$file" && echo "$file"
+  [ -f "$file" ] && [ "$(wc -c <"$file")" -lt 100000 ] && grep -qI . "$file" && echo "$file"
 done >"$work/mesosc/texts"
 while read -r file; do
   # The links on the way to the file belong to it.
@@ -156,8 +156,66 @@ while read -r file; do
   set -- "$@" "$(readlink -f "$file" | cut -c 2-)"
 done <"$work/mesosc/texts"
 rm "$work/mesosc/files" "$work/mesosc/texts"
-for path; do
-  shift
-  if [ -e "$path" ] || [ -h "$path" ]; then set -- "$@" "$path"; fi
+find "$@" \( -type f -o -type l \) 2>/dev/null | sort -u >"$work/paths"
+
+# Private keys stay on the node. The archive has this marker in their place, which mesosc reads as an unknown value.
+marker=MESOSC_OMITTED_PRIVATE_KEY
+export LC_ALL=C
+# In Base64: the PEM label at each of the three offsets, and the start of an RSA key or a Java key store.
+encoded='UFJJVkFURSBLRVkt|UklWQVRFIEtFWS0t|SVZBVEUgS0VZLS0t|BgkqhkiG9w0BAQEFAAS|MII...IBAAK|/u3\+7QAAAA'
+has_key() {
+  tr -d '\000\r\n' <"$1" | grep -aqE "BEGIN [A-Z0-9 ]*PRIVATE KEY|PuTTY-User-Key-File|$encoded"
+}
+# Key stores, keytabs and DER files have control characters.
+is_binary() {
+  [ "$(tr -dc '\000-\010\016-\032' <"$1" | head -c 1 | wc -c)" -gt 0 ]
+}
+# Copies $1 to $2 without its PEM keys and the Base64 values of settings that contain one. If a key remains, only the marker is kept.
+copy_without_keys() {
+  tr '\n\000' '\001\002' <"$1" |
+    sed -r "s#-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----(-?[^-])*-----END [A-Z0-9 ]*PRIVATE KEY-----#$marker#g
+      s#(=[\"']?)[A-Za-z0-9+/]*($encoded)[A-Za-z0-9+/]{80,}=*#\1$marker#g" | tr '\001\002' '\n\000' >"$2"
+  if has_key "$2"; then echo "$marker" >"$2"; fi
+}
+
+# The files that key options name, whatever they contain. An option can also be a file with the option's name.
+key_option='(key_?file|key_?store[._](location|path)|keytab|secret_key)'
+{
+  cat "$work"/mesosc/processes/* "$work"/mesosc/environments/*
+  while IFS= read -r path; do
+    if [ -f "$path" ]; then echo " $path" && cat "$path"; fi
+  done <"$work/paths"
+} 2>/dev/null | tr '\000\t\r\n' '    ' |
+  grep -aoiE "${key_option}[\"'=: ]+(file:(//)?)?/[^\"' ;,]+" | sed 's|^[^/]*//*|/|' |
+  while IFS= read -r path; do readlink -f "$path"; done >"$work/keys"
+is_key_file() {
+  case $1 in *.key | *.keytab | *.jks | *.p12 | *.pfx) return 0 ;; esac
+  grep -qxF -e "$(readlink -f "$1")" "$work/keys" || is_binary "$1"
+}
+
+for file in "$work"/mesosc/processes/* "$work"/mesosc/environments/* "$work"/mesosc/daemons/*/state; do
+  if [ -f "$file" ] && has_key "$file"; then
+    copy_without_keys "$file" "$work/copy" && mv "$work/copy" "$file" || exit 1
+  fi
 done
-tar -cf - -C "$work" mesosc -C / "$@"
+
+# The arguments of tar: each file from the node, or its copy without keys.
+set -- -C "$work" mesosc
+while IFS= read -r path; do
+  copy=$work/copies/$path
+  if [ -h "$path" ]; then
+    set -- "$@" -C / "$path"
+  elif [ ! -r "$path" ]; then
+    echo "collect.sh: cannot read /$path; run the script as root" >&2
+    incomplete=yes
+  elif is_key_file "$path"; then
+    mkdir -p "${copy%/*}" && echo "$marker" >"$copy" || exit 1
+    set -- "$@" -C "$work/copies" "$path"
+  elif has_key "$path"; then
+    mkdir -p "${copy%/*}" && copy_without_keys "$path" "$copy" && chmod "$(stat -c %a "$path")" "$copy" || exit 1
+    set -- "$@" -C "$work/copies" "$path"
+  else
+    set -- "$@" -C / "$path"
+  fi
+done <"$work/paths"
+tar -cf - "$@" && [ -z "${incomplete-}" ]

@@ -1,5 +1,6 @@
 // Does the collector's script bring back what import needs from a node with a running agent?
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../kit/folder.ts";
 import { needs, needsProgram, run } from "../kit/real.ts";
@@ -142,3 +143,77 @@ test.skipIf(!canAskDocker || !needsProgram("java") || !needs("Debian's package z
     expect(told, results + messages).toEqual(ensembles.map(() => ["3000", "2097152", "77MB"]));
   },
 );
+
+describe.skipIf(!canBeAlone || !needsProgram("openssl"))("private keys", () => {
+  const keyOptions = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=m1", "-keyout", "-"];
+  const newKeyAndCertificate = (): string => run("openssl", keyOptions).stdout;
+
+  /** Runs the script on a host whose /etc is the folder `etc`. Returns the content of the archive. */
+  function collectFrom(folder: string, etc: string, shell: string, before = ":"): string {
+    const text = `cd "$0" && mkdir -p nodes && ip link set lo up && ${before} && cp -a /etc/alternatives /etc/passwd ${etc} &&
+      rm -f ${etc}/alternatives/zookeeper* && mount --bind ${etc} /etc && exec ${shell} collect.sh >nodes/m1.tar`;
+    expect(run("unshare", [...alone, text, folder])).toEqual({ status: 0, stdout: "", stderr: "" });
+    return readFileSync(join(folder, "nodes/m1.tar"), "latin1");
+  }
+
+  test.each(["sh", "bash --posix"])("stay on the host in every form, with %s", async (shell) => {
+    const pem = newKeyAndCertificate();
+    const key = pem.slice(0, pem.indexOf("-----BEGIN CERTIFICATE"));
+    const base64 = btoa(pem.slice(key.length) + key);
+    const folder = temporaryFolder({
+      "collect.sh": await script(),
+      "etc/mesos/tls/notes.txt": key,
+      "etc/mesos/both.pem": pem,
+      "etc/mesos/truncated": key.slice(0, 900),
+      "etc/mesos/wrapped": base64.replace(/.{76}/g, "$&\n"),
+      "etc/mesos/signing": "RAW-SECRET",
+      "etc/mesos-slave/jwt_secret_key": "/etc/mesos/signing\n",
+      "etc/marathon/store": "\u0005\u0002\u0000RAW-SECRET",
+      "etc/mesos-dns/iam.json": JSON.stringify({ uid: "kept-uid", private_key: key }),
+      "etc/m3s/m3s.env": `SSL_KEY_BASE64="${base64}"\nDOMAIN=kept-domain\n`,
+      "key.pem": key,
+      "agent.js": "console.log(); setTimeout(() => {}, 60_000);",
+    });
+    const agent = `read -r < <(MESOS_KEY=$(cat key.pem) exec -a mesos-agent "${process.execPath}" agent.js --work_dir=/kept)`;
+    const archive = collectFrom(folder, "etc", shell, agent);
+    for (const secret of [key.split("\n")[2] ?? "", "RAW-SECRET"]) expect(archive).not.toContain(secret);
+    expect(archive.replaceAll("\n", "")).not.toContain(base64.slice(-200, -140));
+    for (const kept of ["kept-uid", "kept-domain", "--work_dir=/kept", "MESOS_KEY=", "/etc/mesos/signing"])
+      expect(archive).toContain(kept);
+  });
+
+  test("are unknown to status, and paths in an imported cluster file", async () => {
+    const pem = newKeyAndCertificate();
+    const start = pem.indexOf("-----BEGIN CERTIFICATE");
+    const cluster = `cluster c { os = debian12 }
+node m1 at 127.0.0.1
+ensemble main on m1 { ssl.keyStore.location = secret("file:both.pem") }
+masters on m1 {
+  environment {
+    LIBPROCESS_SSL_ENABLED   = true
+    LIBPROCESS_SSL_KEY_FILE  = secret("file:key.pem")
+    LIBPROCESS_SSL_CERT_FILE = file("cert.pem")
+  }
+}
+`;
+    const files = { "both.pem": pem, "key.pem": pem.slice(0, start), "cert.pem": pem.slice(start) };
+    const folder = temporaryFolder({ "collect.sh": await script(), "cluster.mesos": cluster, ...files });
+    expect(await mesosc(["compile", "cluster.mesos", "-o", "out"], { folder })).toMatchObject({ exitCode: 0 });
+    const archive = collectFrom(folder, "out/m1/etc", "sh");
+    expect(archive).not.toContain(pem.split("\n")[2]);
+    // Without the list of programs that it looked for, the archive doesn't show that nothing is running.
+    run("tar", ["--delete", "-f", join(folder, "nodes/m1.tar"), "mesosc/programs"]);
+
+    const status = await mesosc(["status", "cluster.mesos", "--from", "nodes", "--format", "json"], { folder });
+    const { services } = JSON.parse(status.results) as { services: { notKnown: string[] }[] };
+    expect(status.results).not.toContain("service-differs");
+    expect(services.flatMap(({ notKnown }) => notKnown)).toEqual(
+      expect.arrayContaining(["ssl.keyStore.location", expect.stringContaining("LIBPROCESS_SSL_KEY_FILE")]),
+    );
+
+    const { results, messages } = await mesosc(["import", "nodes"], { folder });
+    expect(results).toMatch(/LIBPROCESS_SSL_KEY_FILE += "\/etc\/mesos\//);
+    expect(results).not.toContain("OMITTED");
+    expect(messages).toContain("the collector left this key on the host");
+  });
+});

@@ -5,6 +5,7 @@ import type { Candidate } from "./match-layout.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { addOption } from "./add-option.ts";
 import { fillNames } from "./layouts.ts";
+import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./omitted-keys.ts";
 import { addUnknown, noteSecret, placeOfOwn, type ProgramDraft, type Variable } from "./program-draft.ts";
 import { unknownText } from "./shell-words.ts";
 
@@ -63,8 +64,11 @@ function isInCommand({ found: { words, before } }: ProgramDraft, value: string):
 
 function addToEnvironment(program: ProgramDraft, { name, value, file }: Variable): void {
   const key = `environment ${name}`;
+  if (hasOmittedKey(value)) return addOmittedValue(program, name, file);
   const isInFile = value === variableFile(name, program.found);
-  const content = isInFile ? program.files.read(value)?.replace(/\n$/, "") : undefined;
+  const text = isInFile ? program.files.read(value)?.replace(/\n$/, "") : undefined;
+  if (hasOmittedKey(text)) addOmittedFile(program, name, value);
+  const content = hasOmittedKey(text) ? undefined : text;
   program.environment.set(name, content ?? value);
   noteSecret(program, key, file);
   if (content !== undefined || secretWord.test(name)) program.secrets.add(key);

@@ -67,8 +67,9 @@ export interface Unused {
   /**
    * `unknown`: only the running program says whether it has this. The value depends on a command, such as `LIBPROCESS_IP=$(hostname -i)`,
    * or not every start script passes it on. `outdated`: the program read the file before it was changed.
+   * `omitted`: the collector left the private key of this setting on the host.
    */
-  readonly because?: "unknown" | "outdated" | undefined;
+  readonly because?: "unknown" | "outdated" | "omitted" | undefined;
 }
 
 export interface GivenOption {

@@ -1,4 +1,5 @@
 // The record of a cluster that import has read: the configuration of the programs on its machines.
+import { withUnknownKeys } from "../arguments/omitted-keys.ts";
 import type { ProgramArguments } from "../arguments/program-arguments.ts";
 import { programRecord } from "../arguments/program-record.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
@@ -57,7 +58,7 @@ function runningRecord(
   // ZooKeeper ignores the list if it has only one server.
   const writtenServers = serversIn(written?.options ?? {});
   if (writtenServers.length === 1 && serversIn(told).length < 2) options.push(...writtenServers);
-  return { ...record, role: written?.role, options: Object.fromEntries(options) };
+  return withUnknownKeys({ ...record, role: written?.role, options: Object.fromEntries(options) }, program, written);
 }
 
 /** Hosts' files are read without Windows line endings and invisible characters, so a value that lacks only those is in sync. */

@@ -9,6 +9,7 @@ import { otherFiles, type FileDigests } from "../../compiler/record/record.ts";
 import { asTyped } from "../../compiler/text/decode.ts";
 import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
 import type { NodeFiles } from "../arguments/node-files.ts";
+import { hasOmittedKey } from "../arguments/omitted-keys.ts";
 
 /**
  * The `files` of each service's record: the digest of the generated files if the host has those. A service is left out, and its
@@ -36,13 +37,15 @@ export function collectedDigests(
 function compareFile({ kind, path, content }: TreeFile, collected: NodeFiles): "same" | "different" | "missing" {
   const slash = path.lastIndexOf("/");
   if (!collected.list(path.slice(0, slash)).includes(path.slice(slash + 1))) {
-    // The collector leaves private keys on the host, and little outside of /etc is collected.
+    // Earlier collectors left out private keys without a marker, and little outside of /etc is collected.
     return content instanceof Secret || !path.startsWith("/etc/") ? "same" : "missing";
   }
   // The target of a link may not have been collected.
   if (kind === "link") return "same";
   const text = collected.read(path);
   if (text === undefined) return "different";
+  // The digest doesn't cover secrets: the comparison of the settings reports the key as unknown.
+  if (hasOmittedKey(text)) return "same";
   // The plan reports a missing secret separately.
   return ifKnown(() => isSameText(mapText(content, asTyped), text)) === false ? "different" : "same";
 }

@@ -75,7 +75,8 @@ function inspectService(service: LiveService, files: FilesOfMachines, hostName: 
   const running = recordIn(files.running);
   if (running === undefined) return { service, told, record: written, notKnown: ["release"], changes: [] };
   const starting = recordIn(files.starting);
-  const secrets = unknownSettings(written, target).map(({ name }) => name);
+  const unknown = [written, running].flatMap((record) => unknownSettings(record, target));
+  const secrets = [...new Set(unknown.map(({ name }) => name))];
   return {
     service,
     told,

@@ -1,0 +1,48 @@
+// Private keys that the collector (targets/texts/collect.sh) left on the host. Their values are unknown.
+import { isSameValue } from "../../compiler/record/compare.ts";
+import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
+import { isSecret } from "../../compiler/record/value.ts";
+import { Secret } from "../../support/secret.ts";
+import type { ProgramArguments } from "./program-arguments.ts";
+import type { ProgramDraft } from "./program-draft.ts";
+
+/** Whether the collector has replaced a key in the text, or the whole file. */
+export function hasOmittedKey(text: string | undefined): boolean {
+  return text?.includes("MESOSC_OMITTED_PRIVATE_KEY") === true;
+}
+
+/** For a setting whose own value has a key. `file` is where it is set. */
+export function addOmittedValue({ names, unused }: ProgramDraft, name: string, file: string): void {
+  names.add(name);
+  const reason = `${name} contains a private key, which the collector left on the host; set it with \`secret("file:…")\``;
+  unused.push({ names: [name], file, reason, because: "omitted" });
+}
+
+/** For a setting that names a key file which mesosc has deployed. */
+export function addOmittedFile({ unused }: ProgramDraft, name: string, path: string): void {
+  const reason = `the collector left this key on the host, so ${name} only has its path; set it to \`secret("file:…")\` before the next rollout, which removes files that mesosc doesn't generate anymore`;
+  unused.push({ names: [name], file: path, reason, because: "omitted" });
+}
+
+/** The record with an unknown value for each omitted key, except where `written`, from the cluster file, only has a path. */
+export function withUnknownKeys(
+  record: ServiceRecord,
+  { unused, target }: ProgramArguments,
+  written: ServiceRecord | undefined,
+): ServiceRecord {
+  const omitted = unused.filter(({ because }) => because === "omitted").flatMap(({ names }) => names);
+  if (omitted.length === 0) return record;
+  const options = { ...record.options };
+  const environment = { ...record.environment };
+  for (const name of omitted) {
+    const section = target.options.has(name) ? "options" : "environment";
+    const values = section === "options" ? options : environment;
+    if (!isComparedByPath(values[name], written?.[section][name])) values[name] = Secret.missing("key on the host");
+  }
+  return { ...record, options, environment };
+}
+
+function isComparedByPath(path: RecordValue | undefined, written: RecordValue | undefined): boolean {
+  if (path === undefined) return false;
+  return written === undefined || !isSecret(written) || isSameValue(path, written) === true;
+}
