@@ -49,3 +49,17 @@ test.each([
   const text = `${versions}\nframework ${framework} on m[1..2] { ${settings} }`;
   expect(messages("framework-insecure", text, given)).toHaveLength(count);
 });
+
+test.each([
+  ["mesos-compose", 'AUTH_PASSWORD = "x"', "AUTH_USERNAME = me"],
+  ["m3s", "AUTH_USERNAME = me", 'AUTH_PASSWORD = "x"'],
+  ["m3s", 'SSL_CRT_BASE64 = "eA=="', 'SSL_KEY_BASE64 = "eA=="'],
+  ["mesos-compose", 'MESOS_PASSWORD = "x"', "MESOS_USERNAME = me"],
+  ["mesos-dns", 'caCertFile = "/etc/ca.pem"', "mesosHTTPSOn = true"],
+  ["chronos", 'mesos_authentication_secret_file = "/etc/secret"', "mesos_authentication_principal = me"],
+])("%s: %s requires %s", (name, first, second) => {
+  const check = (settings: string): string[] =>
+    messages("framework-insecure", `framework ${name} on m1 { ${settings} }`);
+  expect(check(first)).toHaveLength(1);
+  expect(check(`${first}  ${second}`)).toEqual([]);
+});

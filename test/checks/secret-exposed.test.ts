@@ -1,4 +1,4 @@
-// Secrets that are visible in the process list.
+// Secrets that are visible in the process list, in a log, or on a page.
 import { expect, test } from "vitest";
 import { messages } from "../kit/findings.ts";
 
@@ -11,7 +11,7 @@ masters on m[1..3] ${masters}
 ${rest}
 `,
     { environment },
-  );
+  ).filter((message) => message.includes("command line"));
 
 test.each([
   ["marathon = 1.3.6", "", 1],
@@ -45,4 +45,34 @@ test("the password in a ZooKeeper URL, until Mesos can read it from a file", () 
   expect(exposed("mesos = 0.19.1", '{ zk = secret("env:ZK") }', "")).toHaveLength(1);
   expect(exposed("mesos = 0.19.1", '{ packaging = tarball  zk = secret("env:ZK") }', "")).toEqual([]);
   expect(exposed("mesos = 0.20.0", '{ zk = secret("env:ZK") }', "")).toEqual([]);
+});
+
+const password = 'http_credentials = secret("env:WEB")';
+const dns = 'mesosAuthentication = basic  mesosCredentials = { principal: dns, secret: secret("env:WEB") }';
+const registry = 'containerizers = [docker]  docker_config = secret("env:DOCKER")';
+const leaks = (program: string): string[] =>
+  messages("secret-exposed", program, { environment: { ...environment, DOCKER: '{"auths": {}}' } }).filter((message) =>
+    /\blog\b|\/v1\/config/.test(message),
+  );
+
+test.each([
+  [`framework marathon on m[1..2] { version = 1.9.109  ${password} }`, "writes `http_credentials` to its log"],
+  ['framework marathon on m[1..2] { version = 1.9.109  zk = secret("env:ZK") }', "writes `zk` to its log"],
+  [`framework chronos on m[1..2] { ${password} }`, "writes `http_credentials` to the system log"],
+  ['framework chronos on m[1..2] { environment { TOKEN = secret("env:WEB") } }', "writes `TOKEN` to the system log"],
+  [`framework mesos-dns on m1 { ${dns} }`, "serves `mesosCredentials` at /v1/config"],
+  ['masters on m[1..3] { zk = secret("env:ZK") }\nframework mesos-dns on m1', "serves `zk` at /v1/config"],
+  [`agents on a1 { ${registry} }`, "writes `docker_config` to its log"],
+])("a program discloses a secret: %s", (program, text) => {
+  expect(leaks(program)).toEqual([expect.stringContaining(text)]);
+});
+
+test.each([
+  `framework marathon on m[1..2] { version = 1.10.5  ${password} }`,
+  'framework marathon on m[1..2] { version = 1.9.109  mesos_authentication_secret_file = secret("env:WEB") }',
+  `framework chronos on m[1..2] { packaging = tarball  ${password} }`,
+  `framework mesos-dns on m1 { httpOn = false  ${dns} }`,
+  `agents on a1 { logging_level = WARNING  ${registry} }`,
+])("the remedy removes the warning: %s", (program) => {
+  expect(leaks(program)).toEqual([]);
 });

@@ -38,3 +38,14 @@ test.each([
 ])("masters { %s }, %s", (masters, rest) => {
   expect(found(masters, rest)).toEqual([]);
 });
+
+test.each([
+  ["mesos-compose", "mc"],
+  ["m3s", "m3s"],
+])("the default role of %s", (name, role) => {
+  const framework = `framework ${name} on m1 { MESOS_MASTER = "m1:5050" }`;
+  expect(found("roles = [web]", framework)).toEqual([
+    `FRAMEWORK_ROLE of framework ${name} is ${role} by default, but roles of masters is web`,
+  ]);
+  expect(found(`roles = [web, ${role}]`, framework)).toEqual([]);
+});

@@ -102,10 +102,10 @@ test("masters since 1.9 refuse another principal", () => {
 });
 
 test.each([
-  ["marathon = 1.10.26", "mesos_user = joe", "set `user` in apps as well"],
+  ["marathon = 1.8.222", "mesos_user = joe", "set `user` in apps as well"],
   ["marathon = 1.10.26", "env_vars_prefix = APP_", "update apps that read variables"],
   ["marathon = 1.10.26", "metrics_name_prefix = apps", "update dashboards and alerts"],
-  ["marathon = 1.10.26", "mesos_role = web", "give existing apps the new role"],
+  ["marathon = 1.10.26", "mesos_role = web", "give all apps the new `role`"],
   [chronos, "chronos.user = joe", "update `runAsUser` of existing jobs"],
 ])("a plan for %s with a new %s tells who else needs it", (release, settings, text) => {
   const { outside } = planBetween(whole(framework("", release)), whole(framework(settings, release)));

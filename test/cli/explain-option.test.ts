@@ -81,7 +81,7 @@ test.each([
   [["mesos-mastr", "quorum"], "unknown program mesos-mastr\n  did you mean `mesos-master`?"],
   [
     ["no daemon prints this"],
-    'unknown message "no daemon prints this"\n  mesosc knows messages of Chronos, Marathon, Mesos agent, Mesos master and ZooKeeper',
+    'unknown message "no daemon prints this"\n  mesosc knows messages of Chronos, M3s, Marathon, Mesos agent, mesos-compose, Mesos-DNS, Mesos master, ZooKeeper',
   ],
   [["marathn"], "unknown code, program or option marathn\n  did you mean `marathon`?"],
   [["marathon", "--version", "1.5.99"], "Marathon has no release 1.5.99\n  closest releases: 1.5.15, 1.5.14, 1.5.13"],

@@ -144,6 +144,23 @@ export interface Outside extends Conditional {
   readonly sources?: Sources;
 }
 
+/** A change of the option that conflicts with state stored under the previous value. The conditions apply after the change. */
+export interface Invalidation extends Conditional {
+  /** `removal`: the list loses an item. `decrease`: the limit is new or lower. By default, any change. */
+  readonly change?: "removal" | "decrease";
+  /** The items whose removal matters; by default all. */
+  readonly items?: NonEmpty<Text>;
+  /** Nothing depends on the option while it has no value. */
+  readonly ifWasSet?: true;
+  /** Completes "restart, after which …". */
+  readonly effect: Text;
+  /** The reason for the effect. */
+  readonly why: Text;
+  /** What the operator has to do. `{removed}` stands for the removed items. */
+  readonly action: Text;
+  readonly sources?: Sources;
+}
+
 /** When a setting does not do what it says. */
 export interface Caution extends Conditional {
   readonly sources?: Sources;
@@ -312,6 +329,7 @@ export interface OptionFacts extends Era, TypeFacts {
   readonly insecure?: NonEmpty<SecurityGap>;
   /** Who else needs to know of the value, such as clients. */
   readonly outside?: NonEmpty<Outside>;
+  readonly invalidates?: NonEmpty<Invalidation>;
   /** The program deletes everything in this directory when it starts. */
   readonly emptied?: Era;
   /** `use` is the replacement. */

@@ -82,7 +82,8 @@ function* between(role: Role, key: string, comparison: Comparison, otherRole: Ro
     if (second === undefined || found === undefined) continue;
     const [text, other] = [readable(member, key) ?? found.text, readable(second, option) ?? found.other];
     const otherSetting = writtenSetting(second, option);
-    yield { ...found, text, other, role, key, comparison, otherRole, setting, otherSetting };
+    const isDefault = settingOf(member, key) === undefined;
+    yield { ...found, text, other, role, key, comparison, otherRole, setting, otherSetting, isDefault };
   }
 }
 

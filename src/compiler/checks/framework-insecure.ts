@@ -16,6 +16,8 @@ A keystore without a password silently disables HTTPS, although Mesos still show
 
 From 1.3 on, Marathon needs \`mesos_authentication\` in addition to the principal. Without it, Marathon registers anonymously. Marathon 1.1 and Chronos since 2.4 need a secret file in addition to the principal, and Chronos 2.5.0 to 3.0.1 do not send the secret in that file correctly.
 
+mesos-compose and M3s only protect their API if both \`AUTH_USERNAME\` and \`AUTH_PASSWORD\` are set, and only use HTTPS if they have both a certificate and a key.
+
 Marathon up to 1.1.7 reads the credentials in its ZooKeeper URL but does not use them.`,
   bad: `
 framework marathon on m[1..2] { ssl_keystore_path = "/etc/marathon/keystore.jks" }

@@ -1,11 +1,15 @@
-// secret-exposed: a secret on the command line of a program, or on a page that anybody can open.
+// secret-exposed: a secret on the command line of a program, in its log, or on a page that anybody can open.
 import { isUnknown } from "../catalog/value.ts";
-import type { Role, Setting } from "../model/cluster.ts";
+import type { Member, Role, Setting } from "../model/cluster.ts";
 import { formatCondition } from "../catalog/condition.ts";
 import { optionOf } from "../model/effective-text.ts";
 import { programTitle } from "../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "./check.ts";
-import { meets } from "../model/conditions.ts";
+import { applies, meets } from "../model/conditions.ts";
+import { isPassedInFile, passedText } from "../model/secret-settings.ts";
+import type { SecretLeak } from "../targets/target.ts";
+import type { Span } from "../text/source.ts";
+import { Secret } from "../../support/secret.ts";
 import { settingSpan, writtenKey } from "../model/spans.ts";
 import { distinctSettings, passedSettings } from "../model/transport.ts";
 
@@ -17,11 +21,16 @@ export default declareRoleCheck({
 
 Masters and agents show their options at /flags. What they have read from a file is there too, such as the passwords for registries in \`docker_config\`. Since Mesos 1.0, \`authenticate_http_readonly\` makes visitors log in.
 
+Some programs disclose secrets themselves. Marathon 0.11 to 1.9 logs all its options at each start, and so do Mesos masters and agents. The start script in Chronos' package traces options and environment variables to the system log. Mesos-DNS serves its whole configuration at /v1/config. Rotate a secret that has already reached a log that others can read.
+
 If an option also accepts a file path, the secret stays in the file: write it as \`secret("env:…")\`. Otherwise, do not let anyone else use the node, and document that in an allow comment.`,
   bad: `
 cluster c { versions { chronos = 3.0.2 } }
-framework chronos on m[1..2] { http_credentials = secret("env:OPERATOR") }
-                                                  ^^^^^^^^^^^^^^^^^^^^^^ visible in the process list`,
+framework chronos on m[1..2] {
+  packaging        = tarball
+  http_credentials = secret("env:OPERATOR")
+                     ^^^^^^^^^^^^^^^^^^^^^^ visible in the process list
+}`,
   good: 'framework marathon on m[1..2] { http_credentials = secret("env:OPERATOR") }',
   context: { environment: { OPERATOR: "operator:s3cr3t" } },
   *checkRole(role) {
@@ -34,6 +43,7 @@ framework chronos on m[1..2] { http_credentials = secret("env:OPERATOR") }
       };
     }
     yield* shownSecrets(role);
+    for (const leak of role.target.leaks) yield* leakedSecrets(role, leak);
   },
 });
 
@@ -54,6 +64,41 @@ function* shownSecrets(role: Role): Generator<Finding> {
       help: canAuthenticate ? `add \`${formatCondition(shows.unless)}\`` : undefined,
     };
   }
+}
+
+function* leakedSecrets(role: Role, leak: SecretLeak): Generator<Finding> {
+  if (leak.firstInstanceOnly === true && role.instance !== undefined) return;
+  const finding = (member: Member, name: string, span: Span): Finding => ({
+    span,
+    message: `${programTitle(member)} ${leak.how.replace("{secret}", `\`${name}\``)}`,
+    label: leak.label,
+    help: leak.help,
+  });
+  const secrets = new Set(
+    distinctSettings(role).flatMap(({ setting, member }) => (isLeaked(setting, member, leak) ? [setting] : [])),
+  );
+  const exposesVariables = leak.exposes.includes("variables");
+  if (secrets.size === 0 && !exposesVariables) return;
+  for (const member of role.members.filter((each) => applies(leak, each))) {
+    for (const setting of member.settings.values()) {
+      if (secrets.has(setting) && isLeaked(setting, member, leak))
+        yield finding(member, writtenKey(setting), settingSpan(setting, role));
+    }
+    for (const { name, text, keySpan } of exposesVariables ? member.environment : []) {
+      if (text instanceof Secret) yield finding(member, name, keySpan);
+    }
+  }
+}
+
+function isLeaked(setting: Setting, member: Member, { exposes }: SecretLeak): boolean {
+  const { value } = setting;
+  // The program only gets the path of a file with the content.
+  if (value.kind === "content" || mayBePublic(setting)) return false;
+  const isSecret = value.kind === "zk" ? value.credentials !== undefined : passedText(setting) instanceof Secret;
+  if (!isSecret) return false;
+  if (!isPassedInFile(member, setting)) return exposes.includes("options");
+  // Mesos doesn't print a ZooKeeper URL that it has read from a file.
+  return exposes.includes("loaded-files") && value.kind !== "zk";
 }
 
 /** Of a ZooKeeper URL, only the login is secret. If the whole URL is missing, nobody knows whether the program gets that part. */

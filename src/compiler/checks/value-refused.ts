@@ -24,9 +24,10 @@ framework marathon on m[1..2] { mesos_role = batch }
       const { role, key, setting, otherRole, otherSetting, comparison, text, other, unlisted } = found;
       const { option, otherwise = "" } = comparison;
       const name = setting === undefined ? key : writtenKey(setting);
+      const values = formatList(unlisted.length === 0 ? [text] : unlisted);
       yield {
         span: settingSpan(setting, role),
-        message: `${name} of ${roleTitle(role)} contains ${formatList(unlisted.length === 0 ? [text] : unlisted)}, but ${option} of ${roleTitle(otherRole)} is ${other}`,
+        message: `${name} of ${roleTitle(role)} ${found.isDefault ? `is ${values} by default` : `contains ${values}`}, but ${option} of ${roleTitle(otherRole)} is ${other}`,
         label: `not in \`${option}\` of ${roleTitle(otherRole)}`,
         help: `otherwise ${otherwise}`,
         related: otherSetting && [{ span: settingSpan(otherSetting, otherRole), message: option }],

@@ -18,6 +18,24 @@ export interface Contracts {
   readonly registration?: Registration;
   /** The option with which it connects to masters over TLS, if it doesn't use their library. */
   readonly tls?: OptionName;
+  /** With `tls`: the ciphers that it offers. All entries that apply are combined. */
+  readonly ciphers?: NonEmpty<OfferedCiphers>;
+  /** For masters: the variables of their library that choose the ciphers. */
+  readonly cipherVariables?: CipherVariables;
+}
+
+export interface OfferedCiphers extends Era {
+  /** By their names in OpenSSL. The first one is recommended. */
+  readonly names: NonEmpty<Line>;
+  /** They are only offered if this environment variable contains this text. */
+  readonly variable?: { readonly name: Line; readonly has: Line };
+}
+
+export interface CipherVariables {
+  /** The names of the variable with the OpenSSL cipher list, newest first. */
+  readonly list: NonEmpty<Line>;
+  /** This variable enables a protocol version to which the list doesn't apply. */
+  readonly unless: Line;
 }
 
 /** Settings with which members of a role only work with others that have an ability. */

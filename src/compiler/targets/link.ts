@@ -81,6 +81,7 @@ const usual = {
   images: [],
   derived: {},
   ports: [],
+  leaks: [],
   rollout: { restart: "leader-last", until: "it serves again", added: "last", removed: "last" },
   status: { asks: [] },
   stateDirectories: [],

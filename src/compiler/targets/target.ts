@@ -82,6 +82,19 @@ export interface IdentityOption extends Era {
   readonly extensibleWith?: OptionCondition;
 }
 
+/** A place where the program itself discloses secrets, such as its log. */
+export interface SecretLeak extends Conditional {
+  /** `options`: values that it gets directly. `loaded-files`: values that it reads from `file://` URLs. */
+  readonly exposes: NonEmpty<"options" | "loaded-files" | "variables">;
+  /** Further instances on a node start in a different way, and aren't affected. */
+  readonly firstInstanceOnly?: true;
+  /** Follows the name of the program: `writes {secret} to its log`. */
+  readonly how: Line;
+  readonly label: Line;
+  readonly help: Line;
+  readonly sources?: Sources;
+}
+
 /** How some releases of a program behave, for the checks. */
 export interface Traits {
   /** Does not start if `resources` has another number of GPUs than are named. */
@@ -141,6 +154,7 @@ export interface ProgramManifest {
   /** @keysReferTo option */
   readonly derived?: Readonly<Record<string, Derivation>>;
   readonly ports?: readonly PortFacts[];
+  readonly leaks?: readonly SecretLeak[];
   readonly contracts?: Contracts;
   readonly cgroups?: readonly CgroupsLimit[];
   readonly rollout?: RolloutFacts;

@@ -1,4 +1,5 @@
 // The table at the top of a plan: what changes for which services, and what that does to them.
+import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/join-names.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import { groupBy, type Group } from "../../support/group-by.ts";
@@ -66,11 +67,13 @@ function linesOf(change: PlannedChange): readonly string[] {
 
 function effectOf(change: PlannedChange): string {
   const { meanwhile, drained } = change.target.rollout;
+  const effects = [...new Set(change.invalidated?.map(({ effect }) => effect))];
   switch (change.kind) {
     case "added":
       return "start";
     case "changed":
       if (change.losesRegistration === true) return "restart, after which the masters refuse it";
+      if (effects.length > 0) return `restart, after which ${formatList(effects)}`;
       return meanwhile === undefined ? "restart" : `restart, ${meanwhile}`;
     case "refused":
       return "drain, then restart as new";

@@ -1,6 +1,7 @@
 // How running services take their changes. The checks that compare two compiles have found out most of that.
 import { refusesRestart } from "../../compiler/checks/identity-changed.ts";
 import { losesRegistration } from "../../compiler/checks/principal-changed.ts";
+import { invalidatedState } from "../../compiler/checks/state-invalidated.ts";
 import { losesState } from "../../compiler/checks/state-moved.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { membersOf, type Cluster, type Member } from "../../compiler/model/cluster.ts";
@@ -25,6 +26,7 @@ export function classifyChanges(
       ...change,
       kind: kindOf(change, changes, diagnostics),
       losesRegistration: losesRegistration(diagnostics, node, service.role),
+      invalidated: invalidatedState(diagnostics, node, service.role),
       madeFrom: sourceSettings(memberOf(change, cluster)),
     };
   });

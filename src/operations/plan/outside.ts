@@ -25,6 +25,7 @@ export function changesOutside(changes: readonly PlannedChange[], cluster: Check
     const texts = [
       ...ofProgram(change, member, eventsOf(change, groups)),
       ...change.changes.flatMap((each) => ofOption(each, change.target, member)),
+      ...(change.invalidated ?? []).map(({ action }) => action),
       ...changedDefaults(change),
       ...missingProduct(change),
     ];

@@ -1,5 +1,6 @@
 // What changes for one service on one node, and how the running service takes it.
 import type { Release } from "../../compiler/catalog/release.ts";
+import type { InvalidatedState } from "../../compiler/checks/state-invalidated.ts";
 import { membersOn, type Cluster, type Member } from "../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../compiler/record/compare.ts";
 import { serviceName } from "./groups.ts";
@@ -13,6 +14,8 @@ export interface PlannedChange extends Omit<ServiceChange, "kind"> {
   readonly kind: ServiceChange["kind"] | "refused" | "stateless";
   /** Whether it is a framework that the masters don't take back. */
   readonly losesRegistration?: boolean;
+  /** The stored state that the change invalidates. */
+  readonly invalidated?: readonly InvalidatedState[];
   /** By option: the setting in the cluster file that mesosc makes it from, such as `users`. */
   readonly madeFrom?: ReadonlyMap<string, string>;
 }

@@ -3,7 +3,6 @@ import { describeOption } from "../../../compiler/catalog/describe-option.ts";
 import { Option } from "commander";
 import { codes } from "../../../compiler/codes.generated.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { errnoOf } from "../../../compiler/emit/system.ts";
 import { analyseFile } from "../analyse-files.ts";
 import { onlyClusterFile } from "../input-files.ts";
@@ -131,7 +130,7 @@ async function answerForName(name: string, question: Question): Promise<Answer> 
   if (message !== undefined) return message;
   if (/\s/.test(name)) {
     const titles = [...programs.values()].filter(({ messages }) => messages.length > 0).map(({ title }) => title);
-    const help = `mesosc knows messages of ${formatList(titles)}`;
+    const help = `mesosc knows messages of ${titles.join(", ")}`;
     throw new UsageError(`unknown message "${visible(name)}"`, help);
   }
   // As in a cluster file or a plan: `ensemble.tickTime`, `chronos.user`.
