@@ -280,6 +280,19 @@ test("a path in the cluster file is compared with the path on the machine, not w
   expect((await machines.run("plan", "c.mesos", "--from", "nodes")).results).toContain("whitelist");
 });
 
+test("an ordinary value in a private file is hidden, but is not called a secret", async () => {
+  const text = `${cluster}framework marathon on m1 { http_credentials = "ops:moon-42"  framework_name = old }\n`;
+  const { folder, run } = await deployed(text);
+  writeFileSync(
+    join(folder, "c.mesos"),
+    text.replace("= old", "= new").replace('http_credentials = "ops:moon-42"', ""),
+  );
+  expect(details(await run("status", "c.mesos", "--from", "nodes")).toSorted()).toEqual([
+    "m1 marathon framework_name a hidden value, not new c.mesos:7",
+    "m1 marathon http_credentials a secret, which isn't in the cluster file c.mesos:7",
+  ]);
+});
+
 test("a service from a target of one's own is read like any other", async () => {
   const targets = ["--targets", join(import.meta.dirname, "../../fixtures/targets/singularity")];
   const text = `${cluster}framework singularity on m[1..2] { port = 7100 }\n`;

@@ -77,7 +77,20 @@ test("JSON is shown unless it may contain a secret", async () => {
     file: cluster(),
   });
   expect(results).toContain('domain {"fault_domain":{"region":{"name":"eu"},"zone":{"name":"a"}}}, which isn');
-  expect(results).toContain("executor_environment_variables a secret, which isn't");
+  expect(results).toContain("executor_environment_variables a hidden value, which isn't");
+});
+
+test("JSON with a secret is compared by its fields", async () => {
+  const text = cluster(' docker_config = { auths: { hub: { email: "a@b.c", auth: "moon-42" } } } ');
+  const statusWith = async (auth: string): Promise<string> => {
+    flags["docker_config"] = JSON.stringify({ auths: { hub: { auth, email: "a@b.c" } } });
+    return (await mesosc(["status", "c.mesos", "--node", "a1"], { folder })).results;
+  };
+  const flags: Record<string, string> = {};
+  const folder = temporaryFolder({ "c.mesos": text });
+  await startServices(cluster(), { a1: { "/flags": { flags } } });
+  expect(await statusWith("moon-42")).not.toContain("docker_config");
+  expect(await statusWith("sun-43")).toContain("another docker_config");
 });
 
 test("services that are down, slow, or somebody else", async () => {

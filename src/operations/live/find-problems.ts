@@ -2,15 +2,25 @@
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
 import { groupBy } from "../../support/group-by.ts";
-import type { Cluster, Role } from "../../compiler/model/cluster.ts";
+import type { Cluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../compiler/record/compare.ts";
 import type { RecordValue } from "../../compiler/record/record.ts";
-import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../compiler/record/value.ts";
+import {
+  isAddress,
+  isList,
+  isRecordText,
+  isSecret,
+  isServerList,
+  printRecordValue,
+} from "../../compiler/record/value.ts";
 import leaderMissing from "../../compiler/record/codes/leader-missing.ts";
 import serviceDiffers, { type DifferenceData } from "../../compiler/record/codes/service-differs.ts";
 import serviceDown from "../../compiler/record/codes/service-down.ts";
 import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
 import { isSameSetting, printSettingName } from "../../compiler/record/setting-name.ts";
+import { optionOf } from "../../compiler/model/effective-text.ts";
+import { Secret } from "../../support/secret.ts";
+import { secretWord } from "../arguments/add-variable.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";
 import type { LiveService } from "./service.ts";
 import { mayLeadSilently } from "./silent-leader.ts";
@@ -68,8 +78,31 @@ function isIn(changes: readonly Change[], change: Change): boolean {
 function difference({ node, written, member }: LiveService, change: Change, when: DifferenceData["when"]): Diagnostic {
   const { span = member.span, source } = deciderOf(member, written, change);
   const name = printSettingName(change, member.role.target);
-  const data = { service: written.name, node: node.name, name, ...shownValues(change), source, when };
+  const data = {
+    service: written.name,
+    node: node.name,
+    name,
+    ...shownValues(withHiddenValues(change, member)),
+    source,
+    when,
+  };
   return diagnose(serviceDiffers, span, data);
+}
+
+/** Records also hide the content of files, and all values in a private file. Those are not shown, but they are no secrets. */
+function withHiddenValues(change: Change, member: Member): Change {
+  if (!isOrdinarySetting(change, member)) return change;
+  const [before, after] = [change.before, change.after].map((value) =>
+    value instanceof Secret ? "a hidden value" : value,
+  );
+  return { ...change, before, after };
+}
+
+function isOrdinarySetting({ kind, name, after }: Change, member: Member): boolean {
+  if (kind === "variable") return !isSecret(after) && !secretWord.test(name);
+  const option = kind === "option" ? optionOf(member, name) : undefined;
+  if (option === undefined || option.facts.sensitive === true || option.type === "credentials") return false;
+  return member.settings.get(name)?.secret === undefined;
 }
 
 /** Of resources, servers and arguments of the JVM, only those that differ. Both are the same for secrets. */

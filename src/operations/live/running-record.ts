@@ -13,7 +13,7 @@ import {
   printRecordValue,
   toldValue,
 } from "../../compiler/record/value.ts";
-import { Secret } from "../../support/secret.ts";
+import { isSameText, mapText, Secret } from "../../support/secret.ts";
 import { secretWord } from "../arguments/add-variable.ts";
 import type { Told, ToldOptions } from "./ask-service.ts";
 import type { LiveService } from "./service.ts";
@@ -121,9 +121,11 @@ function readTold(option: Option, text: string, expected: RecordValue | undefine
   if (option.type === "json") {
     const value = parseJson(text);
     if (value === undefined && expected !== undefined) return "not known";
-    return own !== undefined && isSameJson(value, parseJson(own))
-      ? "as written"
-      : shown(value === undefined ? text : JSON.stringify(value));
+    const isSame = isSameText(
+      mapText(expected instanceof Secret ? expected : (own ?? ""), canonicalJson),
+      canonicalJson(text),
+    );
+    return isSame ? "as written" : shown(value === undefined ? text : JSON.stringify(value));
   }
   if (own !== undefined && (isSameList(text, own) || isRounded(option, text, own))) return "as written";
   if (readText(text, option) === undefined) return expected === undefined ? "as written" : shown(text);
@@ -170,9 +172,13 @@ function sortedItems(list: string): readonly string[] {
   return items.map((item) => (/^\d+\.\d+$/.test(item) ? String(Number(item)) : item)).sort();
 }
 
-/** The order of fields doesn't matter. */
-function isSameJson(left: unknown, right: unknown): boolean {
-  const sorted = (_: string, value: unknown): unknown =>
-    isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-  return JSON.stringify(left, sorted) === JSON.stringify(right, sorted);
+/** Mesos sorts the fields, and leaves out empty lists. A string that isn't JSON stays as it is. */
+function canonicalJson(text: string): string {
+  const normalize = (_: string, value: unknown): unknown => {
+    if (!isObject(value)) return value;
+    const fields = Object.entries(value).filter(([, field]) => !Array.isArray(field) || field.length > 0);
+    return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)));
+  };
+  const value = parseJson(text);
+  return value === undefined ? text : JSON.stringify(value, normalize);
 }
