@@ -373,6 +373,27 @@ test("a ZooKeeper leader's /zookeeper/config is not read: it can be from before 
   expect(details(results)).toEqual([expect.stringMatching(/^z\[2\.\.3\] zookeeper server\.4 /)]);
 });
 
+test("ZooKeeper's own spelling of paths, groups and IPv6 addresses is in sync", async () => {
+  const hosts = ["127.0.93.21", "[2001:db8:0:0:0:0:0:2]", "[2001:db8:0:0:0:0:0:3]"];
+  const members = hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888:participant\n`).join("");
+  const answers: Readonly<Record<string, string>> = {
+    srvr: "Zookeeper version: 3.8.0-1\nMode: follower\n",
+    conf: `dataLogDir=/srv/log/version-2\n${members}group.1=1:2:3\nweight.1=1\n`,
+  };
+  const server = createTcp((socket) => socket.once("data", (data) => socket.end(answers[String(data)] ?? "")));
+  await new Promise<void>((resolve) => server.listen(2181, "127.0.93.21", resolve));
+  onTestFinished(() => new Promise<void>((resolve) => server.close(() => resolve())));
+  const file = `cluster c { os = debian12 }
+node z1 at 127.0.93.21
+node z2 at "2001:db8::2"
+node z3 at "2001:db8::3"
+ensemble main on z* { dataLogDir = "/srv//log/"  group.1 = "3:1:2" }
+`;
+  const folder = temporaryFolder({ "c.mesos": file });
+  const { results, messages } = await mesosc(["status", "c.mesos", "--node", "z1"], { folder });
+  expect(results + messages).toContain("all 1 service is as written");
+});
+
 test("machines that left and couldn't be reached", () => {
   const machine = { name: "z2", address: "10.0.0.2", since: "2026-12-20" };
   expect(printUnreached([machine], plain)).toBe(

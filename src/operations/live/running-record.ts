@@ -7,6 +7,7 @@ import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import {
   defaultOf,
+  isAddress,
   isSecret,
   isServerList,
   isUnknownText,
@@ -127,9 +128,11 @@ function readTold(option: Option, text: string, expected: RecordValue | undefine
     );
     return isSame ? "as written" : shown(value === undefined ? text : JSON.stringify(value));
   }
-  if (own !== undefined && (isSameList(text, own) || isRounded(option, text, own))) return "as written";
+  if (own !== undefined && isReformatted(option, text, own)) return "as written";
   if (readText(text, option) === undefined) return expected === undefined ? "as written" : shown(text);
   const value = toldValue(text, option, "argument");
+  if (isAddress(value) && isAddress(expected) && canonicalHost(value.host) === canonicalHost(expected.host))
+    return { value: { ...value, host: expected.host } };
   // Programs hide the login in another way each, or leave it out.
   if (isServerList(value) && isServerList(expected))
     return { value: { servers: value.servers, path: value.path, login: expected.login } };
@@ -151,6 +154,25 @@ function isNameForContent({ type }: Option, told: string, written: string | unde
 /** A default that depends on the machine, or on how the program was built. */
 function hasVaryingDefault({ facts, release }: Option): boolean {
   return eraAt(facts.default ?? [], release)?.words !== undefined;
+}
+
+/** Whether a daemon has only printed the written value in its own way. */
+function isReformatted(option: Option, reported: string, written: string): boolean {
+  if (option.type === "path") return canonicalPath(reported) === canonicalPath(written);
+  // The IDs in a ZooKeeper group are a set.
+  if (/^group\.\d+$/.test(option.name)) return isSameList(reported.replaceAll(":", ","), written.replaceAll(":", ","));
+  return isSameList(reported, written) || isRounded(option, reported, written);
+}
+
+/** Java removes repeated and trailing slashes. */
+function canonicalPath(path: string): string {
+  return path.replaceAll(/\/+/g, "/").replace(/(?<=.)\/$/, "");
+}
+
+/** Java prints all eight groups of an IPv6 address. */
+function canonicalHost(host: string): string {
+  const url = `http://[${host}]`;
+  return URL.canParse(url) ? new URL(url).hostname : host;
 }
 
 /** Mesos prints numbers with 6 digits, and durations with 15: `3700secs` becomes `1.02777777777778hrs`. */
