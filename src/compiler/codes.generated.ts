@@ -69,6 +69,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["invalid-escape", { layer: "syntax", severity: "error", allowable: false, load: () => import("./syntax/codes/invalid-escape.ts") }],
   ["invisible-character", { layer: "link", severity: "warning", load: () => import("./link/codes/invisible-character.ts") }],
   ["ip-missing", { layer: "checks", severity: "warning", load: () => import("./checks/ip-missing.ts") }],
+  ["java-unsupported", { layer: "checks", severity: "warning", load: () => import("./checks/java-unsupported.ts") }],
   ["jvm-refused", { layer: "checks", severity: "error", load: () => import("./checks/jvm-refused.ts") }],
   ["leader-missing", { layer: "record", severity: "error", load: () => import("./record/codes/leader-missing.ts") }],
   ["limit-exceeded", { layer: "link", severity: "error", allowable: false, load: () => import("./link/codes/limit-exceeded.ts") }],

@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { messages } from "../kit/findings.ts";
 
-const refused = (os: string, options: string, more = ""): readonly string[] =>
+const refused = (os: string, options: string, more = "", jvm = ""): readonly string[] =>
   messages(
     "jvm-refused",
     `cluster c { os = ${os} }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z* { jvm { options = [${options}] } ${more} }
+ensemble main on z* { jvm { options = [${options}] ${jvm} } ${more} }
 `,
   );
 
@@ -32,8 +32,14 @@ test("some options need another one before them", () => {
 });
 
 test("nothing is known of another Java", () => {
-  expect(refused("debian12", cms, 'environment { JAVA_HOME = "/opt/java8" }')).toEqual([]);
+  expect(refused("debian12", cms, 'environment { JAVA_HOME = "/opt/java" }')).toEqual([]);
   expect(refused("debian12", cms, "packaging = container  version = 3.9.3")).toEqual([]);
+});
+
+test("options are checked against the selected Java", () => {
+  expect(refused("debian12", cms, "", 'home = "/opt/jdk8"')).toEqual([]);
+  expect(refused("debian12", cms, "", "version = 8")).toEqual([]);
+  expect(refused("debian11", cms, "", 'home = "/opt/jdk-17.0.2"')).toHaveLength(1);
 });
 
 test("an archive runs on the Java of the system", () => {

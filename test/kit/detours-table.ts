@@ -1,5 +1,6 @@
 // The tables of docs/changes.md and docs/upgrades.md: changes that need more than a restart of one service after the other.
 import type { Detour } from "../../src/compiler/catalog/option.ts";
+import { formatJavaRange } from "../../src/compiler/model/java-runtime.ts";
 import type { ProgramTarget } from "../../src/compiler/targets/target.ts";
 
 /** The table of docs/changes.md. Programs with the same library have the same rows. */
@@ -34,7 +35,13 @@ function row(program: string, { title, rounds = [], first, apart, stops, sources
 
 /** The table of docs/upgrades.md: what an upgrade means for everything outside the cluster file. */
 export function upgradesTable(programs: readonly ProgramTarget[]): string {
-  const rows = programs.flatMap(({ title, rollout }) => [
+  const rows = programs.flatMap(({ title, rollout, java }) => [
+    ...java.flatMap((facts) => {
+      const { since, sources } = facts;
+      return since === undefined
+        ? []
+        : `| ${[title, since, `use ${formatJavaRange(facts)}`, links(sources)].join(" | ")} |`;
+    }),
     ...(rollout.needs ?? []).map(({ program, release, comesWith, since = "", sources }) => {
       const where = comesWith === undefined ? "" : " on machines without masters and agents";
       return `| ${[title, since, `install ${program} ${release} or newer first${where}`, links(sources)].join(" | ")} |`;

@@ -129,13 +129,32 @@ describe("what else has to be installed on a machine", () => {
     expect(needsOf(before, marathon("1.7.236"))).toEqual(["install libmesos 1.5.0 or newer on f[1..2] first"]);
   });
 
+  test("Java, for a downgrade to a release that requires an older one", () => {
+    expect(needsOf(marathon("1.7.188"), marathon("1.7.174"))).toEqual(["install Java 8 on f[1..2] first"]);
+    expect(needsOf(marathon("1.7.174"), marathon("1.7.188"))).toEqual([]);
+  });
+
+  test("Java in a new home", () => {
+    const before = marathon("1.7.174");
+    const after = before.replace("marathon on f*", '$& { jvm { home = "/opt/java" } }');
+    expect(needsOf(before, after)).toEqual(["install Java 8 in /opt/java on f[1..2] first"]);
+    expect(needsOf(after, after.replace("home =", "heap = 1GB  home ="))).toEqual([]);
+  });
+
+  test("Java for a new service that doesn't run on the system's default", () => {
+    const before = marathon("1.7.174");
+    const withChronos = (jvm: string): string => `${before}\nframework chronos on f* { jvm { ${jvm} } }\n`;
+    expect(needsOf(before, withChronos("version = 17"))).toEqual(["install Java 8 on f[1..2] first"]);
+    expect(needsOf(before, withChronos("version = 8"))).toEqual([]);
+  });
+
   test("Java, unless the old release needed it, too, or an image has it", () => {
     expect(needsOf(ensemble("3.4.14"), ensemble("3.5.9"))).toEqual(["install Java 8 or newer on z[1..3] first"]);
     expect(needsOf(ensemble("3.5.9"), ensemble("3.8.4"))).toEqual([]);
     const inContainers = (text: string): string => text.replace("tarball", "container");
     expect(needsOf(inContainers(ensemble("3.4.14")), inContainers(ensemble("3.5.9")))).toEqual([]);
     expect(needsOf(marathon("0.10.1", "0.28.3"), marathon("0.15.7", "0.28.3"))).toEqual([
-      "install Java 8 or newer on f[1..2] first",
+      "install Java 8 on f[1..2] first",
     ]);
   });
 });

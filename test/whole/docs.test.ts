@@ -8,6 +8,7 @@ import { groups } from "../../site/guides.ts";
 import { runExamples } from "../kit/console.ts";
 import { contractsTable, uniformOptions } from "../kit/contracts-table.ts";
 import { detoursTable, upgradesTable } from "../kit/detours-table.ts";
+import { javaDefaultsTable, javaRangesTable } from "../kit/java-tables.ts";
 import { ownTargets } from "../../src/compiler/workspace/workspace.ts";
 import { temporaryFolder } from "../kit/folder.ts";
 
@@ -21,6 +22,8 @@ const tables = {
   uniform: uniformOptions(programs),
   detours: detoursTable(programs),
   upgrades: upgradesTable(programs),
+  "java-ranges": javaRangesTable(programs),
+  "java-defaults": javaDefaultsTable([...ownTargets().platforms.values()]),
 };
 
 /** Replaces the tables that are made from the checks and the data of the programs. */

@@ -95,11 +95,18 @@ describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
   test.each([
     ["the playbook", plan],
     ["import", ["plan", "imported/cluster.mesos"]],
-  ])("written by %s: no setting changes, and the deployed files are unknown", async (_, words) => {
-    const outcome = await unpacked(release).call([...words, "--format", "json"]);
-    expect(outcome.messages).toContain(".deployed");
-    expect(changesIn(outcome).map(({ files }) => files)).toEqual(Array.from({ length: 9 }, () => "unknown"));
-  });
+  ])(
+    "written by %s: only Marathon's Java options change, and the other deployed files are unknown",
+    async (_, words) => {
+      const outcome = await unpacked(release).call([...words, "--format", "json"]);
+      expect(outcome.messages).toContain(".deployed");
+      const summaries = changesIn(outcome).map(
+        ({ files, differences }) => files ?? differences.map(({ name }) => name),
+      );
+      const javaOptions = ["environment JDK_JAVA_OPTIONS"];
+      expect(summaries).toEqual([...Array.from({ length: 7 }, () => "unknown"), javaOptions, javaOptions]);
+    },
+  );
 
   test("secrets are compared with the key of that release", async () => {
     const { results } = await unpacked(release).call(plan, { TOKEN: "marlin" });
@@ -119,6 +126,6 @@ describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
     await call(compile);
     const planned = changes.find(({ node, service }) => node === "m3" && service === "zookeeper");
     expect(planned?.files).toBe(archive("zookeeper") === before ? undefined : "changed");
-    expect(changes.find(({ service }) => service === "marathon")?.files, "it has a secret").toBe("unknown");
+    expect(changes.find(({ service }) => service === "mesos-master")?.files, "it has a secret").toBe("unknown");
   });
 });

@@ -23,7 +23,7 @@ export interface Condition {
   readonly below?: Text;
   /** Its value is a power of two. */
   readonly powerOfTwo?: true;
-  /** It has settings in this section of the cluster file. */
+  /** The cluster file gives it JVM arguments: `heap` or `options` in the `jvm` section. */
   readonly section?: "jvm";
   /** The program was installed in one of these ways. */
   readonly packaging?: NonEmpty<Text>;

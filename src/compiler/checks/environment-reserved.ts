@@ -51,6 +51,8 @@ function problemWith({ name, text }: EnvironmentVariable, member: Member): Omit<
     const message = `\`${name}\` is reserved by bash, which runs the start script of ${program}`;
     return { message, label: "reserved" };
   }
+  if (name === "JAVA_HOME" && member.jvm.has("home"))
+    return { message: "`JAVA_HOME` is already set by `jvm { home = … }`", label: "set twice", help: "remove it" };
   const layout = layoutOf(member);
   const own = layout?.reservedVariables?.find((reserved) => reserved.name === name);
   const isOwn = own !== undefined && applies(own, member);

@@ -17,7 +17,7 @@ Marathon 1.3 and Chronos 2.5 contain the Java library of Mesos 1.0, which libmes
 
 All instances of a framework must take part in the same leader election. Marathon 1.3 and Chronos 2.3.2 changed how they elect a leader, so older and newer instances do not see each other. Both groups elect a leader, and two Marathons then work on the same state. To upgrade across that release, stop all old instances first.`,
   bad: `
-cluster c { versions { mesos = 1.4.3  marathon = 1.11.24 } }
+cluster c { os = centos7  versions { mesos = 1.4.3  marathon = 1.11.24 } }
 framework marathon on m[1..2]
 ^^^^^^^^^^^^^^^^^^ needs Mesos 1.5.0`,
   good: ["1.11.24", "1.6.567"],

@@ -1,9 +1,8 @@
 // jvm-refused: arguments with which Java exits before the program starts.
 import { mistakenForClass, refusedByJava } from "../model/java-options.ts";
-import type { Release } from "../catalog/release.ts";
-import type { Member, Role } from "../model/cluster.ts";
+import type { Member } from "../model/cluster.ts";
 import { memoryIn } from "../model/jvm-memory.ts";
-import { layoutOf } from "../model/layout-of.ts";
+import { isInJavaRange, javaRuntimeOf, supportedJava } from "../model/java-runtime.ts";
 import { programTitle } from "../model/role-title.ts";
 import { jvmArguments } from "../model/service-settings.ts";
 import type { Text } from "../../support/secret.ts";
@@ -14,7 +13,7 @@ export default declareRoleCheck({
   code: "jvm-refused",
   severity: "error",
   title: "JVM option that Java refuses",
-  why: `Java exits if it doesn't know an option, and the service manager keeps starting it. Each release removes some: Java 17 has no \`-XX:+UseConcMarkSweepGC\` any more. mesosc knows the default Java of most releases of Debian and Ubuntu, and assumes that ZooKeeper runs on it, unless it has \`JAVA_HOME\` or runs in a container.
+  why: `Java exits if it doesn't know an option, and the service manager keeps starting it. Each release removes some: Java 17 has no \`-XX:+UseConcMarkSweepGC\` any more. mesosc assumes the default Java of the operating system, unless \`jvm\` has \`home\` or \`version\`, or the program runs in a container.
 
 Java takes the first argument without a hyphen for the class to start, and exits with "Could not find or load main class".
 
@@ -27,7 +26,7 @@ ensemble main on m[1..3] { jvm { heap = 512MB  options = ["-Xms1g"] } }
     for (const member of role.members) {
       const options = member.jvm.get("options");
       if (options === undefined) continue;
-      for (const flaw of [tooMuchMemory(member), strayWord(member), removedOption(member, role)])
+      for (const flaw of [tooMuchMemory(member), strayWord(member), removedOption(member)])
         if (flaw !== undefined) yield { span: settingSpan(options, role), ...flaw };
     }
   },
@@ -56,28 +55,23 @@ function strayWord(member: Member): Flaw | undefined {
   };
 }
 
-function removedOption(member: Member, role: Role): Flaw | undefined {
-  const java = javaOf(member, role);
-  if (java === undefined) return undefined;
-  const refused = refusedByJava(plainArguments(member), java);
+function removedOption(member: Member): Flaw | undefined {
+  const runtime = javaRuntimeOf(member);
+  if (runtime === undefined) return undefined;
+  const { version, source } = runtime;
+  // If the program doesn't run on this Java at all, the host must have a different one.
+  const supported = supportedJava(member.role.target, member.release);
+  if (supported !== undefined && !isInJavaRange(supported, version)) return undefined;
+  const refused = refusedByJava(plainArguments(member), String(version));
   if (refused === undefined) return undefined;
+  const isDefault = source === "platform";
   return {
-    // Another Java can be installed.
+    // The host can have a different Java.
     severity: "warning",
-    message: `${programTitle(member)} doesn't start with ${refused.word}, which Java ${java} refuses`,
-    label: `${member.node.platform.title} has Java ${java}`,
-    help: `${refused.help}; if you use another Java, name it with \`environment { JAVA_HOME = … }\``,
+    message: `${programTitle(member)} doesn't start with ${refused.word}, which Java ${version} refuses`,
+    label: isDefault ? `${member.node.platform.title} has Java ${version}` : `not supported by Java ${version}`,
+    help: isDefault ? `${refused.help}; to use a different Java, set \`jvm { home = … }\`` : refused.help,
   };
-}
-
-/** The default Java of the operating system; undefined if the member has another one, or probably does. */
-function javaOf(member: Member, { kind }: Role): Release | undefined {
-  if (member.environment.some(({ name }) => name === "JAVA_HOME")) return undefined;
-  const layout = layoutOf(member);
-  if (layout === undefined || layout.isImage === true) return undefined;
-  // Frameworks are older than the Java of most systems, so people install another one for them.
-  if (kind === "framework" && layout.ofPlatform !== true) return undefined;
-  return member.node.platform.packages?.["java"];
 }
 
 /** Without secrets, which no message may show. */

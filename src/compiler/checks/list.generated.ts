@@ -32,6 +32,7 @@ export { default as hostnameDuplicate } from "./hostname-duplicate.ts";
 export { default as identityChanged } from "./identity-changed.ts";
 export { default as instancesInterfere } from "./instances-interfere.ts";
 export { default as ipMissing } from "./ip-missing.ts";
+export { default as javaUnsupported } from "./java-unsupported.ts";
 export { default as jvmRefused } from "./jvm-refused.ts";
 export { default as limitsDisagree } from "./limits-disagree.ts";
 export { default as loginUnusable } from "./login-unusable.ts";

@@ -25,7 +25,7 @@ Some programs disclose secrets themselves. Marathon 0.11 to 1.9 logs all its opt
 
 If an option also accepts a file path, the secret stays in the file: write it as \`secret("env:…")\`. Otherwise, do not let anyone else use the node, and document that in an allow comment.`,
   bad: `
-cluster c { versions { chronos = 3.0.2 } }
+cluster c { os = centos7  versions { chronos = 3.0.2 } }
 framework chronos on m[1..2] {
   packaging        = tarball
   http_credentials = secret("env:OPERATOR")

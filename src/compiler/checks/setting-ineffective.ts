@@ -16,6 +16,7 @@ export default declareRoleCheck({
   title: "setting has no effect",
   why: `Some settings are accepted without an error but have no effect, either because the release never uses them or because they need another setting. Chronos sends mail only if \`mail_server\` is host:port and \`mail_from\` is set. Mesos before 1.4.2 ignores \`framework_sorter\`. ACLs only work with the \`local\` authorizer.`,
   bad: `
+cluster c { os = centos7 }
 framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
                                              ^^^^^^^^^^^^^^^^^^^^^ no effect`,
   good: [':25"', ':25"  mail_from = "chronos@example.com"'],

@@ -55,7 +55,7 @@ export default declareRoleCheck({
   title: "value altered before reaching the program",
   why: `Start scripts pass the values from a node's files to the program, and some change them on the way. The wrapper of the Mesos packages reads each option's file with \`$(cat …)\`, which removes newlines at the end, and Mesos itself removes whitespace at the end of an argument. Marathon's start scripts turn MARATHON_ variables into options without quoting them. Up to 1.5.9, and from 1.6.322 to 1.6.496, a space splits the value in two, \`*\` expands to file names, and in some releases each \`=\` becomes a space. Marathon and Chronos read a value that starts with \`-\` as the next option, and the wrappers of their packages look for a few options, such as \`--master\`, even inside other values. Mesos replaces a \`file://\` URL with the content of that file. ZooKeeper removes the whitespace around values in zoo.cfg. The program then gets a different value, or arguments that it does not know, and does not start.`,
   bad: `
-cluster c { versions { mesos = 1.4.3  marathon = 1.5.5 } }
+cluster c { os = centos7  versions { mesos = 1.4.3  marathon = 1.5.5 } }
 framework marathon on m[1..2] { framework_name = "long running" }
                                                  ^^^^^^^^^^^^^^ whitespace, \`*\`, \`?\` and \`[\` are not supported`,
   good: ["1.5.5", "1.5.10"],

@@ -14,7 +14,7 @@ export default declareCheck({
 
 Since Mesos 0.27, masters accept every role without such a list.`,
   bad: `
-cluster c { versions { mesos = 0.28.3  marathon = 1.1.7 } }
+cluster c { os = centos7  versions { mesos = 0.28.3  marathon = 1.1.7 } }
 masters on m[1..3] { roles = [web] }  # mesosc: allow option-deprecated frameworks are restricted
 framework marathon on m[1..2] { mesos_role = batch }
                                              ^^^^^ not in \`roles\` of masters`,

@@ -2,6 +2,7 @@
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { settingOf, type Ensemble, type Member } from "../model/cluster.ts";
 import { isOnCommandLine, isPassedInFile } from "../model/secret-settings.ts";
+import { generatedEnvironmentOf } from "../model/java-environment.ts";
 import { aboutMemory } from "../model/jvm-memory.ts";
 import { accountOf, jvmArguments, limitsOf } from "../model/service-settings.ts";
 import { joinTexts, matches } from "../../support/secret.ts";
@@ -66,7 +67,7 @@ export function viewValue(
       return given && quoter.quote({ text: String(limit), origin: given.origin });
     }
     case "environment":
-      return member.environment.map((variable) => ({ name: variable.name, value: quoter.quote(variable) }));
+      return generatedEnvironmentOf(member).map((variable) => ({ name: variable.name, value: quoter.quote(variable) }));
     case "settings":
       return argumentsOf(
         installation,

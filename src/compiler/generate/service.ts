@@ -1,6 +1,7 @@
 // How a member runs as a service: the manifest's facts, overridden by the cluster file's `service` section.
 import { settingOf } from "../model/cluster.ts";
 import { applies } from "../model/conditions.ts";
+import { generatedEnvironmentOf } from "../model/java-environment.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { accountOf, limitsOf } from "../model/service-settings.ts";
 import { stateDirectoriesOf } from "../model/state-directories.ts";
@@ -16,8 +17,9 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const { member, layout } = installation;
   const facts = layout.service;
   const fill = (text: string): string => fillPlaceholders(text, installation);
-  const own = member.environment.length === 0 || hasEnvironmentFile(layout) ? [] : member.environment;
-  const given = new Set(member.environment.map(({ name }) => name));
+  const variables = generatedEnvironmentOf(member);
+  const own = variables.length === 0 || hasEnvironmentFile(layout) ? [] : variables;
+  const given = new Set(variables.map(({ name }) => name));
   const command = facts.command.filter((word) => placeholdersKnown(word, installation)).map(fill);
   const programArguments = argumentsOf(installation, (setting) => isOnCommandLine(installation, setting));
   const { defaults = {}, form } = facts.arguments ?? {};

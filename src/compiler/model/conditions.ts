@@ -18,7 +18,7 @@ export function applies(fact: Conditional, member: Member, own?: Setting): boole
 /** Undefined if it is unknown, for example because the value is invalid. */
 export function meets(member: Member, condition: Condition, own?: Setting): boolean | undefined {
   const { section, packaging, kernel, idAbove, members = 0 } = condition;
-  if (section === "jvm" && member.jvm.size === 0) return false;
+  if (section === "jvm" && !member.jvm.has("heap") && !member.jvm.has("options")) return false;
   if (packaging?.includes(member.packaging) === false) return false;
   if (kernel !== undefined && !inEra({ since: kernel }, member.node.platform.kernel ?? "")) return false;
   if (idAbove !== undefined && (member.id ?? 0) <= idAbove) return false;

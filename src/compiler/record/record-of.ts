@@ -1,5 +1,6 @@
 // The record of a cluster file: the configuration of each of its programs.
 import { membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
+import { environmentOf } from "../model/java-environment.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { isPassed } from "../model/secret-settings.ts";
 import { accountOf, jvmArguments, limitsOf } from "../model/service-settings.ts";
@@ -33,10 +34,10 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
 
 /** Undefined if the packaging has no layout for the release, which is an error. */
 export function serviceRecord(member: Member, switchedOff?: string): ServiceRecord | undefined {
-  const { role, release, packaging, id, environment } = member;
+  const { role, release, packaging, id } = member;
   const layout = layoutOf(member);
   if (layout === undefined) return undefined;
-  const own = environment.map(
+  const own = environmentOf(member).map(
     ({ name, text, content }) => [name, content === undefined ? text : contentValue(content)] as const,
   );
   const options = Object.fromEntries([...toldOptions(member), ...ensembleServers(member)]);

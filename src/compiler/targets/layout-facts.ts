@@ -245,6 +245,8 @@ export interface LayoutFacts extends Era, InstanceLayout {
   readonly implied?: readonly { readonly option: OptionName; readonly path: Line; readonly as?: Line }[];
   /** Whether the program is in a container image: a node can have any number of its releases. */
   readonly isImage?: boolean;
+  /** The releases whose start script runs the `java` on the `PATH`, whatever `JAVA_HOME` says. */
+  readonly ignoresJavaHome?: Era;
   /** The first release whose start script limits the heap. */
   readonly heapSince?: Release;
   /**

@@ -91,6 +91,7 @@ const usual = {
   traits: {},
   contracts: {},
   cgroups: [],
+  java: [],
   freeVariables: [],
   notProperties: [],
   inLogs: [],

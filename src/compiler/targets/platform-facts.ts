@@ -40,7 +40,7 @@ export interface Platform {
   readonly kernelOptions?: Partial<Readonly<Record<Cgroups, Text>>>;
   /** Ports that its own services use unless they are switched off. */
   readonly ports?: readonly SystemPort[];
-  /** The releases of its own packages, by program. */
+  /** The releases of its own packages, by program. `java` is the major version of its default Java. */
   readonly packages?: Readonly<Record<string, Release>>;
   /** Releases of which a packaging has no package for it. Advice names others. */
   readonly unpackaged?: readonly PackageGap[];

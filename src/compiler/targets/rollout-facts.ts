@@ -51,7 +51,7 @@ export interface RolloutFacts {
   readonly health?: HealthFacts;
 }
 
-/** A program that some releases need on their machine, and the oldest release that works: `Java 8`. */
+/** A program that some releases need on their machine, and the oldest release that works: `libmesos 1.5.0`. */
 export interface NeedFacts extends Conditional {
   readonly program: Line;
   readonly release: Release;

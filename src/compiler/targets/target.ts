@@ -11,6 +11,7 @@ import type { Contracts } from "./contracts.ts";
 import type { DerivedValue } from "./derived-value.ts";
 import type { StatusFacts } from "./health-facts.ts";
 import type { ImageFacts } from "./image-facts.ts";
+import type { JavaFacts } from "./java-facts.ts";
 import type { FileFacts, LayoutFacts, OverrideFacts, Reader } from "./layout-facts.ts";
 import type { AbsoluteGlob, VariablePattern } from "./manifest-texts.ts";
 import type { Cgroups, Platform } from "./platform-facts.ts";
@@ -18,6 +19,7 @@ import type { RolloutFacts } from "./rollout-facts.ts";
 
 export type * from "./health-facts.ts";
 export type * from "./image-facts.ts";
+export type * from "./java-facts.ts";
 export type * from "./layout-facts.ts";
 export type * from "./platform-facts.ts";
 export type * from "./rollout-facts.ts";
@@ -157,6 +159,8 @@ export interface ProgramManifest {
   readonly leaks?: readonly SecretLeak[];
   readonly contracts?: Contracts;
   readonly cgroups?: readonly CgroupsLimit[];
+  /** The Java versions that it runs on. The first entry that includes a release applies. */
+  readonly java?: readonly JavaFacts[];
   readonly rollout?: RolloutFacts;
   readonly status?: StatusFacts;
   /** Options with a directory for the program's state. Two services on a node cannot share one. */

@@ -4,7 +4,7 @@ import type { ProgramTarget, ReservedVariable } from "../../compiler/targets/tar
 import type { Candidate } from "./match-layout.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { addOption } from "./add-option.ts";
-import { fillNames } from "./layouts.ts";
+import { fillNames, meansJvmArguments } from "./layouts.ts";
 import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./omitted-keys.ts";
 import { addUnknown, noteSecret, placeOfOwn, type ProgramDraft, type Variable } from "./program-draft.ts";
 import { unknownText } from "./shell-words.ts";
@@ -93,7 +93,7 @@ function addIfRead(program: ProgramDraft, variable: Variable, { instead }: Reser
 /** `instead` is what a cluster file has for the variable: `port`, or `service { open_files = … }`. */
 export function addReserved(program: ProgramDraft, variable: Variable, instead = ""): void {
   const { name, value, file } = variable;
-  if (instead.startsWith("jvm")) {
+  if (meansJvmArguments(instead)) {
     program.jvmVariables.set(name, wordsIn(value));
     return noteSecret(program, "jvm", file);
   }

@@ -79,3 +79,8 @@ export function fillPath(path: string, program: InstalledProgram): string {
 export function variableIn(path: string): string | undefined {
   return /^\{([A-Z_]+)\}/.exec(path)?.[1];
 }
+
+/** Whether the `instead` of a reserved variable says that the variable holds arguments of the JVM. */
+export function meansJvmArguments(instead = ""): boolean {
+  return instead.startsWith("jvm") && !instead.includes("home");
+}

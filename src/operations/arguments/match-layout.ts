@@ -1,7 +1,7 @@
 // Whether a service can have been installed by a layout, and where its files are then.
 import type { FileFacts } from "../../compiler/targets/target.ts";
 import type { ServiceDefinition } from "./init/service-definition.ts";
-import { fillNames, isOwnFile, variableIn, type ProgramLayout } from "./layouts.ts";
+import { fillNames, isOwnFile, variableIn, meansJvmArguments, type ProgramLayout } from "./layouts.ts";
 import { matchCommand, type CommandMatch } from "./match-command.ts";
 import type { NodeFiles } from "./node-files.ts";
 import type { InstalledProgram } from "./program-arguments.ts";
@@ -91,7 +91,7 @@ function assignmentsIn(words: readonly string[]): ReadonlyMap<string, string> {
 function editedIn({ ofScript }: StartCommand, { layout }: ProgramLayout): readonly (readonly [string, string])[] {
   const { reservedVariables = [], startWords = [] } = layout;
   const isForJava = (name: string): boolean =>
-    reservedVariables.some((variable) => variable.name === name && variable.instead?.startsWith("jvm") === true);
+    reservedVariables.some((variable) => variable.name === name && meansJvmArguments(variable.instead));
   const isUsual = (word: string): boolean =>
     word.includes(unknownText) || startWords.some((each) => each.includes(word));
   return [...ofScript].filter(([name, value]) => isForJava(name) && !value.split(/\s+/).every(isUsual));

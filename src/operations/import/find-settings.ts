@@ -1,8 +1,10 @@
 // Finds what a cluster file has to say about a service, apart from defaults and what mesosc derives anyway.
 import { optionIn } from "../../compiler/catalog/option.ts";
 import { eraAt, type Release } from "../../compiler/catalog/release.ts";
-import { languageSetting } from "../../compiler/link/values/language-settings.ts";
+import { readText } from "../../compiler/catalog/types.ts";
+import { languageSetting, sectionOptions, sectionsOf } from "../../compiler/link/values/language-settings.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
+import { optionsMissingFrom, optionsVariable, requiredJvmOptions } from "../../compiler/model/java-environment.ts";
 import { limitsIn } from "../../compiler/record/record-of.ts";
 import { valueOf, type NewValue } from "../../compiler/syntax/write-value.ts";
 import { ownVariables } from "../arguments/program-record.ts";
@@ -32,6 +34,8 @@ export function* findDeployment(program: ImportedProgram, member: Member, contex
   const usualPrefix = eraAt(layout.prefix ?? [], release)?.path.replaceAll("{release}", release);
   if (prefix !== undefined && prefix !== usualPrefix) yield ["prefix", valueOf(prefix)];
   if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", valueOf(user)];
+  const home = javaHomeOf(program);
+  if (home !== undefined) yield ["jvm home", valueOf(home)];
   // Where the masters are also decides where frameworks keep their state.
   const isOwn = (name: string): boolean => languageSetting(name, member.role.kind) !== undefined;
   for (const setting of settingsToWrite(program, member, context, isOwn)) if (isOwn(setting[0])) yield setting;
@@ -96,9 +100,25 @@ function defaultInUse({ target, options }: ImportedProgram, release: Release, na
   return value === undefined ? undefined : String(value);
 }
 
-function* variableSettings(program: ImportedProgram, { node, role }: Member, files: OwnFiles): Iterable<Setting> {
+/** `JAVA_HOME`, if `jvm { home }` can replace it. */
+function javaHomeOf({ target, layout, environment }: ImportedProgram): string | undefined {
+  const home = environment.get("JAVA_HOME");
+  const option = sectionOptions.jvm.get("home");
+  if (home === undefined || option === undefined) return undefined;
+  if (layout.isImage === true || !sectionsOf(target).includes("jvm")) return undefined;
+  return readText(home, option) === undefined ? undefined : home;
+}
+
+/** Whether mesosc generates the variable by itself. */
+function isJavaVariable(name: string, value: string, program: ImportedProgram, member: Member): boolean {
+  if (name === "JAVA_HOME") return javaHomeOf(program) !== undefined;
+  return name === optionsVariable && value === optionsMissingFrom(program.jvm, requiredJvmOptions(member)).join(" ");
+}
+
+function* variableSettings(program: ImportedProgram, member: Member, files: OwnFiles): Iterable<Setting> {
+  const { node, role } = member;
   for (const [name, value] of ownVariables(program, node.address?.text)) {
-    if (program.layout.service.environment?.[name] === value) continue;
+    if (program.layout.service.environment?.[name] === value || isJavaVariable(name, value, program, member)) continue;
     const key = `environment ${name}`;
     yield [key, program.secrets.has(key) ? files.addSecret(`${role.name}-${name}`, value) : valueOf(value)];
   }

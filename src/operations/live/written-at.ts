@@ -29,6 +29,7 @@ export function deciderOf(member: Member, written: ServiceRecord, { kind, name, 
     case "limit":
       return ofSetting(member.service.get(name));
     case "variable": {
+      if (name === "JAVA_HOME" && jvm.has("home")) return ofSetting(jvm.get("home"));
       const span = member.environment.find((variable) => variable.name === name)?.keySpan;
       return span === undefined ? ownDefault : { span };
     }

@@ -10,6 +10,7 @@ import { printSettingName } from "../../compiler/record/setting-name.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
+import { neededJava } from "./java-needs.ts";
 import { neededPrograms } from "./needs.ts";
 import { changesRelease, memberOf, needsInstallation, releaseOf, type PlannedChange } from "./planned-change.ts";
 import { productOf } from "./product.ts";
@@ -19,7 +20,10 @@ import type { Outside } from "./outside-item.ts";
 export function changesOutside(changes: readonly PlannedChange[], cluster: CheckedCluster): readonly Outside[] {
   const members = membersOf(cluster.roles);
   const groups = new Set(members.map(groupOfMember));
-  const found = [...neededPrograms(changes, (change) => memberOf(change, cluster), members)];
+  const found = [
+    ...neededJava(changes, (change) => memberOf(change, cluster)),
+    ...neededPrograms(changes, (change) => memberOf(change, cluster), members),
+  ];
   for (const change of changes) {
     const member = memberOf(change, cluster);
     const texts = [

@@ -8,6 +8,7 @@ export default declareError<{ readonly message: string; readonly label: string; 
 
 A setting can also put one file where another must be. For example, \`dataDir = "/etc/mesos-master/quorum"\` needs a directory where the Mesos package expects a file.`,
   bad: `
+cluster c { os = centos7 }
 node m[1..3] at 10.0.0.[1..3]
 node z[1..3] at 10.0.1.[1..3]
 ensemble main  on m[1..3]
@@ -15,7 +16,7 @@ ensemble other on z[1..3]
 masters on m[1..3] { zk = main/mesos }
 framework chronos on m[1..2] { zk = other/chronos }
                                     ^^^^^^^^^^^^^ differs from /etc/mesos/zk`,
-  good: "framework chronos on m[1..2]",
+  good: "cluster c { os = centos7 }\nframework chronos on m[1..2]",
   message: ({ message }) => message,
   label: ({ label }) => label,
   help: ({ help }) => help,

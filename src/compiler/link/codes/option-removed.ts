@@ -6,7 +6,7 @@ export default declareError({
   title: "option no longer available",
   why: `A program rejects a removed option like any unknown one, so a service that ran for years does not start after an upgrade. To see what an upgrade would break, run \`mesosc check --as marathon=1.5.0 cluster.mesos\` first.`,
   bad: `
-cluster c { versions { marathon = 1.5.0 } }
+cluster c { os = centos7  versions { marathon = 1.5.0 } }
 framework marathon on m[1..2] { max_tasks_per_offer = 5 }
                                 ^^^^^^^^^^^^^^^^^^^ use \`max_instances_per_offer\``,
   good: ["max_tasks_per_offer", "max_instances_per_offer"],

@@ -1,0 +1,27 @@
+// The tables of docs/java.md.
+import { formatJavaRange } from "../../src/compiler/model/java-runtime.ts";
+import type { JavaFacts, Platform, ProgramTarget } from "../../src/compiler/targets/target.ts";
+import { groupBy } from "../../src/support/group-by.ts";
+
+export function javaRangesTable(programs: readonly ProgramTarget[]): string {
+  const rows = programs.flatMap(({ title, java }) =>
+    java.map((facts) => {
+      const options = (facts.options ?? []).map(({ from, option }) => `from Java ${from}: \`${option}\``);
+      return `| ${[title, releasesOf(facts), formatJavaRange(facts), options.join(", ")].join(" | ")} |`;
+    }),
+  );
+  return ["| program | releases | runs on | required options |", "| --- | --- | --- | --- |", ...rows].join("\n");
+}
+
+function releasesOf({ since, until }: JavaFacts): string {
+  if (since === undefined) return until === undefined ? "all" : `up to ${until}`;
+  if (until === undefined) return `${since} and newer`;
+  return since === until ? since : `${since} to ${until}`;
+}
+
+export function javaDefaultsTable(platforms: readonly Platform[]): string {
+  const rows = [...groupBy(platforms, ({ packages }) => Number(packages?.["java"]))]
+    .sort(([left], [right]) => left - right)
+    .map(([version, group]) => `| ${version} | ${group.map(({ name }) => `\`${name}\``).join(" ")} |`);
+  return ["| Java | `os` |", "| --- | --- |", ...rows].join("\n");
+}
