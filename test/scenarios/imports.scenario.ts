@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { assert } from "vitest";
 import type { Node } from "../reality/boot/node.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
-import { assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
+import { assertUntouched, untilServing } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { network } from "./harness/cluster-files.ts";
+import { collectFiles, ssh } from "./harness/collector.ts";
 import type { Environment } from "./harness/environment.ts";
 import { isListening, pids, shell, waitFor, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
 
 const zkServer = "/usr/share/zookeeper/bin/zkServer.sh";
 const configFile = "/etc/zookeeper/conf/zoo.cfg";
-const ssh = 'ssh -i "$ANSIBLE_PRIVATE_KEY_FILE" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -q';
 
 interface Server {
   readonly config?: string;
@@ -36,12 +36,8 @@ async function configure(host: Node, server: Server = {}): Promise<void> {
   await shell(host, 'chown -R zookeeper: "$1"', dataDir);
 }
 
-async function collect({ checkout, hosts: { z1, z2, z3 } }: Environment): Promise<void> {
-  const commands = [z1, z2, z3].map(
-    ({ name, address }) => `${ssh} root@${address} sh -s <collect.sh >nodes/${name}.tar`,
-  );
-  const script = ["mkdir nodes", "mesosc import --collector >collect.sh", ...commands].join(" && ");
-  assertSucceeded(await checkout.run(script), "the collector");
+function collect({ checkout, hosts: { z1, z2, z3 } }: Environment): Promise<void> {
+  return collectFiles(checkout, [z1, z2, z3]);
 }
 
 function importCluster({ checkout }: Environment): Promise<Result> {

@@ -3,6 +3,7 @@ import { assert } from "vitest";
 import { modeOf } from "../reality/boot/zookeeper.ts";
 import { assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { assertInSync } from "./harness/collector.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 function fiveServers(observers: readonly string[]): string {
@@ -49,3 +50,13 @@ scenario("a dead voter is replaced", { hosts: 4 }, async (run) => {
   await assertFinishes(run, replaced, `-e mesosc_down=${addresses.z3}`, [z1, z2, z4]);
   run.verified.push(z4);
 });
+
+scenario(
+  "status and plan are clean after five servers shrink to three",
+  { hosts: 5, servers: 5, baseline: fiveServers([]) },
+  async (run) => {
+    const remaining = run.servers.slice(0, 3);
+    await assertFinishes(run, clusterFile({ settings: "ids = { z1: 1, z2: 2, z3: 3 }" }), "", remaining);
+    await assertInSync(run.checkout, remaining);
+  },
+);

@@ -26,10 +26,23 @@ const hostNames = Object.entries(addresses)
   .map(([name, address]) => `${address} ${name}.lab.test\n`)
   .join("");
 
-/** Opens a lab and boots the first `hostCount` hosts: blank ones, or those of a snapshot. */
-export async function openEnvironment(hostCount: number, log: string, snapshot?: string): Promise<Environment> {
+export interface Disks {
+  /** The folder that `snapshot` returned. It replaces the disks of all hosts, and the checkout. */
+  readonly snapshot?: string | undefined;
+  /** Adds files to the blank hosts, in a folder with a tree for each of them. */
+  readonly install?: (folder: string, names: readonly string[]) => Promise<void>;
+}
+
+/** Opens a lab and boots the first `hostCount` hosts. */
+export async function openEnvironment(
+  hostCount: number,
+  log: string,
+  { snapshot, install }: Disks = {},
+): Promise<Environment> {
   const lab = await openLab(controllerAddress);
-  const hosts = await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses);
+  const trees = blankTrees(lab, Object.keys(addresses));
+  await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
+  const hosts = await makeNodes(lab, trees, addresses);
   // Every scenario uses the same path, so that a restored checkout hasn't moved.
   const checkouts = join(currentRun().folders[0], "checkouts");
   const folder = join(checkouts, "operator");

@@ -8,7 +8,9 @@ import type { Lab } from "../../reality/boot/lab.ts";
 import { isRunning } from "../../reality/boot/run-aside.ts";
 
 /** The command that runs a program, which is bundled on first use. */
-export function program(name: "write" | "list" | "hold-connections" | "name-servers"): [string, string] {
+export function program(
+  name: "write" | "list" | "hold-connections" | "name-servers" | "watch-mesos",
+): [string, string] {
   const outfile = join(currentRun().folders[0], `${name}.mjs`);
   const entryPoints = [join(import.meta.dirname, "../programs", `${name}.ts`)];
   if (!existsSync(outfile)) buildSync({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });

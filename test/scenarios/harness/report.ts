@@ -6,14 +6,14 @@ import type { Measurements } from "./workload.ts";
 
 const folder = resolve(process.env["SCENARIO_OUTPUT"] ?? join(import.meta.dirname, "../../../out/scenarios"));
 
-const header = `| scenario | result | exit codes | writes lost | longest outage | last message |
-| --- | --- | --- | --- | --- | --- |
-`;
-
-export interface Row {
+export interface Outcome {
   readonly name: string;
-  readonly failure: string | undefined;
+  /** What the scenario threw, if anything. */
+  readonly failure: unknown;
   readonly rollouts: readonly Result[];
+}
+
+export interface Row extends Outcome {
   readonly measurements: Measurements | undefined;
 }
 
@@ -25,21 +25,40 @@ export function createLog(name: string): string {
   return path;
 }
 
-/** Prints a row, and appends it to `results.md`. The message is that of the first failed rollout, or of the last one. */
-export function report({ name, failure, rollouts, measurements }: Row): void {
+/** Reports a ZooKeeper scenario. */
+export function report({ measurements, ...outcome }: Row): void {
+  appendRow("results.md", outcome, {
+    "writes lost":
+      measurements === undefined ? "" : `${measurements.lost ?? "unknown"} of ${measurements.acknowledged}`,
+    "longest outage": measurements === undefined ? "" : `${measurements.outageSeconds.toFixed(1)} s`,
+  });
+}
+
+/** Prints a row, and appends it to a table. The message is that of the first failed rollout, or of the last one. */
+export function appendRow(
+  file: string,
+  { name, failure, rollouts }: Outcome,
+  measured: Readonly<Record<string, string>>,
+): void {
   const shown = rollouts.find(({ exit }) => exit !== 0) ?? rollouts.at(-1);
-  const cells = [
-    name,
-    failure === undefined ? "pass" : `FAIL: ${failure}`,
-    rollouts.map(({ exit }) => exit).join(", "),
-    measurements === undefined ? "" : `${measurements.lost ?? "unknown"} of ${measurements.acknowledged}`,
-    measurements === undefined ? "" : `${measurements.outageSeconds.toFixed(1)} s`,
-    lastMessage(shown?.output ?? ""),
-  ];
-  const row = `| ${cells.map((cell) => cell.replace(/[\s|]+/g, " ").slice(0, 240)).join(" | ")} |`;
-  const table = join(folder, "results.md");
+  const cells = {
+    scenario: name,
+    // Chai appends the compared values to the message.
+    result: failure instanceof Error ? `FAIL: ${failure.message.replace(/: expected .*/s, "")}` : "pass",
+    "exit codes": rollouts.map(({ exit }) => exit).join(", "),
+    ...measured,
+    "last message": lastMessage(shown?.output ?? ""),
+  };
+  const columns = Object.keys(cells);
+  const header = `${tableRow(columns)}\n${tableRow(columns.map(() => "---"))}\n`;
+  const row = tableRow(Object.values(cells));
+  const table = join(folder, file);
   appendFileSync(table, `${existsSync(table) ? "" : header}${row}\n`);
   console.log(row);
+}
+
+function tableRow(cells: readonly string[]): string {
+  return `| ${cells.map((cell) => cell.replace(/[\s|]+/g, " ").slice(0, 240)).join(" | ")} |`;
 }
 
 /** The last error, or else the last message of a task. */

@@ -41,9 +41,7 @@ export function scenario(name: string, setup: Setup, body: (scenario: Scenario) 
     let failure = await body(running).catch((error: unknown) => error);
     const measurements = await running.workload.finish(running.verified);
     failure ??= dataLoss(measurements);
-    // Chai appends the compared values to the message.
-    const summary = failure instanceof Error ? failure.message.replace(/: expected .*/s, "") : undefined;
-    report({ name, failure: summary, rollouts: running.rollouts, measurements });
+    report({ name, failure, rollouts: running.rollouts, measurements });
     assert.ifError(failure);
   });
 }
@@ -58,7 +56,7 @@ async function begin(setup: Setup, log: string): Promise<Scenario> {
   const { hosts = 3, servers: serverCount = 3, baseline = clusterFile(), prepare, password } = setup;
   const isShared = baseline !== false && prepare === undefined;
   const snapshot = isShared ? snapshots.get(baseline) : undefined;
-  const environment = await openEnvironment(hosts, log, snapshot);
+  const environment = await openEnvironment(hosts, log, { snapshot });
   const servers = Object.values(environment.hosts).slice(0, serverCount);
   await prepare?.(environment);
   if (baseline !== false && snapshot === undefined) {

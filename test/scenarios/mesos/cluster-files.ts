@@ -1,0 +1,84 @@
+// The cluster files of the Mesos scenarios: masters on z1 to z3, Marathon on z1 and z2, and agents on z4 and z5.
+import assert from "node:assert";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { contractReleases, java8Home } from "../../reality/real-daemons.ts";
+import { addresses, network, nodeRange } from "../harness/cluster-files.ts";
+
+export const releases = contractReleases;
+
+export const masterAddresses = [addresses.z1, addresses.z2, addresses.z3];
+export const marathonAddresses = [addresses.z1, addresses.z2];
+export const chronosAddress = addresses.z3;
+
+/** The values that scenarios give to Marathon's `http_credentials`. */
+export const credentials = { first: "admin:first-password", second: "admin:second-password" };
+
+/** Additional settings for each block of the cluster file. */
+export interface Settings {
+  readonly masters?: string;
+  readonly agents?: string;
+  readonly marathon?: string;
+  readonly chronos?: string;
+  /** Variables for the environment of masters, agents and frameworks. */
+  readonly environment?: string;
+  readonly agentEnvironment?: string;
+  readonly agentHosts?: readonly ("z4" | "z5")[];
+}
+
+const versions = `versions { mesos = ${releases.mesos}  marathon = ${releases.marathon}  chronos = ${releases.chronos} }`;
+
+// The hosts have only cgroup v2, which Mesos' Linux launcher doesn't support.
+const launcher = "launcher = posix";
+
+// Chronos needs Java 8. Unlike a setting of mesosc, this variable works with every build under test.
+const java8 = `JAVA_HOME = "${java8Home}"`;
+
+export function clusterFile(settings: Settings = {}): string {
+  const { masters = "", agents = "", marathon = "", chronos = "" } = settings;
+  const { environment = "", agentEnvironment = "", agentHosts = ["z4", "z5"] } = settings;
+  return `cluster c {
+  os = debian12
+  ${versions}
+}
+${nodeRange("1..3")}
+${agentHosts.map((name) => `node ${name} at ${addresses[name]}`).join("\n")}
+ensemble main on z[1..3] { jvm { heap = 64MB } }
+masters on z[1..3] {
+  environment { ${environment} }
+  ${masters}
+}
+agents on ${agentHosts.join(", ")} {
+  ${launcher}
+  resources { cpus = 2  mem = 1GB  disk = 1GB }
+  environment { ${environment} ${agentEnvironment} }
+  ${agents}
+}
+framework marathon on z[1..2] {
+  jvm { heap = 256MB }
+  environment { ${java8} ${environment} }
+  ${marathon}
+}
+framework chronos on z3 {
+  jvm { heap = 128MB }
+  environment { ${java8} ${environment} }
+  ${chronos}
+}
+`;
+}
+
+/** The README's first cluster, with the hosts and versions of the scenarios and without Docker. */
+export function readmeCluster(): string {
+  const replacements: readonly (readonly [RegExp, string])[] = [
+    [/versions \{.*/, `versions { mesos = ${releases.mesos}  marathon = ${releases.marathon} }`],
+    [/node m\[.*/, `node m[1..3] at ${network}.[1..3]`],
+    [/node a\[.*/, `node a[1..2] at ${network}.[4..5]`],
+    [/containerizers .*/, launcher],
+  ];
+  let source = readFileSync(join(import.meta.dirname, "../../../docs/examples/clusterd.mesos"), "utf8");
+  for (const [pattern, replacement] of replacements) {
+    assert.match(source, pattern);
+    source = source.replace(pattern, replacement);
+  }
+  return source;
+}

@@ -1,0 +1,65 @@
+// Starts long-running tasks, and finds their processes on the hosts: a task can outlive the masters' record of it.
+import { readFileSync, readdirSync } from "node:fs";
+import type { Lab } from "../../reality/boot/lab.ts";
+import type { Node } from "../../reality/boot/node.ts";
+import { waitFor } from "../harness/hosts.ts";
+import { chronosAddress, marathonAddresses } from "./cluster-files.ts";
+
+/** Each kind of task sleeps for a different time, which identifies its process. */
+const durations = { pinned: "86401", movable: "86402", job: "86403" };
+
+export type TaskKind = keyof typeof durations;
+
+export interface Task {
+  readonly kind: TaskKind;
+  readonly host: Node;
+  readonly pid: string;
+}
+
+const command = (kind: TaskKind): string => `exec sleep ${durations[kind]}`;
+
+/** Starts one pinned task on each of two agents, and one that can run on either. */
+export async function startApps(lab: Lab): Promise<void> {
+  const url = `http://${marathonAddresses[0]}:8080/v2/apps`;
+  const size = { cpus: 0.1, mem: 32 };
+  const constraints = [["hostname", "UNIQUE"]];
+  await post(lab, url, { id: "/pinned", cmd: command("pinned"), instances: 2, constraints, ...size });
+  await post(lab, url, { id: "/movable", cmd: command("movable"), instances: 1, ...size });
+}
+
+export async function startJob(lab: Lab): Promise<void> {
+  const job = { name: "job", command: command("job"), schedule: "R//PT24H", cpus: 0.1, mem: 32, disk: 1 };
+  await post(lab, `http://${chronosAddress}:4400/v1/scheduler/iso8601`, job);
+}
+
+async function post(lab: Lab, url: string, body: object): Promise<void> {
+  const options = ["--fail", "--max-time", "60", "--header", "Content-Type: application/json"];
+  await waitFor(url, async () => (await lab.run("curl", ...options, "--data", JSON.stringify(body), url)).status === 0);
+}
+
+export function runningTasks(hosts: readonly Node[]): Task[] {
+  return hosts.flatMap((host) => {
+    const init = host.proc();
+    if (init === undefined) return [];
+    const proc = `${init}/root/proc`;
+    return readdirSync(proc).flatMap((pid) => {
+      const kind = kindOf(`${proc}/${pid}`);
+      return kind === undefined ? [] : [{ kind, host, pid }];
+    });
+  });
+}
+
+function kindOf(processFolder: string): TaskKind | undefined {
+  try {
+    const commandLine = readFileSync(`${processFolder}/cmdline`, "utf8");
+    return (Object.keys(durations) as TaskKind[]).find((kind) => commandLine === `sleep\0${durations[kind]}\0`);
+  } catch {
+    // It isn't a process, or the process has ended.
+    return undefined;
+  }
+}
+
+/** The tasks that are no longer running. */
+export function endedTasks(tasks: readonly Task[]): Task[] {
+  return tasks.filter((task) => !runningTasks([task.host]).some(({ pid }) => pid === task.pid));
+}
