@@ -7,6 +7,11 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("the file
   test.each([
     ["that it no longer needs are removed", "roll a quorum port; roll a quorum; now", "./quorum"],
     ["stay if another service needs them", "roll a zk quorum; roll b zk; roll a quorum; now", "./quorum ./zk"],
+    [
+      "stay if a setting still has their path",
+      `roll a key zk; settings=',"key":"/etc/t/key"'; roll a quorum; now`,
+      "./key ./quorum",
+    ],
     ["that nobody configured with mesosc stay", "echo 1 >/etc/t/own; roll a quorum; now", "./own ./quorum"],
     ["replace all options", "mkdir /etc/t/a; echo 1 >/etc/t/a/own; roll a a/ a/port; now", "./a/port"],
     [

@@ -47,7 +47,7 @@ pack() {
     $(find etc/t -mindepth 1 -type f | sort) $(for file; do case $file in */) echo "etc/t/$file" ;; esac; done))
   {
     printf '%s\\n' "service=$service" program=mesos-master "winning='\${winning-}'" "user=\${user-root}" \\
-      "directories='\${directories-}'" "data='\${data-}'" "record='{\\"release\\":\\"\${release-1.0.0}\\"}'" \\
+      "directories='\${directories-}'" "data='\${data-}'" "record='{\\"release\\":\\"\${release-1.0.0}\\"\${settings-}}'" \\
       "secret_digests='\${secret_digests-}'" "secrets='\${secrets-}'" log_noise=Processing \\
       address=127.0.0.1 "port=\${port-}" login= release_pages=/version release_field=version '# End of the facts'
     cat /node.sh

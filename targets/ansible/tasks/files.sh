@@ -53,6 +53,7 @@ place() {
     if [ -z "$path" ] || [ -n "${wanted[/$path]-}" ] || ! there_is "${path%/}"; then continue; fi
     # What was switched off stays off.
     [ "$(readlink "/$path")" != /dev/null ] || continue
+    [[ $1 != new/* ]] || ! is_still_named "$path" || continue
     old_paths+=("$path")
     leaves[/$path]=yes
   done
@@ -66,6 +67,11 @@ place() {
   undo_swap || return 99
   rm -rf "${near[@]}"
   return 1
+}
+
+# Whether a new setting has the path of a deployed file. An imported cluster file has the paths of private keys, but not their contents.
+is_still_named() {
+  [[ ${record-} == *[\"/]"/$1\""* ]] && grep -qsxF -e "$1" "$service.files"
 }
 
 # An interrupted exchange has left hidden directories, which the next one removes.
