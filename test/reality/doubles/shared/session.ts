@@ -110,7 +110,10 @@ function watchLife(client: Client, everyMilliseconds: number, readShare: number)
 
 function promised<T>(call: (done: (error: Error | Exception | null, value?: T) => void) => void): Promise<T> {
   return new Promise((resolve, reject) => {
+    // The library never responds to a request whose connection has dropped.
+    const timer = setTimeout(() => reject(new Error("connection loss")), 20_000);
     call((error, value) => {
+      clearTimeout(timer);
       if (isFailure(error)) reject(error instanceof Error ? error : new Error(String(error)));
       else resolve(value as T);
     });
