@@ -72,7 +72,7 @@ test("agents that would refuse to restart are drained and replaced, even if the 
     `\n# mesosc: allow identity-changed we drain them\n resources { cpus = ${String(cpus)} }\n`;
   const plan = await planned(cluster("m[1..3]", undefined, resources(4)), cluster("m[1..3]", undefined, resources(8)));
   expect(plan).toContain(
-    "mesos-slave: drain and replace s[1..9], a few at a time, as `mesosc explain identity-changed` says\n",
+    "mesos-slave: drain s[1..9] a few at a time, so that the tasks move to other nodes, then start each as a new agent\n",
   );
   expect(plan).not.toContain("needs a decision");
 });
@@ -180,7 +180,7 @@ describe("what has to change outside the cluster file", () => {
     ["frameworks need the new servers", text, cluster("m[1..5]"), "mesos-master: give frameworks that are not in"],
     ["tools need a new port", text, cluster("m[1..3]", "m[1..3] { port = 5055 }"), "use the HTTP API the new port"],
   ])("%s", async (_, before, after, said) => {
-    const [, outside = ""] = (await planned(before, after)).split("\nOutside the cluster file\n");
+    const [, outside = ""] = (await planned(before, after)).split("\nOutside the cluster file (manual)\n");
     expect(outside).toContain(said);
   });
 

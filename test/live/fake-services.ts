@@ -31,7 +31,7 @@ function usual({ written, member }: LiveService, services: readonly LiveService[
   const { release, role } = member;
   const options = optionsOf(role.kind === "agents" ? "mesos-agent" : "mesos-master", release);
   const flags = loadFlags({ release, options, args, environment: {}, place: (path) => path });
-  const metrics = { "master/elected": 1, "registrar/registry_size_bytes": 1, "slave/registered": 1 };
+  const metrics = { "master/elected": 1, "registrar/state_store_ms": 1, "slave/registered": 1 };
   const agents = services.filter((each) => each.member.role.kind === "agents");
   return {
     "/metrics/snapshot": metrics,

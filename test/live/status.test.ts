@@ -266,7 +266,7 @@ test("only the secrets for logins are needed", async () => {
     );
   let isClosed = false;
   const m1: RequestListener = (_, response) =>
-    response.writeHead(isClosed ? 401 : 200).end('{"master/elected":1,"registrar/registry_size_bytes":1}');
+    response.writeHead(isClosed ? 401 : 200).end('{"master/elected":1,"registrar/state_store_ms":1}');
   await startServices(text('"moon-42"'), { m1 });
   const folder = temporaryFolder({ "c.mesos": text('secret("env:OPS")'), "out.deployed": "" });
   const run = (...words: readonly string[]) => mesosc(["status", "c.mesos", ...words], { folder });
@@ -321,7 +321,7 @@ test("an agent that the leader has lost isn't registered, and a deactivated one 
   expect(details(results)).toEqual(["a1 mesos-slave not registered with the leading master m1 c.mesos:6"]);
 });
 
-const leading = { "master/elected": 1, "registrar/registry_size_bytes": 1 };
+const leading = { "master/elected": 1, "registrar/state_store_ms": 1 };
 
 test.each([
   [

@@ -12,7 +12,7 @@ import { answering } from "./fake-services.ts";
 const address = "127.0.95.1";
 const tls = `environment { LIBPROCESS_SSL_ENABLED = true  LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c" }`;
 const https = 'disable_http = true  ssl_keystore_path = "/k.jks"  ssl_keystore_password = "moon-42"';
-const master = answering({ "/metrics/snapshot": { "master/elected": 1, "registrar/registry_size_bytes": 1 } });
+const master = answering({ "/metrics/snapshot": { "master/elected": 1, "registrar/state_store_ms": 1 } });
 
 async function statusOf(roles: string): Promise<string> {
   const text = `cluster c { versions { mesos = 1.11.0 } }

@@ -58,9 +58,11 @@ describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout:
     const request = { do: "mutate", folder: temporaryFolder(), changes: typicalRollouts } as const;
     expect(await simulate(request)).toMatchInlineSnapshot(`
       {
+        "agents_are_back": "false success",
         "checkpoint": "false success",
         "data_is_in_place": "lost write",
         "downtime_will_end": "endless downtime",
+        "drain": "undrained",
         "drift": "unplanned change",
         "facts_are_fresh": "unannounced downtime",
         "host_can_rejoin": "broken service",
@@ -75,6 +77,7 @@ describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout:
         "port_is_owned": "foreign process, broken service",
         "previous_hosts_are_healthy": "spreading failure",
         "quorum_remains": "unannounced downtime",
+        "registration_deadline": "lost tasks",
       }
     `);
   });

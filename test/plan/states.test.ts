@@ -105,7 +105,7 @@ test("old instances of Marathon stop before a new one converts the state", () =>
 test("masters demand logins when all agents have one", () => {
   const after = mesos("mesos = 1.4.1  marathon = 1.4.13", logins("12345678"), `credential = ${login("12345678")}`);
   expect(plan(mesos("mesos = 1.4.1  marathon = 1.4.13"), after)).toMatchInlineSnapshot(`
-    "1  mesos-master: restart m[1..3] with \`authenticate_agents = false\` one at a time, the leader last; after that, agents can log in
+    "1  mesos-master: restart m[1..3] with \`authenticate_agents = false\` one at a time, the leader last; after that, agents can log in; this interrupts marathon (its leader exits when another master is elected)
     2  mesos-slave: restart a[1..9] one at a time
     3  mesos-master: restart m[1..3] with \`authenticate_agents = true\` one at a time, the leader last"
   `);
@@ -141,7 +141,7 @@ test("changes that need different detours at once get them all", () => {
   const before = mesos("mesos = 1.4.1  marathon = 1.4.13").replace("masters on m*", "masters on m1");
   const after = mesos("mesos = 1.4.1  marathon = 1.4.13", logins("12345678"), `credential = ${login("12345678")}`);
   expect(plan(before, after)).toMatchInlineSnapshot(`
-    "1  mesos-master: stop m1, and copy \`replicated_log\` in its \`work_dir\` to m[2..3]
+    "1  mesos-master: stop m1, and copy \`replicated_log\` in its \`work_dir\` to m[2..3]; this interrupts marathon (its leader exits when another master is elected)
     2  mesos-master: start m[1..3] with \`authenticate_agents = false\` together, and wait for
     3  mesos-slave: restart a[1..9] one at a time
     4  marathon: restart m2, and wait until it answers /ping

@@ -49,7 +49,7 @@ masters on n { ${more} }`;
 const agents = (more = ""): string => `${masters()}\nagents on n { ${more} }`;
 
 const leads = {
-  "/metrics/snapshot": '{"master/elected":1,"registrar/log/recovered":1,"registrar/registry_size_bytes":9}',
+  "/metrics/snapshot": '{"master/elected":1,"registrar/log/recovered":1,"registrar/state_store_ms":9}',
 };
 
 describe.skipIf(!needsProgram("openssl", "timeout"))("a service", () => {

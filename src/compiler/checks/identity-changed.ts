@@ -32,12 +32,9 @@ const check = declareChangeCheck({
   title: "change that a running agent refuses",
   why: `An agent saves the host name, port, attributes, resources and fault domain that it registered with. If one of them is different when it restarts, it exits with "Incompatible agent info detected", again and again, and the master soon gives up its tasks. mesosc compares them with what the machines have, or else with the last compile.
 
-If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` keeps the tasks (since Mesos 1.5). For other changes, drain the agent. Since Mesos 1.9, the leading master does that; the ID is in the agent's \`/state\`:
+If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` keeps the tasks (since Mesos 1.5). For other changes, the agent has to be drained, which kills its tasks, and started with a new ID. The playbook does that once you allow this warning, or pass \`-e mesosc_unsafe=true\`.
 
-    curl MASTER:5050/api/v1 -H 'Content-Type: application/json' \\
-      -d '{"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": "ID"}}}'
-
-Then put the new files in place and send the agent SIGUSR1. It ends its remaining tasks, and its service starts it as a new agent. If it already refuses to start, delete \`meta/slaves/latest\` in its \`work_dir\`. After a reboot, an agent accepts any change.
+Without the playbook, send the agent SIGUSR1 and stop its service when it has exited. Then put the new files in place, delete \`meta/slaves/latest\` in its \`work_dir\`, and start it. After a reboot, an agent accepts any change.
 
 If you didn't import a running cluster, mesosc has nothing to compare with. Set \`hostname\` to the name that the master's web interface shows, because mesosc would set the node's address, and leave attributes and resources as they are.`,
   bad: {
@@ -76,7 +73,7 @@ export default check;
 function adviceFor({ member, option, before, acceptedWith }: Change, isSameBefore: boolean): string {
   if (acceptedWith !== undefined) return `set \`${acceptedWith}\` to keep the tasks`;
   if (before === undefined || isWritten(settingOf(member, option))) {
-    return "drain it, and restart it as a new agent (`mesosc explain identity-changed`)";
+    return "keep the old value, or allow this warning so that the playbook drains and replaces the agent";
   }
   return isSameBefore
     ? `to keep it running, set \`${option} = "${before}"\``

@@ -6,7 +6,7 @@ import type { Span } from "../text/source.ts";
 import { type Finding, declareCheck } from "./check.ts";
 import { writtenSettings } from "../model/member-settings.ts";
 import { isWritten, settingSpan } from "../model/spans.ts";
-import { formatTime, serverTiming, sessionTimeout } from "../model/timing.ts";
+import { durationOf, formatTime, serverTiming } from "../model/timing.ts";
 import { usesEnsemble } from "../model/zk-uses.ts";
 
 export default declareCheck({
@@ -117,7 +117,7 @@ function* sessionProblems(ensemble: Ensemble, cluster: Cluster): Generator<Findi
   for (const role of cluster.roles) {
     if (role.kind === "ensemble" || !usesEnsemble(role, ensemble, cluster)) continue;
     const { written, usual } = sessionsOf(role);
-    for (const { span, members } of written) yield* problemAt(span, sessionTimeout(members[0], sessionKey), role);
+    for (const { span, members } of written) yield* problemAt(span, durationOf(members[0], sessionKey), role);
     // Ignore a framework's default, which is up to half an hour in some releases.
     if (written.length > 0 || cause === undefined || role.kind === "framework" || implied.length > 0) continue;
     implied = problemAt(settingSpan(cause, ensemble), usual, role);
@@ -128,5 +128,5 @@ function* sessionProblems(ensemble: Ensemble, cluster: Cluster): Generator<Findi
 /** The session timeouts that a role's members request: those that were written, and the usual one. */
 const sessionsOf = memoize(({ members }: Role) => ({
   written: writtenSettings(members, sessionKey),
-  usual: members[0] && sessionTimeout(members[0], sessionKey),
+  usual: members[0] && durationOf(members[0], sessionKey),
 }));

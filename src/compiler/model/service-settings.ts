@@ -19,16 +19,16 @@ export function limitsOf(member: Member): ServiceLimits {
   return {
     openFiles: numberOf(member, "open_files"),
     restart: restart === "no" || restart === "on-failure" ? restart : "always",
-    restartDelaySeconds: numberOf(member, "restart_delay"),
+    restartDelaySeconds: numberOf(member, "restart_delay", member.role.target.rollout.restartDelay),
     stopTimeoutSeconds: numberOf(member, "stop_timeout"),
   };
 }
 
 /** A number, or a duration in seconds, of the `service` section. */
-function numberOf(member: Member, key: string): number {
+function numberOf(member: Member, key: string, fallback = defaultOf(key)): number {
   const value = member.service.get(key)?.value;
   if (value?.kind === "number") return value.value;
-  return value?.kind === "duration" ? Math.ceil(value.milliseconds / 1000) : defaultOf(key);
+  return value?.kind === "duration" ? Math.ceil(value.milliseconds / 1000) : fallback;
 }
 
 const defaultOf = memoizeText((key): number => {

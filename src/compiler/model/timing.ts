@@ -1,4 +1,4 @@
-// The timeouts of ZooKeeper servers and clients, in milliseconds.
+// The timeouts of services, in milliseconds.
 import { parseDuration } from "../catalog/types/amount.ts";
 import { settingOf, type Member } from "./cluster.ts";
 import { optionOf } from "./effective-text.ts";
@@ -28,13 +28,13 @@ function numberOf(member: Member, key: string): number | undefined {
   return text === undefined || text === "" || Number.isNaN(Number(text)) ? undefined : Number(text);
 }
 
-/** The session timeout that a client requests with the option `key`: the setting, or the program's default. */
-export function sessionTimeout(member: Member, key: string): number | undefined {
+/** The setting, or the program's default. */
+export function durationOf(member: Member, key: string): number | undefined {
   if (member.invalidOptions.has(key)) return undefined;
   const setting = settingOf(member, key);
   if (setting !== undefined) return setting.value.kind === "duration" ? setting.value.milliseconds : undefined;
   const option = optionOf(member, key);
-  if (typeof option?.default === "number") return option.unit === "ms" ? option.default : undefined;
+  if (typeof option?.default === "number") return parseDuration(`${String(option.default)}${option.unit ?? ""}`);
   return typeof option?.default === "string" ? parseDuration(option.default) : undefined;
 }
 

@@ -75,6 +75,13 @@ function withoutObsolete(manifest: unknown): unknown {
   return { ...manifest, rollout };
 }
 
+/** The playbook parses the masters' lists as JSON. */
+function withoutPatterns(members: unknown): unknown {
+  if (!isObject(members)) return members;
+  const { list: _list, fields: _fields, lost: _lost, deactivated: _deactivated, ...pages } = members;
+  return pages;
+}
+
 /** No check asks for these: the facts are conditions of the options themselves. */
 const obsoleteTraits = new Set([
   "ignores-bad-credentials",
@@ -114,7 +121,7 @@ function withConditions(manifest: unknown): unknown {
         outside: eachRenamed,
         needs: eachRenamed,
         rewrites: (rewrites) => withChanged(renamed(rewrites, { if: "when" }), { when: isOn }),
-        health: (health) => withChanged(health, { variants: eachRenamed }),
+        health: (health) => withChanged(health, { variants: eachRenamed, members: withoutPatterns }),
       }),
     status: (status) =>
       withChanged(status, {

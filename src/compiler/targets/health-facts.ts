@@ -32,6 +32,11 @@ export interface HealthFacts extends VaryingHealth {
   /** How it says that a setting forbids a question. `{page}` in the meaning is the question. */
   readonly refuses?: NonEmpty<Saying>;
   readonly leads?: Line;
+  /**
+   * For a standby that forwards requests to its leader: the answers that may be the leader's fault. Until the leader has the same
+   * credentials and protocol, the standby can't give a better one.
+   */
+  readonly forwarding?: Line;
   /** Matches if it has no data that somebody could miss, such as a server that its package has just started. */
   readonly empty?: Line;
   /** What a leader says that needs no other votes, and the HTTP path where it says so, if that is not `request`. */
@@ -50,7 +55,7 @@ export interface HealthFacts extends VaryingHealth {
   /** Log messages that the health checks themselves cause. */
   readonly log_noise?: Line;
   readonly peers?: PeerFacts;
-  /** How a leader tells who is registered with it. */
+  /** Where the leader lists the registered agents and frameworks. */
   readonly members?: MembersFacts;
   /** Other facts for some releases, or with a setting. */
   readonly variants?: readonly HealthVariant[];
@@ -76,21 +81,14 @@ export interface Saying {
 
 export interface HealthVariant extends Conditional, VaryingHealth {}
 
-/**
- * An agent is registered if the leader lists it as active, with a registration that is newer than its restart: what an agent says
- * about itself is true as soon as it has found a master, also if that refuses it.
- */
+/** HTTP paths of a Mesos master. Where there are several, separated by spaces, the first one that a version has counts. */
 export interface MembersFacts {
-  /** The HTTP path that redirects to the leader. */
+  /** Redirects to the leader. */
   readonly leader: Line;
-  /** HTTP paths with the list, and what is before it there. Releases have different ones. */
+  /** List the agents. */
   readonly pages: Line;
-  readonly list: Line;
-  /** The fields of a member: its id, the times of its registrations in seconds, and whether it is connected. */
-  readonly fields: Line;
-  /** What those fields say of a lost member, unless they say the second, too: somebody has deactivated it. */
-  readonly lost: Line;
-  readonly deactivated: Line;
+  /** List the frameworks. */
+  readonly frameworks?: Line;
 }
 
 /** What a running service tells about itself, for `mesosc status`. `HealthFacts` say how to reach it. */

@@ -39,7 +39,16 @@ export interface RolloutFacts {
   readonly meetAt?: OptionName;
   /** What goes on during a restart: `tasks keep running`. */
   readonly meanwhile?: Line;
-  /** Services that leave have tasks, which must move to others first. */
+  /** The other roles whose restart interrupts this program. */
+  readonly interruptedBy?: NonEmpty<InterruptionFacts>;
+  readonly downtime?: DowntimeFacts;
+  /**
+   * The default of `restart_delay` in seconds, for a program that exits on purpose.
+   * @asType integer
+   * @minimum 1
+   */
+  readonly restartDelay?: number;
+  /** The services are Mesos agents: the masters drain them before they are removed or replaced. */
   readonly drained?: boolean;
   /** The file in the directory of an option that tells a service who it was. Without it, it starts as a new one. */
   readonly identity?: { readonly in: OptionName; readonly file: Line; readonly sources?: readonly Line[] };
@@ -49,6 +58,44 @@ export interface RolloutFacts {
   /** A file, or the template of one, that the program itself changes. */
   readonly rewrites?: Conditional & { readonly file: Line };
   readonly health?: HealthFacts;
+}
+
+export interface InterruptionFacts extends Conditional {
+  readonly role: "ensemble" | "masters" | "agents";
+  /** What happens, and why: `it exits when its ZooKeeper connection drops`. */
+  readonly effect: Line;
+  /** A rolling restart of that role is harmless. */
+  readonly onlyByDowntime?: true;
+  readonly sources?: Sources;
+}
+
+/** How long a service can be down before its tasks are killed. */
+export interface DowntimeFacts {
+  /**
+   * A generous estimate of one restart. A limit has to allow for two, because a rollback may follow.
+   * @asType integer
+   * @minimum 1
+   */
+  readonly restartSeconds: number;
+  readonly limits: NonEmpty<DowntimeLimitFacts>;
+  readonly sources?: Sources;
+}
+
+export interface DowntimeLimitFacts {
+  /** The role that has the options, if it isn't this one. */
+  readonly of?: "masters";
+  /** An option with a duration, by its names in different versions. */
+  readonly timeout: NonEmpty<Line>;
+  /** The same for an option that multiplies the duration. */
+  readonly times?: NonEmpty<Line>;
+  /**
+   * The limit where no such option exists.
+   * @asType integer
+   * @minimum 1
+   */
+  readonly seconds?: number;
+  /** The limit only applies until the service answers at its port. */
+  readonly whileSilent?: true;
 }
 
 /** A program that some releases need on their machine, and the oldest release that works: `libmesos 1.5.0`. */

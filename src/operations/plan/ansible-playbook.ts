@@ -9,6 +9,8 @@ interface PlaybookView {
 
 /** A health check, and the step that follows it. The texts are YAML, and empty for a play that is left out. */
 interface PlayView extends Readonly<Record<string, string>> {
+  /** Not empty for a step that can have many batches. */
+  readonly batched: string;
   readonly index: string;
   readonly checkpoint: string;
   readonly name: string;
@@ -28,7 +30,9 @@ export function playbookView(plan: PlaybookPlan): PlaybookView {
   const planned = plan.steps.map(({ service, text }) => ({ service, name: text }));
   const slots = [...planned, ...spareSlots(plan)];
   const services = yamlList(new Set(slots.map(({ service }) => service)));
+  const batched = new Set(plan.groups.filter(({ isBatched }) => isBatched).map(({ service }) => service));
   const steps = slots.map(({ service, name }, index) => ({
+    batched: batched.has(service) ? "yes" : "",
     index: String(index),
     checkpoint: "Health check",
     name: JSON.stringify(name),
@@ -37,8 +41,8 @@ export function playbookView(plan: PlaybookPlan): PlaybookView {
   }));
   const plays = [
     ...steps,
-    { index: String(slots.length), checkpoint: "Final health check", name: "", tags: "", services },
-    { index: rollback, checkpoint: "", name: "Roll back a failed step", tags: services, services },
+    { index: String(slots.length), batched: "", checkpoint: "Final health check", name: "", tags: "", services },
+    { index: rollback, batched: "", checkpoint: "", name: "Roll back a failed step", tags: services, services },
   ];
   return { services, plays };
 }

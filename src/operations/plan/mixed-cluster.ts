@@ -55,7 +55,7 @@ export function statesOf(groups: readonly GroupChange[], cluster: CheckedCluster
 }
 
 /** A removed service has no member to check. */
-function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
+export function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
   const changeOf = changeFinder(changes.filter(({ kind }) => kind !== "removed"));
   const all: Sample[] = [];
   for (const member of membersOf(cluster.roles)) {

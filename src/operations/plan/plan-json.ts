@@ -60,6 +60,8 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   readonly keeps?: readonly string[];
   /** The nodes that vote until a later step, for the lists of servers. Left out if they are those of the cluster file. */
   readonly voters?: readonly string[];
+  /** The other services that go down with these, and have to work again before the next step. Left out if there are none. */
+  readonly interrupts?: readonly string[];
   /** When the next node can follow. */
   readonly until: string;
 }
@@ -88,7 +90,7 @@ function changeJson({ node, kind, service, target, changes, files }: PlannedChan
 }
 
 function stepJson(step: Step): StepJson {
-  const { action, wait, service, nodes, needs, installs, from, round, rollout } = step;
+  const { action, wait, service, nodes, needs, installs, from, round, rollout, interrupts = [] } = step;
   const keeps = round?.facts.flatMap((facts) => facts.keeps ?? []) ?? [];
   return {
     action,
@@ -102,6 +104,7 @@ function stepJson(step: Step): StepJson {
     ...(round !== undefined && { settings: round.settings }),
     ...(keeps.length > 0 && { keeps }),
     ...(round?.voters !== undefined && { voters: round.voters }),
+    ...(interrupts.length > 0 && { interrupts: interrupts.map((each) => each.service) }),
     until: rollout.until,
   };
 }

@@ -13,6 +13,8 @@ import { unreachedMachines, type UnreachedMachine } from "../../compiler/record/
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { classifyChanges } from "./classify.ts";
+import { withRunningDependents } from "./dependents.ts";
+import { downtimeLimits, downtimeProblems, type DowntimeLimits } from "./downtime.ts";
 import { fileComparer, type DigestFiles } from "./file-changes.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
 import { withMovedServers } from "./moved-servers.ts";
@@ -36,6 +38,7 @@ export interface Plan {
   readonly steps: readonly Step[];
   /** By group, see `groupOf`. */
   readonly ways: ReadonlyMap<string, Way>;
+  readonly downtime: DowntimeLimits;
   /** Machines that left earlier and couldn't be reached. */
   readonly unreached: readonly UnreachedMachine[];
   /** What is interrupted on the way, also where a comment allows that. */
@@ -66,8 +69,11 @@ export function planChange(
     hostName,
   );
   const groups = groupChanges(changes, cluster).map((group) => withSeparateData(group, cluster, deployed, hostName));
-  const { steps, problems } = orderSteps(groups, cluster, stopUnreached(all));
-  const unsafe = withAllowReasons([...obstaclesIn(groups, cluster), ...problems], analysis.files);
+  const order = orderSteps(groups, cluster, stopUnreached(all));
+  const steps = withRunningDependents(order.steps, cluster, changes);
+  const downtime = downtimeLimits(cluster, changes);
+  const problems = [...obstaclesIn(groups, cluster), ...order.problems, ...downtimeProblems(steps, cluster, downtime)];
+  const unsafe = withAllowReasons(problems, analysis.files);
   return {
     nodes: {
       added: nodesThatAre("added", changes),
@@ -77,6 +83,7 @@ export function planChange(
     changes,
     steps,
     ways: new Map(groups.map(({ group, way }) => [group, way])),
+    downtime,
     unreached: unreachedMachines(former),
     unsafe,
     outside: changesOutside(changes, cluster),

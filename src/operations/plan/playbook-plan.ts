@@ -6,6 +6,7 @@ import { watchedOwnSettings, watchedSettings } from "./detours.ts";
 import { groupOf } from "./groups.ts";
 import type { Plan } from "./plan.ts";
 import { nodesOf } from "./planned-change.ts";
+import { drains, identityFiles, mayDisconnect, taskProtection, type TaskProtection } from "./playbook-tasks.ts";
 import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "./step.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
@@ -19,6 +20,8 @@ export interface PlaybookPlan {
   readonly steps: readonly PlaybookStep[];
   /** The group whose leader lists the registered agents; "" if there is none. */
   readonly registrar: string;
+  /** See `mayDisconnect`. */
+  readonly mayDisconnect: boolean;
   /** Why the steps would do harm. */
   readonly problems: readonly string[];
   /** In start order. */
@@ -44,11 +47,15 @@ interface PlaybookStep extends Pick<
   /** Whether the program may be missing, or have another release. Nothing is installed for another change. */
   readonly mayInstall: boolean;
   readonly movesData: boolean;
+  /** Whether the nodes are agents whose tasks have to move first. */
+  readonly drains: boolean;
+  /** See `identityFiles`. */
+  readonly identityFiles: Readonly<Record<string, string>>;
   /** What clients have to change before the next step. */
   readonly clients: string;
 }
 
-interface PlaybookGroup {
+interface PlaybookGroup extends TaskProtection {
   readonly name: string;
   readonly service: string;
   readonly inventoryGroup: string;
@@ -80,19 +87,21 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
   return {
     isKnown: plan !== undefined,
     registrar: masters?.id ?? "",
+    mayDisconnect: mayDisconnect(plan),
     steps: plan === undefined ? [] : plannedSteps(plan),
     problems: plan?.decisions.filter((decision) => !isMovedByPlaybook(decision)).map(problemText) ?? [],
-    groups: groups.map((group) => playbookGroup(group, plan)),
+    groups: groups.map((group) => playbookGroup(group, groups, plan)),
   };
 }
 
-function plannedSteps({ steps, ways }: Plan): readonly PlaybookStep[] {
+function plannedSteps({ steps, ways, changes }: Plan): readonly PlaybookStep[] {
   return steps.map((step, index) => {
     const text = `step ${String(index + 1)} of ${String(steps.length)}: ${stepText(step)}`;
     const rounds = ways.get(step.group)?.rounds ?? [];
     return {
       ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
       files: step.round === undefined ? "" : roundDirectory(rounds.indexOf(step.round)),
+      identityFiles: identityFiles(step, changes),
     };
   });
 }
@@ -110,7 +119,7 @@ function roundDirectory(index: number): string {
   return `round${String(index + 1)}/`;
 }
 
-function playbookGroup(group: ServiceGroup, plan: Plan | undefined): PlaybookGroup {
+function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlaybookGroup {
   const { id, name, service, role, target, members } = group;
   const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
   return {
@@ -124,6 +133,7 @@ function playbookGroup(group: ServiceGroup, plan: Plan | undefined): PlaybookGro
     registers: drained,
     until,
     stableSeconds,
+    ...taskProtection(group, all, plan?.downtime ?? group.downtime),
     files: plan?.ways.get(id)?.rounds.map((_, index) => roundDirectory(index)) ?? [],
     watched: watchedSettings(target, members),
     watchedOn: Object.fromEntries(
@@ -186,6 +196,8 @@ function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookSt
     files: "",
     mayInstall: action === "start" || installs.length > 0,
     movesData: moves.length > 0,
+    drains: drains(step),
+    identityFiles: {},
     clients: step.awaitsClients ?? "",
   };
 }

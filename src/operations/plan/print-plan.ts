@@ -28,7 +28,7 @@ function printText(plan: Plan): string {
   return paragraphs([
     textTable(changeTable(plan.changes)),
     section(["Steps"], steps),
-    section(["Outside the cluster file"], outside),
+    section(["Outside the cluster file (manual)"], outside),
     [totals(plan), ...notes(plan)],
   ]);
 }
@@ -53,7 +53,7 @@ function printMarkdown(plan: Plan): string {
     section(["### Needs a decision", ""], plan.decisions.flatMap(markdownDecision)),
     section(["### Changes", ""], markdownTable(changeTable(plan.changes))),
     section(["### Steps", ""], steps),
-    section(["### Outside the cluster file", ""], outside),
+    section(["### Outside the cluster file (manual)", ""], outside),
     [totals(plan)],
     ...markdownNotes(plan),
   ]);
@@ -92,8 +92,12 @@ const unknownFilesNote =
 const secretsNote =
   "These secrets have possibly changed. If the playbook finds a different value on a host, it stops, unless you add `-e mesosc_replace_secrets=true`.";
 
-function notes({ changes, notCompared }: Plan): Lines {
-  const lines = changes.some(({ files }) => files === "unknown") ? [unknownFilesNote] : [];
+const installNote =
+  "Installing is manual: do it before the rollout, or give the playbook a command for it in `mesosc_install`.";
+
+function notes({ changes, steps, notCompared }: Plan): Lines {
+  const lines = steps.some(({ installs }) => installs.length > 0) ? [installNote] : [];
+  if (changes.some(({ files }) => files === "unknown")) lines.push(unknownFilesNote);
   return notCompared.length === 0 ? lines : [...lines, ...describeNotCompared(notCompared), secretsNote];
 }
 

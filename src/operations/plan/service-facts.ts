@@ -87,6 +87,7 @@ function connectionFacts(endpoint: Endpoint | undefined): Facts {
 const patterns = [
   "works",
   "leads",
+  "forwarding",
   "empty",
   "sole",
   "sole_page",
@@ -117,10 +118,10 @@ function healthFacts(member: Member, canBeAsked: boolean): Facts {
   };
 }
 
-/** Where a leader lists its members, and how: see `MembersFacts`. */
+/** Where a leader lists its agents and frameworks: see `MembersFacts`. */
 function membersFacts(member: Member): Facts {
   const members = healthOf(member)?.members;
-  const names = ["leader", "pages", "list", "fields", "lost", "deactivated"] as const;
+  const names = ["leader", "pages", "frameworks"] as const;
   return Object.fromEntries(names.map((name) => [`members_${name}`, members?.[name] ?? ""]));
 }
 

@@ -3,7 +3,10 @@ import { runningOn } from "../../compiler/generate/node-drafts.ts";
 import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { ProgramTarget } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { dependentsOf } from "./dependents.ts";
+import { downtimeLimits, type DowntimeLimits } from "./downtime.ts";
 import { byStartOrder, groupOf } from "./groups.ts";
+import type { Dependent } from "./step.ts";
 
 export interface ServiceGroup {
   /** What `groupOf` returns. */
@@ -14,11 +17,15 @@ export interface ServiceGroup {
   readonly role: Role;
   readonly target: ProgramTarget;
   readonly members: readonly Member[];
+  readonly dependents: readonly Dependent[];
+  /** Those of the whole cluster, by its new timeouts. */
+  readonly downtime: DowntimeLimits;
 }
 
 /** In start order. */
 export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] {
   const running = cluster.nodes.flatMap((node) => runningOn(cluster, node));
+  const downtime = downtimeLimits(cluster);
   const groups: ServiceGroup[] = [];
   for (const [role, ofRole] of groupBy(running, ({ member }) => member.role)) {
     for (const [service, own] of groupBy(ofRole, (each) => each.service.name)) {
@@ -30,6 +37,8 @@ export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] 
         role,
         target: role.target,
         members: own.map(({ member }) => member),
+        dependents: dependentsOf(role, cluster),
+        downtime,
       });
     }
   }

@@ -19,7 +19,12 @@ const plain: NameStyle = { service: (name) => name, nodes: joinNames };
 export const asCode: NameStyle = { service: codeSpan, nodes: (names) => codeSpan(joinNames(names)) };
 
 export function stepText(step: Step, style: NameStyle = plain): string {
-  return `${style.service(step.service)}: ${actionText(step, style)}`;
+  return `${style.service(step.service)}: ${actionText(step, style)}${interruptionText(step, style)}${clientsText(step)}`;
+}
+
+function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
+  const services = interrupts.map(({ service, effect }) => `${style.service(service)} (${effect})`);
+  return services.length === 0 ? "" : `; this interrupts ${formatList(services)}`;
 }
 
 function actionText(step: Step, style: NameStyle): string {
@@ -35,11 +40,10 @@ function actionText(step: Step, style: NameStyle): string {
         paceText(step),
         resultText(step),
         moveText(step),
-        clientsText(step),
       ].join("");
     case "replace": {
-      const pace = step.nodes.length > 1 ? ", a few at a time," : "";
-      return `${installText(step)}drain and replace ${nodes}${pace} as \`mesosc explain identity-changed\` says`;
+      const start = step.nodes.length > 1 ? "start each as a new agent" : "start it as a new agent";
+      return `${installText(step)}${drainText(step, nodes)}, then ${start}`;
     }
     case "copy": {
       const { directory = "", in: option = "" } = step.rollout.handover ?? {};
@@ -52,10 +56,14 @@ function actionText(step: Step, style: NameStyle): string {
   }
 }
 
-function stopText({ nodes, wait, rollout }: Step, names: string): string {
+function drainText({ nodes }: Step, names: string): string {
+  return `drain ${names}${nodes.length > 1 ? " a few at a time" : ""}, so that the tasks move to other nodes`;
+}
+
+function stopText(step: Step, names: string): string {
+  const { nodes, wait, rollout } = step;
   const isSingle = nodes.length === 1;
-  if (rollout.drained === true)
-    return `drain ${names}, so that the tasks move to other nodes, then stop ${isSingle ? "it" : "them"}`;
+  if (rollout.drained === true) return `${drainText(step, names)}, then stop ${isSingle ? "it" : "them"}`;
   const pace = isSingle ? "" : " one at a time";
   const outage = wait === "later" ? "; clients wait until the next step" : "";
   return `stop ${names}${pace}${outage}`;

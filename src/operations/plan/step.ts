@@ -39,5 +39,15 @@ export interface Step {
   readonly moves: readonly string[];
   /** The rollout stops after it until people have changed the clients. This is what they can do now. */
   readonly awaitsClients?: string;
+  /** The other services that go down with these. The step is only done when they work again. */
+  readonly interrupts?: readonly Dependent[];
   readonly rollout: RolloutFacts;
+}
+
+export interface Dependent {
+  readonly role: string;
+  readonly service: string;
+  /** See `InterruptionFacts`. */
+  readonly effect: string;
+  readonly onlyByDowntime: boolean;
 }

@@ -1,5 +1,6 @@
 // Steps for machines of which nobody knows what they have: for each number of new and leaving ones, the plan is made in advance.
 import type { ServiceRecord } from "../../compiler/record/record.ts";
+import { withDependents } from "./dependents.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { ServiceGroup } from "./service-groups.ts";
 import { stepText } from "./step-text.ts";
@@ -73,7 +74,7 @@ function stepsWith(group: ServiceGroup, nodes: Placeholders): readonly AdvanceSt
   const [first, ...others] = changes;
   if (first === undefined) return [];
   const steps = stepsFor([{ group: group.id, changes: [first, ...others], voters, way }]);
-  return steps.map((step) => withParts(step, nodes));
+  return steps.map((step) => withParts(withDependents(step, group.dependents), nodes));
 }
 
 function madeUpChanges(

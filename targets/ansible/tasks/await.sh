@@ -14,10 +14,21 @@ await() {
     elif [ "${expects-}" = runs ] && stays_up "$first"; then
       reached=$now && return
     fi
+    if is_overdue "$now"; then
+      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$now") Waiting longer would have put its tasks at risk."
+      return 1
+    fi
     [ $((SECONDS - started)) -lt "${tries:-300}" ] || break
   done
   outcome="After ${tries:-300} s, $(describe "$now")"
   return 1
+}
+
+# Whether only enough time for a rollback is left before the masters give up on a service in this state.
+is_overdue() {
+  local limit=${deadline:-0}
+  [ "$1" != unknown ] || limit=${silent_deadline:-0}
+  [ "$limit" -gt 0 ] && [ $((SECONDS - down_since)) -ge "$limit" ]
 }
 
 # Whether the process that `process` has described still runs. The init system would start another one again and again.
@@ -69,7 +80,7 @@ describe() {
   case $1 in
     starting) echo "it was running but not ready." ;;
     refused) echo "it rejected the credentials or the certificate of the health check." ;;
-    sole | leading | working) echo "it was healthy, but didn't have the expected ID." ;;
+    sole | leading | working | forwarding) echo "it was healthy, but didn't have the expected ID." ;;
     unknown) echo "it didn't answer the health check." ;;
     *) echo "it wasn't running." ;;
   esac

@@ -14,7 +14,7 @@
 # After the change, the directory is called SERVICE.undo until the end of the run, and has the previous records too.
 
 change() {
-  local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached
+  local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
   # It finishes even if the playbook is killed.
   trap '' HUP PIPE
   open_records
@@ -24,7 +24,8 @@ change() {
   refuse
   problem=$(settle_switch 2>&1) || give_up $?
   former=$(as_deployed print_directories) now=$(data_directories)
-  problem=$(save 2>&1 && put_in_place 2>&1) || give_up $?
+  down_since=$SECONDS
+  problem=$(save 2>&1 && retire 2>&1 && put_in_place 2>&1) || give_up $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   stop_others
@@ -57,6 +58,8 @@ describe_beginning() {
 
 read_beginning() {
   { read -r began; read -r before; read -r who; read -r joined; } <"$work/began"
+  # An agent that was retired doesn't get its ID back.
+  if [ -n "${drain_seconds-}" ]; then who=; else who=$(bare_identity "$who"); fi
 }
 
 # A new member loses its data. An interrupted run has already found out that this one has none to lose.

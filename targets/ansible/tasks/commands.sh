@@ -12,7 +12,8 @@
 # NODE/.services/SERVICE.sh has the facts about a service, the same scripts, and the archive with the service's files. It adds:
 #
 #   lines, clashes OWNER, compare_secrets   compare the new files with the host (compare.sh)
-#   clock, registered TIME ID…     query the leading master (registered.sh)
+#   roster LIST…                   queries the leading master (masters.sh)
+#   drain ID…                    * asks it to drain agents
 #   remember OWNER                 stores the facts, and the cluster that the service belongs to
 #   pause                        * stops it until `change`
 #   hand_over                    * the same, and prints its data
@@ -27,10 +28,14 @@
 #   unchecked='a b'    the services for which a running process is enough
 #   probed=working     the state of the service at the gate
 #   tries=300          the seconds that a service has to become healthy
+#   deadline=300       the same from its stop, if its tasks are at risk; silent_deadline applies until it answers at all
 #   expects=runs       it is enough that the service stays up, because it can't be healthy before the next step
 #   fresh=True         it joins as a new member, without the data that is here
 #   resync=True        the operator has asked for that, so it may be running if it is known not to serve the cluster
 #   identifies=True    it is only healthy when it has an ID
+#   drain_seconds=600  retire an agent before it is stopped or changed, and wait so long for its tasks (retire.sh)
+#   drained=True       the masters have already drained it
+#   former_identity_file=…   the deployed link to its ID, for a host without stored facts
 #   data_id=…          the ID to store with its data
 #
 # `change` and `revert` print messages for the operator, and a report if they succeed. Their exit status is:
@@ -134,6 +139,7 @@ stop() {
 
 end_service() {
   local was_running=
+  retire || return
   ! is_running || was_running=yes
   if ! problem=$(stop_surely 2>&1 && remove_files 2>&1); then
     [ -z "$was_running" ] || restart

@@ -6,6 +6,7 @@ probe_seconds=10
 # Prints one of these:
 #   working, leading       it is healthy; it may be the leader
 #   sole                   it is the leader without the votes of others, so it has all data
+#   forwarding             it is a standby whose leader is down, or doesn't accept its requests
 #   starting               it reports that it doesn't serve clients
 #   restarting             it has exited, and the init system starts it again
 #   new, stopped, paused   it isn't running: `new` if it was never rolled out here, `paused` until it gets new files
@@ -15,6 +16,7 @@ state() {
   local answer=""
   ! is_asked || answer=$(ask "$request")
   if [ -z "$answer" ]; then state_of_process
+  elif matches "${forwarding-}"; then echo forwarding
   elif matches 'HTTP/1.[01] 40[13]|SSL alert number'; then echo refused
   elif matches "${starting-}" && listens "${leads_port-}"; then echo leading
   elif matches "${starting-}" || ! matches "$works"; then echo starting
@@ -35,7 +37,7 @@ state_of_process() {
 }
 
 is_healthy() {
-  [[ $1 == working || $1 == leading || $1 == sole ]]
+  [[ $1 == working || $1 == leading || $1 == sole || $1 == forwarding ]]
 }
 
 # Whether any process on this host listens on a port. A leader that serves no clients is known by the port for its followers.
@@ -99,9 +101,16 @@ is_sole() {
   [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(ask "${sole_page:-$request}")"
 }
 
-# The identity of the service, such as the ID of an agent.
+# The ID of a running agent.
 identity() {
-  for page in ${identity_pages-}; do ask "$page" | grep -oE -e "${identity-}"; done | sed -n 1p
+  local page found
+  found=$(for page in ${identity_pages-}; do ask "$page" | grep -oE -e "${identity-}"; done | sed -n 1p)
+  if [ -n "$found" ]; then bare_identity "$found"; elif [ -n "${identity_pages-}" ] && is_running; then stored_identity; fi
+}
+
+# Removes the JSON around an ID.
+bare_identity() {
+  sed -E 's/^"id":"([^"]*)".*/\1/' <<<"$1"
 }
 
 # Whether the service answers what a client sends. Both are hexadecimal, because they aren't text.
@@ -115,10 +124,21 @@ send_bytes() {
 
 # Sends a command, or asks for a page. Prints nothing if there is no answer.
 ask() {
-  local sent=$1 who=
-  [ -z "${login-}" ] || who="Authorization: Basic $(printf %s "$login" | base64 -w 0)\r\n"
-  case $1 in /*) sent="GET $1 HTTP/1.1\r\nHost: $address\r\n${who}Connection: close\r\n\r\n" ;; esac
-  printf '%b' "$sent" 2>/dev/null | exchange | tr -cd '[:print:]\n'
+  case $1 in
+    /*) printf 'GET %s HTTP/1.1\r\n%s\n\r\n' "$1" "$(headers)" ;;
+    *) printf '%b' "$1" ;;
+  esac 2>/dev/null | exchange | tr -cd '[:print:]\n'
+}
+
+# Sends the JSON in $2 to the page $1.
+post() {
+  printf 'POST %s HTTP/1.1\r\n%s\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' "$1" "$(headers)" "${#2}" "$2" 2>/dev/null |
+    exchange | tr -cd '[:print:]\n'
+}
+
+headers() {
+  printf 'Host: %s\r\nConnection: close\r\n' "$address"
+  [ -z "${login-}" ] || printf 'Authorization: Basic %s\r\n' "$(printf %s "$login" | base64 -w 0)"
 }
 
 # Sends its input to the service, and prints the answer. It takes $probe_seconds at most.

@@ -1,7 +1,9 @@
 # Reports on a service for the gate and for the health checks between steps. mesosc_rollout/report.py reads the lines.
 #
-#   patience=30   wait so many seconds until it is healthy
-#   rejoin=True   also check that it could reach its peers after a restart
+#   patience=30       wait so many seconds until it is healthy
+#   proves=True       a standby also has to reach its leader
+#   identifies=True   also report the stored ID of an agent
+#   rejoin=True       also check that it could reach its peers after a restart
 probe() {
   service=$1
   if is_busy 5; then tell status busy && tell_host; else report awaited_state; fi
@@ -15,6 +17,7 @@ tell() {
 report() {
   local now
   tell_data &
+  [ "${identifies-}" != True ] || tell identity "$(stored_identity)"
   if [ "${rejoin-}" = True ] && is_asked; then tell_obstacles & fi
   now=$("$1")
   tell_process "$now" &
@@ -58,6 +61,7 @@ awaited_state() {
 is_settling() {
   case $1 in
     starting | restarting | unknown) return 0 ;;
+    forwarding) [ "${proves-}" = True ] ;;
     working) [ -n "${sole_page-}" ] && as_deployed is_sole ;;
     *) return 1 ;;
   esac
@@ -72,7 +76,7 @@ tell_intruder() {
 }
 
 tell_identity() {
-  [ -z "${identity_pages-}" ] || ! is_asked || tell identity "$(identity | sed -E 's/^"id":"([^"]*)".*/\1/')"
+  [ -z "${identity_pages-}" ] || ! is_asked || tell identity "$(identity)"
 }
 
 tell_contents() {

@@ -29,7 +29,7 @@ revert() {
 
 # Fails unless the service is as it was before the change.
 roll_back() {
-  local other result=0
+  local other result=0 deadline=0 silent_deadline=0
   stop_now
   [ "$before" != paused ] || : >"$service.paused"
   if ! problem=$(take_back 2>&1); then
@@ -41,7 +41,7 @@ roll_back() {
   for other in $stopped; do service=$other restart; done
   case $before in
     new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;
-    sole | leading | working) await_previous || result=1 ;;
+    sole | leading | working | forwarding) await_previous || result=1 ;;
     *)
       restart
       echo "Rolled back; the service wasn't known to be healthy before either."

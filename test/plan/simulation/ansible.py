@@ -74,6 +74,9 @@ class Controller:
             self.invocation.world.clock.after(seconds, waiter)
             self.invocation.wait(waiter)
 
+    def show(self, text: str) -> None:
+        self.invocation.world.log(text)
+
 
 @dataclass
 class Connection:
@@ -190,6 +193,10 @@ class Invocation:
                     "ansible_play_hosts_all": hosts,
                     "ansible_play_batch": batch,
                 }
+                if task.get("ansible.builtin.meta") == "end_play":
+                    if self._lookup(f"{{{{ {task['when']}", own)[0]:
+                        return
+                    continue
                 self._run_task(task, batch[:1] if task.get("run_once") else batch, own)
 
     def _run_task(self, task: Variables, hosts: Sequence[str], variables: Variables) -> None:

@@ -99,14 +99,17 @@ class Shell:
         if (yield from self.is_busy(60)):
             raise ExitError(2, "Another process is changing a service on this host. Nothing was changed here.")
         self.host.is_busy = self.has_flock = True
+        self.check_permit()
+        if not self.host.is_writable:
+            raise ExitError(4, "Nothing was changed on this host, because /var/lib/mesosc can't be written.")
+
+    def check_permit(self) -> None:
         if self.variables.get("permit"):
             boot, deadline = self.variables["permit"].split(" ")
             if not self.holds_lock():
                 raise ExitError(2, "This run has lost its lock: another run has taken over. Nothing was changed here.")
             if boot != str(self.host.boot) or int(self.clock.now) > int(deadline):
                 raise ExitError(2, "The command arrived too long after the health checks. Nothing was changed here.")
-        if not self.host.is_writable:
-            raise ExitError(4, "Nothing was changed on this host, because /var/lib/mesosc can't be written.")
 
     def do_note_release(self) -> None:
         self.host.released.append(self.holder)
@@ -224,6 +227,7 @@ class Shell:
             position = self.world.model(service).probed(service)
             self.tell(service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else "")
         self.tell_data(service)
+        self.tell(service, f"identity {service.identity}" if self._is_set("identifies") else "")
         if self._is_set("rejoin") and service.name not in self.variables["unchecked"].split():
             self.tell_obstacles(service)
         self.tell_host(service)
@@ -282,28 +286,34 @@ class Shell:
         equal = set(self.files.secret_digests) & set(self.service.deployed.secret_digests)
         self.lines += [f"equal {line.rpartition(' ')[0]}" for line in sorted(equal)]
 
-    # registered.sh
+    # masters.sh and retire.sh
 
-    def do_clock(self) -> Waiting[None]:
-        for wait in self._poll(int(self.variables["tries"])):
-            if self.service.is_up and self.world.masters.leader:
-                self.lines.append(f"clock {int(self.clock.now)}")
-                return
-            yield wait
-        raise ExitError(2, "The master knows no leader.")
+    def find_leader(self) -> Service:
+        if not self.service.is_up:
+            raise ExitError(0, "silent The master doesn't answer.")
+        if not self.world.masters.leader or not self.world.masters.leader.is_up:
+            raise ExitError(0, "leaderless The master knows no leader.")
+        return self.world.masters.leader
 
-    def do_registered(self, since: str, *identities: str) -> Waiting[None]:
-        missing = None
-        for wait in self._poll(int(self.variables["tries"])):
-            missing = None
-            if self.service.is_up and self.world.masters.leader:
-                agents = [each for each in self.world.agents.members() if (each.process.registered or -1) >= int(since)]
-                missing = sorted(set(identities) - {each.identity for each in agents})
-                if not missing:
-                    return
-            yield wait
-        self.lines += missing or ()
-        raise ExitError(1, "") if missing else ExitError(2, "The master knows no leader.")
+    def do_roster(self, *_: str) -> None:
+        leader, agents = self.find_leader(), self.world.agents
+        pages = {"metrics": {"master/tasks_running": agents.tasks}, "agents": {"slaves": agents.listed()}}
+        self.lines += [f"leader {leader.host.address}:5050", f"clock {int(self.clock.now)}"]
+        self.lines += [*(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"]
+
+    def do_drain(self, *identities: str) -> None:
+        self.check_permit()
+        self.find_leader()
+        for identity in identities:
+            self.world.agents.drain(identity)
+            self.lines.append(f"drain {identity} 200")
+
+    def retire(self, service: Service) -> Waiting[None]:
+        if "drain_seconds" in self.variables and service.name == self.world.agents.name:
+            self.world.agents.retire(service)
+            self.stop_service(service)
+            yield PHASE
+            service.identity = ""
 
     # change.sh, await.sh and rollback.sh
 
@@ -320,13 +330,15 @@ class Shell:
             attempt.is_saved, attempt.former = True, service.placed
         service.owner = owner if service.owner is None else service.owner
         yield PHASE
+        yield from self.retire(service)
+        attempt.identity = "" if "drain_seconds" in self.variables else attempt.identity
         yield from self.put_in_place(attempt)
         service.is_paused = False
         yield PHASE
         self.stop_service(service)
         yield PHASE
         identity = "" if self._is_set("fresh") else attempt.identity
-        reached = (yield from self.await_health(service, identity)) if service.start() else None
+        reached = (yield from self.await_health(service, identity, is_urgent=True)) if service.start() else None
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             status = 1 if (yield from self.roll_back(service)) else 3
@@ -364,7 +376,7 @@ class Shell:
             yield PHASE
         service.placed, service.has_drift = self.files, False
 
-    def await_health(self, service: Service, identity: str) -> Waiting[str | None]:
+    def await_health(self, service: Service, identity: str, *, is_urgent: bool = False) -> Waiting[str | None]:
         pid, began = service.pid, self.clock.now
         for wait in self._poll(int(self.variables["tries"])):
             yield wait
@@ -378,6 +390,9 @@ class Shell:
                 return now
             if self.variables["expects"] == "runs" and self.clock.now - began >= 5:
                 return now
+            limit = int(self.variables.get("silent_deadline" if now == "unknown" else "deadline", 0))
+            if is_urgent and 0 < limit <= self.clock.now - began:
+                return None
         return None
 
     def finish(self, attempt: Attempt, owner: str, reached: str) -> None:
@@ -449,6 +464,7 @@ class Shell:
         yield from self.open_records()
         for service in map(self.host.service, names):
             if service.owner in (None, owner):
+                yield from self.retire(service)
                 self.stop_service(service)
                 yield PHASE
                 service.placed = None

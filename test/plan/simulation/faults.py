@@ -221,6 +221,8 @@ WITHOUT_VICTIM: dict[str, Inject] = {
 FROM_THE_START: dict[str, Inject] = {
     "files-do-not-start": _defect("start"),
     "files-fail-in-leader": _defect("lead"),
+    "files-hang": _defect("hang"),
+    "files-prevent-registration": _defect("register"),
 }
 FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START}
 
@@ -237,3 +239,5 @@ def repair(world: World) -> None:
     for service in world.services():
         if service.process:
             service.process.is_overloaded = False
+            if not service.process.is_listening:
+                service.crash(service.process)

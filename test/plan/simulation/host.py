@@ -41,7 +41,7 @@ class Process:
     leader: Service | None = None
     """The leader that it follows, which may be its own service."""
     registered: float | None = None
-    """When an agent registered."""
+    """When an agent found a leading master. Whether that lists it is another matter."""
 
 
 @dataclass
@@ -117,7 +117,7 @@ class Service:
         self.restart_token = 0
 
         def listen() -> None:
-            if self.process is process:
+            if self.process is process and world.defect_of(self) != "hang":
                 process.is_listening = True
                 world.changed(self)
 

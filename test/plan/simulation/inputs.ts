@@ -194,6 +194,16 @@ function mesosTls(more = ""): string {
   return `environment { LIBPROCESS_SSL_ENABLED = true  ${files}  ${more} }`;
 }
 
+function mastersWithAgents(options: string): string {
+  return `cluster c { }
+node s[1..3] at 10.0.8.[1..3]
+node a1 at 10.0.7.1
+ensemble main on s1
+masters on s* { ${options} }
+agents on a1
+`;
+}
+
 /** One change of each shape. These get the most faults. */
 export const typicalRollouts: readonly Rollout[] = [
   ...[1, 3, 5].map((voters) => membership("a setting", voters, 0, 0)),
@@ -220,6 +230,18 @@ export const typicalRollouts: readonly Rollout[] = [
     service: "mesos-slave",
     before: agents(3, ""),
     after: agents(4, "gc_delay = 1days"),
+  },
+  {
+    name: "agents: 2 are replaced",
+    service: "mesos-slave",
+    before: agents(2, ""),
+    after: agents(2, 'attributes = "rack:a" # mesosc: allow identity-changed they are replaced\n'),
+  },
+  {
+    name: "masters with agents",
+    service: "mesos-master",
+    before: mastersWithAgents(""),
+    after: mastersWithAgents("offer_timeout = 1min"),
   },
   {
     name: "agents: 20 change, 1 leaves",

@@ -50,6 +50,7 @@ class Watch:
         self.is_cut_off = False
         """Whether a connection has failed after the facts were gathered."""
         self.state = run.project.state
+        self.listed = [each for each in self.world.agents.members() if self.world.agents.is_listed(each)]
         self.quorums = [model for model in (self.world.ensemble, self.world.masters) if model.has_quorum()]
 
     def stop(self, session: Session, service: Service) -> None:
@@ -59,6 +60,8 @@ class Watch:
         if not session.has_stopped:
             session.was_healthy = service.is_healthy
             self._check_permission(session, service)
+        if model is self.world.agents and model.is_listed(service):
+            model.stopped(service)
         had_quorum = isinstance(model, Quorum) and model.has_quorum()
         service.stop()
         self.has_disrupted = True
@@ -177,8 +180,20 @@ class Watch:
         is_voter = any(
             service.host.name in each.voters for each in self.run.compiled.plan.groups if each.service == service.name
         )
+        if self.world.model(service) is self.world.agents and self._is_cut_off(service):
+            return "isn't registered"
         others = [each for each in self.world.model(service).members() if not self.world.defect_of(each)]
-        return "can't lead with its files" if is_voter and self.world.defect_of(service) and not others else ""
+        cannot_lead = is_voter and self.world.defect_of(service) == "lead" and not others
+        return "can't lead with its files" if cannot_lead else ""
+
+    def _is_cut_off(self, agent: Service) -> bool:
+        """Only a run that has seen the agent registered can tell."""
+        return (
+            agent in self.listed
+            and self.world.defect == "register"
+            and not self.world.agents.is_listed(agent)
+            and self.world.masters.leader is not None
+        )
 
     def _was_disturbed(self, since: float) -> bool:
         return any(host.disturbed_at >= since for host in self.world.hosts.values())

@@ -17,6 +17,9 @@ FAILOVER_SECONDS = 10
 """The session timeout of the previous leader."""
 FETCH_TIMEOUT = 60
 """A leader aborts if it can't read the registry for so long."""
+PING_TIMEOUT = 75
+"""The masters give up on an agent that is silent for so long."""
+DRAIN_SECONDS = 5
 
 
 def quorum_of(service: Service) -> int:
@@ -155,6 +158,59 @@ class Agents:
 
     def __init__(self, world: World) -> None:
         self.world = world
+        self.drains: dict[str, float] = {}
+        """When the drain of each agent ends, by ID."""
+        self.retired: set[str] = set()
+        """The IDs of the agents that have killed their tasks."""
+        self._stops: dict[str, float] = {}
+
+    @property
+    def tasks(self) -> int:
+        """Frameworks replace tasks at once."""
+        return len(self.world.hosts)
+
+    def is_listed(self, agent: Service) -> bool:
+        leader = self.world.masters.leader
+        if not agent.is_up or agent.process.registered is None or leader is None:
+            return False
+        return "register" not in (self.world.defect_of(agent), self.world.defect_of(leader))
+
+    def listed(self) -> list[dict[str, object]]:
+        """As in /slaves."""
+        return [self._entry(agent) for agent in self.members() if self.is_listed(agent)]
+
+    def _entry(self, agent: Service) -> dict[str, object]:
+        end = self.drains.get(agent.identity)
+        drain = {} if end is None else {"state": "DRAINED" if self.world.clock.now >= end else "DRAINING"}
+        return {
+            "id": agent.identity,
+            "hostname": agent.host.address,
+            "registered_time": agent.process.registered,
+            "active": end is None,
+            "deactivated": end is not None,
+            "drain_info": drain,
+        }
+
+    def drain(self, identity: str) -> None:
+        self.drains.setdefault(identity, self.world.clock.now + DRAIN_SECONDS)
+
+    def retire(self, agent: Service) -> None:
+        is_drained = self.drains.get(agent.identity, float("inf")) <= self.world.clock.now
+        if self.is_listed(agent) and not is_drained and not self.world.has_other_faults:
+            self.world.violate("undrained", f"the agent on {agent.host.name} got SIGUSR1 before it was drained")
+        self.retired.add(agent.identity)
+
+    def stopped(self, agent: Service) -> None:
+        """The executor stops a listed agent. Unless it was retired, it has to be back before the masters give up on it."""
+        world, identity, since = self.world, agent.identity, self.world.clock.now
+
+        def give_up() -> None:
+            is_back = identity in self.retired or self.is_listed(agent) or self._stops[identity] != since
+            if not is_back and not world.has_other_faults and world.masters.leader:
+                world.violate("lost tasks", f"the agent on {agent.host.name} was down for {PING_TIMEOUT} s")
+
+        self._stops[identity] = since
+        world.clock.after(PING_TIMEOUT, give_up)
 
     def members(self) -> list[Service]:
         services = (host.services.get(self.name) for host in self.world.hosts.values())

@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
 
-from mesosc_rollout import checkpoint, gate, host, prepare, progress, start_tasks
+from mesosc_rollout import checkpoint, drain, gate, host, prepare, progress, registration, start_tasks, watch
 from mesosc_rollout.connection import Command, Reply
 
 from .campaign import Campaign
@@ -44,6 +44,9 @@ def _accept_drift(project, group, name, facts, original=progress._progress):
 MUTATIONS: dict[str, Disable] = {
     **{rule.__name__: _without_rule(rule) for rule in gate.RULES},
     "checkpoint": lambda: patch.object(checkpoint, "_problem", lambda *_: None),
+    "agents_are_back": lambda: patch.object(watch, "_missing_agents", lambda *_: []),
+    "registration_deadline": lambda: patch.object(registration, "_allowance", lambda run, _: run.options.timeout),
+    "drain": lambda: patch.object(drain, "_await_drained", lambda *_: None),
     "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
     "leavers_are_down": lambda: patch.object(start_tasks, "_require_leavers_down", lambda *_: None),
     "drift": lambda: patch.object(progress, "_progress", _accept_drift),
@@ -71,7 +74,10 @@ WITNESSES: dict[str, Witness] = {
     "downtime_will_end": Witness("servers: 1 stay, 2 join, 0 leave", (), start="limit"),
     "host_can_rejoin": Witness("a setting with TLS: 3 stay, 0 join, 0 leave", ("certificates-expire at 0",)),
     "facts_are_fresh": Witness(MASTERS, ("command-is-slow", "s3 dies")),
-    "checkpoint": Witness(MASTERS, ("files-fail-in-leader at 0",)),
+    "checkpoint": Witness(RESTART, ("s1 crashes",)),
+    "agents_are_back": Witness("masters with agents", ("files-prevent-registration at 0",)),
+    "registration_deadline": Witness("agents: 3 change, 1 joins", ("files-prevent-registration at 0",)),
+    "drain": Witness("agents: 2 are replaced", ()),
     "permit": Witness(RESTART, ("command-is-stuck",)),
     "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh at 0",)),
     "drift": Witness(RESTART, ("controller-is-killed",), "stale-revert"),

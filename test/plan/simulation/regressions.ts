@@ -11,6 +11,11 @@ export const regressions: readonly string[] = [
   "servers: s1 s2 p1 d1 / plan / leader 9 / s1 serves-foreign-data at 56 / stale-checkout",
   // Masters that can't lead passed the health check.
   "another limit: 3 stay, 0 join, 0 leave / plan / leader 0 / files-fail-in-leader at 0 / repeat",
+  // The masters gave up on an agent while the playbook was waiting for it.
+  "agents: 3 change, 1 joins / plan / leader 0 / files-hang at 0 / repeat",
+  "agents: 3 change, 1 joins / plan / leader 0 / files-prevent-registration at 0 / repeat",
+  // Masters that refuse all agents passed the health check.
+  "masters with agents / plan / leader 0 / files-prevent-registration at 0 / repeat",
   // The only master came back with its previous files after its log was copied.
   "masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-mount at 52 / no-state",
   // A downtime began that the run couldn't end.

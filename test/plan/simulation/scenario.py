@@ -12,7 +12,7 @@ from types import SimpleNamespace
 from .ansible import Flags, Invocation
 from .clock import Fork
 from .compiler import CompileError, compile_cached
-from .faults import FAULTS, OF_ONE_HOST, repair
+from .faults import FAULTS, FROM_THE_START, OF_ONE_HOST, repair
 from .invariants import records_in
 from .operators import Operator
 from .quorum import Quorum
@@ -147,6 +147,7 @@ class Simulation:
         host = self.world.host(fault.victim) if fault.victim else None
         if fault.kind in OF_ONE_HOST:
             host.disturb()
+        self.world.has_other_faults |= fault.kind not in FROM_THE_START
         FAULTS[fault.kind](self, host)
 
     def _first_flags(self) -> Flags:

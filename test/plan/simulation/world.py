@@ -22,13 +22,15 @@ class World:
         """The first one of each invariant."""
         self.excused = ""
         self.last_fault = 0.0
+        self.has_other_faults = False
+        """Whether anything has gone wrong besides the `defect`."""
         self.trace: list[str] | None = None
         self.favorite = 0
         """The index of the host that wins tied elections."""
         self.first_pid = 0
         """Processes up to this one count as equally old."""
         self.defect = ""
-        """`start` if new files don't start, `lead` if they only fail in a leader."""
+        """How new files fail: `start`, `hang`, `lead` if only in a leader, or `register` if masters and agents don't connect."""
         self.proven: set[str] = set()
         """The digests of the files without that defect."""
         self.points: list[str] = []

@@ -48,7 +48,7 @@ export async function leadingMaster(lab: Lab, masters: readonly Node[]): Promise
       path: "/metrics/snapshot",
     });
     const redirect = await ask(lab, master, { port: 5050, path: "/master/redirect" });
-    const isReady = metrics?.["master/elected"] === 1 && "registrar/registry_size_bytes" in metrics;
+    const isReady = metrics?.["master/elected"] === 1 && "registrar/state_store_ms" in metrics;
     return { master, isReady, leader: redirect?.location };
   };
   await eventually(

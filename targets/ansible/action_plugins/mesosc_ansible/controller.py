@@ -13,6 +13,7 @@ from pathlib import Path
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
+from ansible.utils.display import Display
 
 from ansible import constants
 from mesosc_rollout.errors import RolloutError
@@ -64,6 +65,9 @@ class AnsibleController:
 
     def sleep(self, seconds: float) -> None:
         time.sleep(seconds)
+
+    def show(self, text: str) -> None:
+        Display().display(text)
 
 
 def current_run(controller: AnsibleController) -> Run:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
 
 from . import deployed, registration, schedule
@@ -14,6 +14,7 @@ from .report import Report
 from .run import Run
 from .step_tasks import forget_copied_data
 from .task import Call, Result, Task
+from .watch import Watch, goal_after, watchers, with_framework_leaders
 from .wording import listed
 
 SETTLE_SECONDS = 15
@@ -28,7 +29,8 @@ class Check:
     is_required: bool = False
     after_change: Report | None = None
     """The service's report at the end of its own turn, if the step has restarted it."""
-    requires_leader: bool = False
+    may_forward: bool = False
+    """Its group has more steps, so a standby and its leader may still have different credentials or protocols."""
 
 
 class Checkpoint:
@@ -54,27 +56,60 @@ class Checkpoint:
         run = self.run
         if run.survey.get() is None or run.is_check_mode or run.has_failed:
             return {}
-        is_last = self.index == len(run.rollout.steps)
-        found = {**(self._final_checks() if is_last else self._checks_for_order()), **self._checks_for_step()}
+        found = {**(self._final_checks() if self._is_last else self._checks_for_order()), **self._checks_for_step()}
         return {key: check for key, check in found.items() if key[0] in run.rollout.reached}
 
+    @cached_property
+    def watch(self) -> Watch | None:
+        """None if the masters needn't be asked."""
+        run = self.run
+        if run.survey.get() is None or run.is_check_mode or run.has_failed or not watchers(run):
+            return None
+        goal = goal_after(run, self.finished, self._patience_for_mesos(), is_last=self._is_last)
+        roster = run.roster.get()
+        is_current = roster is not None and roster.time > (self.last_change or 0) and not goal.problems(roster)
+        # The next checkpoint compares with this view. Agents are checked by their own steps.
+        is_baseline = not self._is_last and bool(schedule.hosts_for(run, self.index)) and self._affects_others()
+        if is_current or not (goal.requires_leader or is_baseline):
+            return None
+        changed = {key: check.after_change for key, check in self.checks.items() if check.after_change}
+        return Watch(run, self.index, goal, changed if goal.stable else {})
+
+    @cached_property
+    def watchers(self) -> list[str]:
+        return watchers(self.run) if self.watch else []
+
     def hosts(self) -> list[str]:
-        """The hosts of the play. It requires at least one that --limit leaves in."""
-        if not self.checks and (self.finished is None or self.run.has_failed):
+        """The hosts of the play. It requires at least one that --limit leaves in. The others wait for the masters, so these go first."""
+        if not self.checks and not self.watch and (self.finished is None or self.run.has_failed):
             return []
         selected, checked = self.run.rollout.selected, {host for host, _ in self.checks}
-        return [host for host in selected if host in checked] or [selected[0]]
+        first = [host for host in self.watchers if host in selected]
+        return [*first, *(host for host in selected if host in checked and host not in first)] or [selected[0]]
 
     def calls(self) -> list[Call]:
         """What follows the probes of the play's hosts."""
         run, in_play = self.run, set(self.run.names("ansible_play_hosts_all"))
-        outsiders = dict.fromkeys(host for host, _ in self.checks if host not in in_play)
-        registrar = registration.registrar_for(run, run.step(self.finished)) if self.finished is not None else ""
+        hosts = [host for host, _ in self.checks if host not in in_play]
+        if self.watchers and in_play.isdisjoint(self.watchers):
+            # The probes only count after the wait.
+            hosts = [*self.watchers, *(host for host, _ in self.checks)]
         return [
-            *(Call("check", host) for host in outsiders),
-            *([Call("check_registered", registrar)] if registrar else []),
+            *(Call("check", host) for host in dict.fromkeys(hosts)),
+            *(registration.calls_after_batch(run, self.finished) if self.finished is not None else ()),
             Call("evaluate", run.names("ansible_play_hosts_all")[0]),
         ]
+
+    @property
+    def _is_last(self) -> bool:
+        return self.index == len(self.run.rollout.steps)
+
+    def _affects_others(self) -> bool:
+        group = self.run.plan.group(self.run.step(self.index).group)
+        return bool(group.voters or group.registers_as)
+
+    def _patience_for_mesos(self) -> float:
+        return self.run.options.timeout if self.finished is None else self._patience()
 
     def _patience(self) -> float:
         """All hosts share one deadline, however few forks there are."""
@@ -98,7 +133,7 @@ class Checkpoint:
             group for group in (own, *(each for each in later if each.name not in pending)) if not group.is_batched
         ]
         found = {
-            (host, group.service): Check(group.service, patience, is_required=True)
+            (host, group.service): Check(group.service, patience, is_required=True, may_forward=group.name in pending)
             for group in affected
             for host in group.members
             if self._was_healthy(host, group) and not (group is own and host in joining)
@@ -106,7 +141,9 @@ class Checkpoint:
         changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
         for host in changed if step.starts_service else ():
             wait = min(patience, 2 * SETTLE_SECONDS)
-            found[host, own.service] = Check(own.service, wait, own.stable_seconds, True, done[host].report)
+            found[host, own.service] = Check(
+                own.service, wait, own.stable_seconds, True, done[host].report, own.name in pending
+            )
         return found
 
     def _checks_for_order(self) -> dict[tuple[str, str], Check]:
@@ -126,19 +163,11 @@ class Checkpoint:
 
     def _final_checks(self) -> dict[tuple[str, str], Check]:
         """A run only succeeds if every service that it is responsible for is healthy."""
-        run, pending, selected = self.run, schedule.pending_groups(self.run), set(self.run.rollout.selected)
-        services = {group.service for group in run.plan.groups}
-        tagged = (services & set(run.names("ansible_run_tags"))) or services
-        groups = [each for each in run.plan.groups if each.name not in pending and each.service in tagged]
+        run, selected = self.run, set(self.run.rollout.selected)
         patience, found = self._patience(), {}
-        for group in [group for group in groups if group.service not in run.options.names("unchecked")]:
+        for group in schedule.finished_groups(run):
             reports = {host: run.report(host, group.service) for host in group.members if host in selected}
             is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
-            is_standby = [each is not None and each.status == "working" for each in reports.values()]
-            if group.name == run.plan.registrar and len(reports) == len(group.members) and all(is_standby):
-                leaderless = Check(group.service, run.options.timeout, is_required=True, requires_leader=True)
-                found.update({(host, group.service): leaderless for host in reports})
-                continue
             for host, report in reports.items():
                 if report is None or is_split or _problem(host, Check(group.service), report):
                     found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
@@ -150,23 +179,23 @@ class Checkpoint:
 def check(task: Task) -> Result:
     checkpoint, host = Checkpoint(task.run, task.step), task.host
     own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
+    has_failed = False
+    if checkpoint.watch is not None:
+        in_play = task.run.names("ansible_play_hosts_all")
+        polling = [each for each in checkpoint.watchers if each in in_play or each == host.name]
+        checkpoint.watch.wait(task, polling)
+        has_failed = bool(checkpoint.watch.problems)
     # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
     stable_until = (checkpoint.last_change or 0) + max((each.stable for each in own), default=0)
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
-    checkpoint.results.put({each.service: _probe(task, each) for each in own}, host.name)
+    reports = {
+        each.service: host.probe(
+            each.service, 0 if has_failed else each.patience, proves=each.is_required and not each.may_forward
+        )
+        for each in own
+    }
+    checkpoint.results.put(reports, host.name)
     return {}
-
-
-def _probe(task: Task, check: Check) -> Report:
-    """A failover can outlast the wait after a step. There, the probe only finds a leader that has exited meanwhile."""
-    waits = check.after_change is not None or check.requires_leader
-    has_leader = registration.await_leader(task, check.service, check.patience) if waits else None
-    if has_leader:
-        task.run.controller.sleep(check.stable)
-    report = task.host.probe(check.service, check.patience)
-    if check.requires_leader and has_leader is False and report.status == "working":
-        return replace(report, status="starting", error="no master leads")
-    return report
 
 
 def check_registered(task: Task) -> Result:
@@ -178,7 +207,7 @@ def evaluate(task: Task) -> Result:
     results, checks = checkpoint.results.all(), checkpoint.checks
     # A host whose task Ansible itself has failed has no result.
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
-    run.health.put({**(run.health.get() or {}), **reports})
+    run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
     forget_copied_data(run)
     problems: dict[str, list[str]] = {}
     unhealthy = []
@@ -186,10 +215,14 @@ def evaluate(task: Task) -> Result:
         problem = _problem(host, each, reports[host, service]) if each.is_required else None
         if problem is not None:
             problems.setdefault(service, []).append(problem)
-            if is_known_relapse(host, each.after_change, reports[host, service]):
+            report = reports[host, service]
+            if is_known_relapse(host, each.after_change, report) or report.status == "forwarding":
                 unhealthy.append(host)
-    if problems:
-        raise _failure(checkpoint, problems, unhealthy)
+    findings = checkpoint.watch.problems if checkpoint.watch else []
+    if findings and checkpoint.watch and checkpoint.watch.is_known:
+        unhealthy = unhealthy or [host for host, _ in checkpoint.watch.changed]
+    if problems or findings:
+        raise _failure(checkpoint, findings, problems, unhealthy)
     _require_one_leader(run, reports)
     if checkpoint.finished is not None:
         deployed.save(run)
@@ -201,15 +234,20 @@ def _problem(host: str, expected: Check, report: Report) -> str | None:
         return f"{host} doesn't have {report.data_detail} mounted"
     if report.data == "lost":
         return f"{host} has lost its data in {report.data_detail} (to resync it, add -e mesosc_resync={host})"
+    if report.status == "forwarding" and not expected.may_forward:
+        return report.describe(host)
     return relapse(host, expected.after_change, report)
 
 
-def _failure(checkpoint: Checkpoint, problems: dict[str, list[str]], unhealthy: list[str]) -> RolloutError:
-    lines = [f"{service}: {'; '.join(found[:5])}." for service, found in problems.items()]
+def _failure(
+    checkpoint: Checkpoint, findings: list[str], problems: dict[str, list[str]], unhealthy: list[str]
+) -> RolloutError:
+    """`findings` are those of the masters, and `problems` those of the hosts, by service."""
+    lines = [*findings, *(f"{service}: {'; '.join(found[:5])}." for service, found in problems.items())]
     if checkpoint.finished is not None:
         text = checkpoint.run.step(checkpoint.finished).text
         return RolloutError("\n".join([f"The cluster is not healthy after this step: {text}", *lines]), unhealthy)
-    services = ",".join(problems)
+    services = ",".join(problems) or "SERVICE"
     advice = (
         f"Repair or start the service. -e mesosc_restart={services} restarts it on one host at a time, "
         f"and -e mesosc_full_restart={services} on all hosts at once, if none of them is healthy."

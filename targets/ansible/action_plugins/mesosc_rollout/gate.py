@@ -328,7 +328,7 @@ def relapse(host: str, then: Report | None, now: Report) -> str | None:
         return f"on {host}, {now.intruder}, which is not part of the service"
     if not now.is_serving:
         return now.describe(host)
-    if then is not None and then.pid and now.pid and then.pid != now.pid:
+    if then is not None and now.has_exited_since(then):
         return f"{host} has exited and was started again"
     return None
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from .connection import Command, Connection, Reply
 from .errors import RolloutError, UnreachableError
 from .facts import Facts, parse_facts
 from .gate import Permit
 from .report import Report, parse_report
+from .roster import NoRoster, Roster, parse_roster
 from .run import Run
 
 ANY_SERVICE = "tasks/host.sh"
@@ -39,23 +40,30 @@ class Host:
             return Facts(unreachable=str(error))
         return parse_facts(self.name, reply.lines, self.run.controller.now())
 
-    def probe(self, service: str, patience: float = 0, *, rejoin: bool = False) -> Report:
-        """Waits up to `patience` seconds until the service is healthy."""
-        variables = {"patience": str(round(patience)), "rejoin": "True" if rejoin else ""}
+    def probe(self, service: str, patience: float = 0, **variables: object) -> Report:
+        """Waits up to `patience` seconds until the service is healthy. tasks/probe.sh lists the variables."""
+        texts = {"patience": str(round(patience)), **{name: str(value) for name, value in variables.items()}}
         try:
-            reply = self.call(service, "probe", service, wait=patience, variables=variables)
+            reply = self.call(service, "probe", service, wait=patience, variables=texts)
         except UnreachableError as error:
             return Report("unreachable", self.run.controller.now(), str(error))
         now = self.run.controller.now()
-        return parse_report(service, reply.lines, now) or Report("unreachable", now, " ".join(reply.lines)[-200:])
+        unreadable = f"its probe printed no report: {' '.join(reply.lines)[-200:]}"
+        return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
+
+    def roster(self, *lists: str) -> Roster | NoRoster:
+        """For a host with a master. The lists are `agents` and `frameworks`."""
+        try:
+            reply = self.call(self.run.plan.masters.service, "roster", *lists)
+        except UnreachableError as error:
+            return NoRoster("unreachable", f"The master on {self.name} can't be reached: {error}.")
+        return parse_roster(reply.lines, self.run.controller.now())
 
     def disrupt(self, permit: Permit, command: Command) -> Reply:
         """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""
         boot, deadline = permit.expires
         variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
-        return self.connection.run(
-            Command(command.script, command.words, variables, command.seconds, command.input, command.has_secret_output)
-        )
+        return self.connection.run(replace(command, variables=variables))
 
     def install(self, _permit: Permit, line: str) -> None:
         """Some packages restart their service."""

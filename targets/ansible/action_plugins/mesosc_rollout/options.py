@@ -30,11 +30,21 @@ class Options:
     @property
     def timeout(self) -> int:
         """The seconds that a service has to become healthy."""
-        return self._read("tries", 300, _seconds, "a number of seconds")
+        return self._read("tries", 300, _count, "a number of seconds")
+
+    @property
+    def drain_timeout(self) -> int:
+        """The seconds that the tasks of an agent have to end."""
+        return self._read("drain_timeout", 600, _count, "a number of seconds")
+
+    @property
+    def drain_batch(self) -> int:
+        """How many agents are drained at the same time; 0 if that depends on the size of their group."""
+        return self._read("drain_batch", 0, _count, "a number of agents")
 
     @property
     def pause(self) -> int:
-        return self._read("pause", 0, _seconds, "a number of seconds")
+        return self._read("pause", 0, _count, "a number of seconds")
 
     def install_command(self, service: str) -> str:
         nothing: dict[str, str] = {}
@@ -80,7 +90,7 @@ def _flag(value: object) -> bool:
     raise ValueError(f"found {value}")
 
 
-def _seconds(value: object) -> int:
+def _count(value: object) -> int:
     if not str(value).isdecimal():
         raise ValueError(f"found {value}")
     return int(str(value))

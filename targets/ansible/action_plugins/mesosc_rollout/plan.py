@@ -32,6 +32,8 @@ class StepJson(TypedDict):
     files: str
     mayInstall: bool
     movesData: bool
+    drains: bool
+    identityFiles: dict[str, str]
     clients: str
 
 
@@ -46,6 +48,10 @@ class GroupJson(TypedDict):
     registers: bool
     until: str
     stableSeconds: int
+    deadline: int
+    silentDeadline: int
+    restartProblems: list[str]
+    registersAs: str
     files: list[str]
     watched: list[str]
     watchedOn: dict[str, list[str]]
@@ -59,6 +65,7 @@ class PlanJson(TypedDict):
     left: dict[str, str]
     isKnown: bool
     registrar: str
+    mayDisconnect: bool
     problems: list[str]
     steps: list[StepJson]
     groups: list[GroupJson]
@@ -83,6 +90,8 @@ class Step:
     files: str = ""
     may_install: bool = False
     moves_data: bool = False
+    drains: bool = False
+    identity_files: Mapping[str, str] = field(default_factory=dict)
     clients: str = ""
 
     # The survey fills in the rest.
@@ -128,6 +137,8 @@ class Step:
             files=step["files"],
             may_install=step["mayInstall"],
             moves_data=step["movesData"],
+            drains=step["drains"],
+            identity_files=step["identityFiles"],
             clients=step["clients"],
         )
 
@@ -144,6 +155,10 @@ class Group:
     registers: bool = False
     until: str = ""
     stable_seconds: int = 0
+    deadline: int = 0
+    silent_deadline: int = 0
+    restart_problems: tuple[str, ...] = ()
+    registers_as: str = ""
     files: tuple[str, ...] = ()
     watched: tuple[str, ...] = ()
     watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -166,6 +181,10 @@ class Group:
             registers=group["registers"],
             until=group["until"],
             stable_seconds=group["stableSeconds"],
+            deadline=group["deadline"],
+            silent_deadline=group["silentDeadline"],
+            restart_problems=tuple(group["restartProblems"]),
+            registers_as=group["registersAs"],
             files=tuple(group["files"]),
             watched=tuple(group["watched"]),
             watched_on=group["watchedOn"],
@@ -183,6 +202,7 @@ class Plan:
     """The same for nodes that were removed from the cluster file. Their hosts are named by address."""
     is_known: bool
     registrar: str
+    may_disconnect: bool
     problems: tuple[str, ...]
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
@@ -190,6 +210,14 @@ class Plan:
     def group(self, name: str) -> Group:
         """A group that was removed from the cluster file has no members."""
         return next((group for group in self.groups if group.name == name), Group(name))
+
+    @property
+    def masters(self) -> Group:
+        return self.group(self.registrar)
+
+    def node(self, host: str) -> str:
+        """The name of a host in the steps."""
+        return next((name for name, address in self.left.items() if address == host), host)
 
     def address(self, host: str) -> str:
         return self.nodes.get(host, host)
@@ -203,6 +231,7 @@ class Plan:
             left=plan["left"],
             is_known=plan["isKnown"],
             registrar=plan["registrar"],
+            may_disconnect=plan["mayDisconnect"],
             problems=tuple(plan["problems"]),
             steps=tuple(map(Step.parse, plan["steps"])),
             groups=tuple(map(Group.parse, plan["groups"])),

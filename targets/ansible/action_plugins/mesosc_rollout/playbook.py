@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from . import checkpoint, finish_tasks, prepare, registration, schedule, start_tasks, step_tasks, turn
+from . import checkpoint, drain, finish_tasks, prepare, registration, schedule, start_tasks, step_tasks, turn
 from .checkpoint import Checkpoint
 from .errors import RolloutError, UnreachableError
 from .run import Run
@@ -23,6 +23,8 @@ IN_STEPS: dict[str, Function] = {
     "probe": turn.probe,
     "read_clock": registration.read_clock,
     "await_registered": registration.await_registered,
+    "await_relocation": drain.await_relocation,
+    "drain": drain.drain,
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,
     "announce": lambda _: {},
@@ -83,5 +85,6 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "step_name": lambda run, index: [step_tasks.step_name(run, index)],
     "step_calls": lambda run, index: _calls(Batch(run, index).calls()),
     "step_title": lambda run, index: [step_tasks.title(run, index)],
+    "is_halted": lambda run, index: [run.is_halted(index)],
     "release_calls": lambda run, _: _calls(finish_tasks.release_calls(run)),
 }

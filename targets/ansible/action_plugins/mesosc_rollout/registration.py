@@ -3,87 +3,101 @@
 from __future__ import annotations
 
 from . import schedule
-from .errors import RolloutError, UnreachableError
+from .errors import RolloutError
 from .notes import Table
 from .plan import Step
-from .report import words_after
-from .run import Run
+from .roster import NoRoster, Roster
+from .run import Done, Run
 from .task import Call, Result, Task
 from .wording import listed
 
+REGISTRATION_SECONDS = 10
+"""The least time that a healthy agent gets to register."""
+
 
 def registrar_for(run: Run, step: Step) -> str:
-    """The master to query after a batch of this step; empty if there is none."""
-    is_checked = step.service not in run.options.names("unchecked")
-    if not (run.plan.group(step.group).registers and step.action in ("restart", "replace") and is_checked):
+    """The master to query about the agents of this step; empty if there is none."""
+    is_restart = run.plan.group(step.group).registers and step.action == "restart"
+    if not (is_restart or step.drains) or step.service in run.options.names("unchecked"):
         return ""
-    masters = run.plan.group(run.plan.registrar)
+    masters = run.plan.masters
     reports = {host: run.report(host, masters.service) for host in masters.members}
     healthy = [host for host, report in reports.items() if report and report.is_serving]
     # If all of them are unreachable, the query fails before an agent restarts.
     return next(iter([*healthy, *masters.members]), "")
 
 
-def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
-    registrar = registrar_for(run, run.step(index))
-    if not registrar:
+def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
+    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    if not registrar or not schedule.last_batch(run, index, next_turn):
         return []
-    earlier = [Call("await_registered", registrar)] if schedule.last_batch(run, index, turn) else []
-    return [*earlier, Call("read_clock", registrar)]
+    return [Call("await_registered" if next_turn else "check_registered", registrar)]
+
+
+def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
+    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    return [*calls_after_batch(run, index, turn), Call("read_clock", registrar)] if registrar else []
+
+
+def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster:
+    """Waits for a leader. `consequence` is the sentence that follows the reason for a failure."""
+    roster: Roster | NoRoster = NoRoster("silent", "")
+    for _ in task.run.polls(task.run.options.timeout):
+        roster = task.host.roster("agents", *lists)
+        if isinstance(roster, Roster) and not roster.agents_hidden:
+            return roster
+        if isinstance(roster, Roster) or roster.is_lasting:
+            break
+    reason = roster.agents_hidden if isinstance(roster, Roster) else roster.message
+    raise RolloutError(f"{reason} {consequence} {_override(task.run.step(index))}")
 
 
 def read_clock(task: Task) -> Result:
     """Registrations from before the restart don't count."""
-    reply = task.host.call(_masters(task.run), "clock", wait=task.run.options.timeout, variables=_tries(task.run))
-    time = next(iter(words_after("clock", reply.lines)), "")
-    if not time.isdecimal():
-        raise RolloutError(
-            f"{' '.join(reply.lines)} The agents were not restarted. {_override(task.run.step(task.step))}"
-        )
-    _clock(task.run).put(time)
+    _clock(task.run).put(list_agents(task, task.step, "The agents were not restarted.").clock)
     return {}
-
-
-def await_leader(task: Task, service: str, seconds: float) -> bool | None:
-    """Whether a master leads; None if that is unknown. A standby is healthy whether or not any master could lead."""
-    if service != _masters(task.run) or service in task.run.options.names("unchecked"):
-        return None
-    try:
-        reply = task.host.call(service, "clock", wait=seconds, variables={"tries": str(round(seconds))})
-    except UnreachableError:
-        return None
-    if any(line.endswith("knows no leader.") for line in reply.lines):
-        return False
-    return reply.status == 0 or None
 
 
 def await_registered(task: Task, index: int | None = None) -> Result:
     run, index = task.run, task.step if index is None else index
-    done = run.done(index).all()
-    reports = {host: done[host].report for host in schedule.last_batch(run, index)}
-    hosts = {report.identity: host for host, report in reports.items() if report}
-    words = ["registered", _clock(run).get() or "0", *hosts]
-    reply = task.host.call(_masters(run), *words, wait=run.options.timeout, variables=_tries(run))
-    if reply.status == 0:
-        return {}
-    absent = [host for identity, host in hosts.items() if identity in reply.lines]
-    problem = f"The leading master doesn't list the agents on {listed(absent)}."
-    if not absent:
-        problem = f"{' '.join(reply.lines)} It is unknown whether the agents have registered."
-    raise RolloutError(f"{problem} The other agents were not restarted. {_override(run.step(index))}")
+    step, since = run.step(index), _clock(run).get() or 0
+    finished = run.done(index).all()
+    done = {host: finished[host] for host in schedule.last_batch(run, index)}
+    absent, leader, deadline = list(done), "", _deadline(run, step, list(done.values()))
+    for _ in run.polls(2 * run.options.timeout):
+        roster = list_agents(task, index, "It is unknown whether the agents have registered.")
+        absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
+        if not absent:
+            return {}
+        # A new leader hasn't begun to count their absence.
+        if leader not in ("", roster.leader):
+            deadline = max(deadline, roster.time + _allowance(run, step))
+        if roster.time >= deadline:
+            break
+        leader = roster.leader
+    problem = f"The leading master doesn't list the agents on {listed(absent)}. The other agents were not restarted."
+    raise RolloutError(f"{problem} {_override(step)}", absent)
 
 
-def _clock(run: Run) -> Table[str]:
+def _is_registered(done: Done, roster: Roster, since: int) -> bool:
+    agent = roster.agents.get(done.report.identity) if done.report else None
+    return agent is not None and agent.is_present and agent.registered >= since
+
+
+def _allowance(run: Run, step: Step) -> int:
+    """An agent that can't talk to the masters is silent for them. A replaced one has no tasks to lose."""
+    limit = 0 if step.drains else run.plan.group(step.group).silent_deadline
+    return min(limit or run.options.timeout, run.options.timeout)
+
+
+def _deadline(run: Run, step: Step, batch: list[Done]) -> float:
+    last = max(batch, key=lambda each: each.time)
+    return max(min(each.began for each in batch) + _allowance(run, step), last.time + REGISTRATION_SECONDS)
+
+
+def _clock(run: Run) -> Table[int]:
     return Table(run.store, "clock")
 
 
-def _masters(run: Run) -> str:
-    return run.plan.group(run.plan.registrar).service
-
-
-def _tries(run: Run) -> dict[str, str]:
-    return {"tries": str(run.options.timeout)}
-
-
 def _override(step: Step) -> str:
-    return f"To skip this check, add -e mesosc_unchecked={step.service}"
+    return f"To go on without the masters, add -e mesosc_unchecked={step.service}"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-HEALTHY = ("working", "leading", "sole")
+HEALTHY = ("working", "leading", "sole", "forwarding")
 NOT_RUNNING = ("new", "stopped", "paused")
 NOT_SERVING = (*NOT_RUNNING, "restarting", "starting")
 
@@ -13,6 +13,7 @@ DESCRIPTIONS = {
     "working": "is healthy",
     "leading": "is the leader",
     "sole": "is the leader",
+    "forwarding": "is a standby whose leader doesn't answer its requests",
     "new": "is not running",
     "stopped": "is stopped",
     "paused": "is stopped",
@@ -67,6 +68,9 @@ class Report:
     @property
     def is_reached(self) -> bool:
         return self.status != "unreachable"
+
+    def has_exited_since(self, then: Report) -> bool:
+        return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
 
     def describe(self, host: str) -> str:
         return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Protocol
@@ -16,6 +16,7 @@ from .ownership import Ownership
 from .plan import Plan, Step
 from .project import Project
 from .report import Report
+from .roster import Roster
 from .wording import START_AT_THE_TOP
 
 ROLLBACK = -1
@@ -36,6 +37,10 @@ class Controller(Protocol):
     def now(self) -> float: ...
 
     def sleep(self, seconds: float) -> None: ...
+
+    def show(self, text: str) -> None:
+        """Reports progress while a task is running."""
+        ...
 
 
 @dataclass(frozen=True)
@@ -62,6 +67,8 @@ class Done:
     report: Report | None = None
     """The state of the service afterwards, if the step started it."""
     can_roll_back: bool = False
+    began: float = 0
+    """When the service was stopped."""
 
 
 @dataclass(frozen=True)
@@ -90,6 +97,9 @@ class Run:
         self.survey: Table[Rollout] = Table(store, "survey")
         self.health: Table[Mapping[tuple[str, str], Report]] = Table(store, "health")
         """The reports from before the current step, by host and service."""
+        self.roster: Table[Roster] = Table(store, "roster")
+        """The leading master's view at the latest checkpoint."""
+        self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
         self.released: Table[bool] = Table(store, "released")
 
@@ -116,6 +126,17 @@ class Run:
         """A list that Ansible provides."""
         value = self.controller.variable(variable)
         return tuple(map(str, value)) if isinstance(value, (list, tuple)) else ()
+
+    def polls(self, seconds: float) -> Iterator[float]:
+        """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
+        began, interval = self.controller.now(), 0.5
+        while True:
+            elapsed = self.controller.now() - began
+            yield elapsed
+            if elapsed >= seconds:
+                return
+            self.controller.sleep(interval)
+            interval = min(1.3 * interval, 5)
 
     def step(self, index: int) -> Step:
         return self._rollback() if index == ROLLBACK else self.rollout.steps[index]
@@ -156,17 +177,27 @@ class Run:
     def _rollback(self) -> Step:
         """Restores the hosts that the failed step has changed, the unhealthy ones first.
 
-        Only a rolling restart can be undone safely. Agents are left alone: one that fails says little about the others.
+        Only a rolling restart can be undone safely. Healthy agents are left alone: one that fails says little about the others.
         """
         index = self.failed_step()
         step = None if index is None else self.step(index)
-        if index is None or step is None or not _is_reversible(step) or self.plan.group(step.group).is_batched:
+        if index is None or step is None or not _is_reversible(step):
             return Step("rollback")
+        group = self.plan.group(step.group)
         unhealthy = {host for each in self.failures.all().values() if each.step == index for host in each.unhealthy}
         changed = {host: done.time for host, done in self.done(index).all().items() if done.can_roll_back}
-        hosts = sorted(changed, key=lambda host: (host not in unhealthy, -changed[host]))
-        text = f"{step.service}: roll back"
-        return replace(step, action="rollback", text=text, hosts=tuple(hosts), resync=(), may_install=False, clients="")
+        hosts = [host for host in changed if host in unhealthy or not group.is_batched]
+        return replace(
+            step,
+            action="rollback",
+            text=f"{step.service}: roll back",
+            hosts=tuple(sorted(hosts, key=lambda host: (host not in unhealthy, -changed[host]))),
+            # The instances of a framework may all be down, and have no quorum to lose.
+            needs_count=step.needs_count if group.voters else 0,
+            resync=(),
+            may_install=False,
+            clients="",
+        )
 
 
 def _is_reversible(step: Step) -> bool:

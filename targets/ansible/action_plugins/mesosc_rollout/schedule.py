@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from .plan import Group
 from .report import Report
 from .run import ROLLBACK, Run
 from .wording import listed
+
+MAX_DRAINS = 5
+"""How many agents are drained at the same time by default, if that is at most a tenth of their group."""
 
 
 def hosts_for(run: Run, index: int) -> list[str]:
@@ -28,8 +32,13 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
     step = run.step(index)
     if step.wait == "together" or step.action == "copy":
         return ["100%"]
+    group = run.plan.group(step.group)
+    if step.drains:
+        return [1, run.options.drain_batch or min(MAX_DRAINS, max(1, len(group.members) // 10))]
+    if not group.is_batched:
+        return [1]
     # If the canary fails, the others are left alone.
-    return [1, "10%"] if run.plan.group(step.group).is_batched else [1]
+    return ["100%"] if index == ROLLBACK else [1, "10%"]
 
 
 def waits_for(run: Run, index: int) -> str:
@@ -46,6 +55,13 @@ def waits_for(run: Run, index: int) -> str:
 def pending_groups(run: Run) -> set[str]:
     """The groups with a step that some host hasn't taken."""
     return {step.group for index, step in enumerate(run.rollout.steps) if run.remaining(index)}
+
+
+def finished_groups(run: Run) -> list[Group]:
+    """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
+    services, pending = {group.service for group in run.plan.groups}, pending_groups(run)
+    checked = ((services & set(run.names("ansible_run_tags"))) or services) - set(run.options.names("unchecked"))
+    return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
 
 
 def joining_hosts(run: Run, group: str) -> frozenset[str]:

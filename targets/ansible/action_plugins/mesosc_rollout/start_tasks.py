@@ -137,6 +137,7 @@ def _check_variables(run: Run) -> None:
             raise RolloutError(f"mesosc_{variable} is {', '.join(given)}, but in this cluster it applies to {choices}.")
     # These raise for a value of the wrong type.
     _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
+    _ = run.options.drain_timeout, run.options.drain_batch
 
 
 def _host_problems(facts: Mapping[str, Facts]) -> list[str]:
@@ -177,7 +178,9 @@ def _blockers(run: Run, facts: Mapping[str, Facts], steps: Sequence[Step]) -> st
         for host in facts
         for service, user in facts[host].missing_users
     ]
-    problems = [*run.plan.problems, *users[:5]]
+    unplanned = [step for step in steps[len(run.plan.steps) :] if step.hosts and step.action == "restart"]
+    downtime = [problem for step in unplanned for problem in run.plan.group(step.group).restart_problems]
+    problems = list(dict.fromkeys([*run.plan.problems, *downtime, *users[:5]]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
     return f"{' '.join(problems)} To go on anyway, add -e mesosc_unsafe=true"

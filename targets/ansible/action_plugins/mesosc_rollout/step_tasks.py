@@ -6,13 +6,13 @@ import base64
 from collections.abc import Callable
 from hashlib import sha256
 
-from . import gate, registration
+from . import drain, gate, registration
 from .connection import Command, Reply
 from .errors import RolloutError
 from .host import ANY_SERVICE
 from .notes import Table
 from .plan import Action
-from .report import parse_report, words_after
+from .report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from .run import Done, Run
 from .task import Result, Task
 from .turn import Batch
@@ -114,9 +114,15 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         "identifies": str(bool(registration.registrar_for(run, step))),
         "data_id": permit.data_id or new_id,
     }
+    if step.drains:
+        variables.update(_retirement(task, batch, permit))
+    elif permit.status in HEALTHY:
+        variables.update(deadline=str(batch.group.deadline), silent_deadline=str(batch.group.silent_deadline))
     words = ("revert",) if is_rollback else ("change", owner)
     # A service that fails is rolled back, and gets the same time again.
     seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
+    seconds += run.options.drain_timeout if step.drains else 0
+    began = run.controller.now()
     reply = host.disrupt(permit, Command(host.script(step.service, step.files), words, variables, seconds))
     now = run.controller.now()
     report = parse_report(step.service, reply.lines, now)
@@ -124,7 +130,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     if reply.status != 0 or report is None:
         unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
         raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
-    return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines), messages
+    return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
 
 
 def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
@@ -135,8 +141,24 @@ def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     step, host = batch.step, task.host
     services = (step.service,) if step.service else step.leftovers[host.name]
-    command = Command(ANY_SERVICE, ("stop", task.run.rollout.ownership.owner, *services), seconds=STOP_SECONDS)
+    # Leftovers can be agents too. Their hosts know that.
+    variables = _retirement(task, batch, permit) if step.drains or not step.service else {}
+    seconds = STOP_SECONDS + (task.run.options.drain_timeout if variables else 0)
+    command = Command(ANY_SERVICE, ("stop", task.run.rollout.ownership.owner, *services), variables, seconds)
     return _finish(task, batch, host.disrupt(permit, command))
+
+
+def _retirement(task: Task, batch: Batch, permit: gate.Permit) -> dict[str, str]:
+    """The variables with which a host ends an agent and its remaining tasks."""
+    run, host = task.run, task.host.name
+    if batch.step.drains and permit.status in (*NOT_RUNNING, "restarting"):
+        warning = f"{batch.step.service} on {host} wasn't running, so it couldn't end its tasks. Check for leftover processes."
+        run.warnings.put(warning, host)
+    return {
+        "drain_seconds": str(run.options.drain_timeout),
+        "drained": str(bool(drain.drained(run).get(host))),
+        **batch.identity_variables(host),
+    }
 
 
 def _take_over(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:

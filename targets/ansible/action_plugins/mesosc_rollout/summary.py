@@ -22,7 +22,7 @@ def health_lines(run: Run) -> list[str]:
     lines, health = [], run.health.get() or {}
     for group in run.plan.groups:
         reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
-        notable = [each.describe(host) for host, each in reports.items() if each.is_leader or not each.is_serving]
+        notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
         count = sum(each.is_serving is True for each in reports.values())
         if reports:
             lines.append("; ".join([f"{group.service}: {count} of {len(group.members)} healthy", *notable[:5]]))
@@ -36,7 +36,12 @@ def summary(run: Run) -> list[str]:
     if run.survey.get() is None:
         return messages
     seconds = round(run.controller.now() - min(run.began.all().values()))
-    warnings = [*run.rollout.warnings, *deployed.write_error(run).all().values(), *_lock_warnings(run)]
+    warnings = [
+        *run.rollout.warnings,
+        *run.warnings.all().values(),
+        *deployed.write_error(run).all().values(),
+        *_lock_warnings(run),
+    ]
     notes = [f"Warning: {warning}" for warning in warnings]
     if failures:
         return [
@@ -64,8 +69,9 @@ def _completed(run: Run) -> list[str]:
         step, done = run.step(index), run.done(index).all()
         if done:
             hosts = listed(sorted(done, key=lambda host: done[host].time))
+            verb = f"Drained and {PAST[step.action].lower()}" if step.drains else PAST[step.action]
             lines.append(
-                f"{PAST[step.action]} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}."
+                f"{verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}."
             )
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")

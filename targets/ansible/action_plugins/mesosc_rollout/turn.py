@@ -51,7 +51,7 @@ class Batch:
         """Everything that runs before the batch's hosts take the step."""
         if self.run.is_halted(self.index):
             return []
-        calls = registration.calls_before_batch(self.run, self.index, self.turn)
+        calls = [*registration.calls_before_batch(self.run, self.index, self.turn), *self._drain_calls()]
         installs = self.needs_installation(self.turn) and self.run.options.install_command(self.step.service)
         if installs and not self.group.is_batched:
             calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
@@ -59,6 +59,10 @@ class Batch:
         if self.step.source:
             calls.append(Call("hand_over", self.step.source))
         return [*calls, Call("announce", self.turn)]
+
+    def identity_variables(self, host: str) -> dict[str, str]:
+        """For the commands that need the ID of an agent that is drained."""
+        return {"former_identity_file": self.step.identity_files.get(self.run.plan.node(host), "")}
 
     def needs_installation(self, host: str) -> bool:
         return (self.step.may_install and self.step.starts_service) or host in self.step.resync
@@ -68,7 +72,13 @@ class Batch:
         rejoin = is_own_turn and self.step.action == "restart"
         # For the step that removes leftovers, any of them shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
-        report = host.probe(service, self._patience(host.name), rejoin=rejoin)
+        report = host.probe(
+            service,
+            self._patience(host.name),
+            rejoin=rejoin,
+            identifies=self.step.drains,
+            **self.identity_variables(host.name),
+        )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
         is_discarded = host.name in self.joining or (is_own_turn and self.step.action == "stop")
         return replace(report, position=None) if is_discarded else report
@@ -97,6 +107,13 @@ class Batch:
             timeout=run.options.timeout,
             now=run.controller.now(),
         )
+
+    def _drain_calls(self) -> list[Call]:
+        registrar = registration.registrar_for(self.run, self.step) if self.step.drains else ""
+        if not registrar:
+            return []
+        earlier = [Call("await_relocation", registrar)] if self.run.done(self.index).names() else []
+        return [*earlier, *(Call("probe", host) for host in self.hosts), Call("drain", registrar)]
 
     def _probes(self, *, with_batch: bool) -> list[Call]:
         """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""

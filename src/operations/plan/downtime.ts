@@ -1,0 +1,97 @@
+// How long agents and frameworks can be down before their tasks are killed, by the cluster's own timeouts.
+import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
+import { effectiveText, optionOf } from "../../compiler/model/effective-text.ts";
+import { durationOf, formatTime } from "../../compiler/model/timing.ts";
+import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
+import type { DowntimeLimitFacts } from "../../compiler/targets/target.ts";
+import { roleOfStep } from "./dependents.ts";
+import { serviceName } from "./groups.ts";
+import { beforeChange, isDeployed, samplesOf } from "./mixed-cluster.ts";
+import type { Obstacle } from "./obstacles.ts";
+import type { PlannedChange } from "./planned-change.ts";
+import type { Dependent, Step } from "./step.ts";
+
+interface DowntimeLimit {
+  readonly seconds: number;
+  /** The options that it comes from, for messages. */
+  readonly setting: string;
+  /** Whether it only applies until the service answers at its port. */
+  readonly whileSilent: boolean;
+}
+
+/** By the name of a role, the shortest first. */
+export type DowntimeLimits = ReadonlyMap<string, readonly DowntimeLimit[]>;
+
+/** A rollout is subject to the deployed timeouts and to the new ones. */
+export function downtimeLimits(cluster: CheckedCluster, changes: readonly PlannedChange[] = []): DowntimeLimits {
+  const deployed = changes.length === 0 ? [] : samplesOf(cluster, changes).filter(isDeployed).map(beforeChange);
+  const membersOf = (role: Role | undefined): readonly Member[] => [
+    ...deployed.filter((member) => member.role === role),
+    ...(role?.members ?? []),
+  ];
+  const limitsOf = (role: Role): readonly DowntimeLimit[] =>
+    (role.target.rollout.downtime?.limits ?? [])
+      .flatMap((facts) => shortestLimit(facts, membersOf(facts.of === "masters" ? cluster.masters : role)))
+      .sort((left, right) => left.seconds - right.seconds);
+  return new Map(cluster.roles.map((role) => [role.name, limitsOf(role)]));
+}
+
+/** Why the role can't restart without losing tasks; undefined if it can. */
+export function downtimeObstacle(role: Role, limits: DowntimeLimits): Obstacle | undefined {
+  const required = 2 * (role.target.rollout.downtime?.restartSeconds ?? 0);
+  const [shortest] = limits.get(role.name) ?? [];
+  if (shortest === undefined || shortest.seconds >= required) return undefined;
+  const { seconds, setting } = shortest;
+  return {
+    problem: `its tasks are killed if it is down for ${formatTime(seconds * 1000)} (${setting}), and a restart can take longer`,
+    first: `raise ${setting} to ${formatTime(required * 1000)} or more, and roll that out while no important task runs`,
+  };
+}
+
+/** Whether restarting `role` takes `other` down. Frameworks have no deadline while the masters fail over. */
+export function takesDown(role: Role, other: Role, dependents: readonly Dependent[]): boolean {
+  return other === role || (role.kind === "ensemble" && dependents.some((each) => each.role === other.name));
+}
+
+/** Reports the roles that these steps take down, and that would lose their tasks. */
+export function downtimeProblems(
+  steps: readonly Step[],
+  cluster: CheckedCluster,
+  limits: DowntimeLimits,
+): readonly Diagnostic[] {
+  const restarts = steps.filter(({ action }) => action === "restart");
+  return cluster.roles.flatMap((role) => {
+    const obstacle = downtimeObstacle(role, limits);
+    const [member] = role.members;
+    if (obstacle === undefined || member === undefined) return [];
+    const isAffected = restarts.some((step) => {
+      const restarted = roleOfStep(step, cluster);
+      return restarted !== undefined && takesDown(restarted, role, step.interrupts ?? []);
+    });
+    const problem = `${serviceName(member)}: ${obstacle.problem}`;
+    return isAffected ? [diagnose(wayUnsafe, role.span, { ...obstacle, problem })] : [];
+  });
+}
+
+function shortestLimit(facts: DowntimeLimitFacts, members: readonly Member[]): readonly DowntimeLimit[] {
+  const whileSilent = facts.whileSilent ?? false;
+  let shortest: DowntimeLimit | undefined;
+  for (const member of members) {
+    const limit = limitOf(facts, member);
+    if (limit !== undefined && limit.seconds < (shortest?.seconds ?? Infinity)) shortest = { ...limit, whileSilent };
+  }
+  if (shortest !== undefined) return [shortest];
+  return facts.seconds === undefined ? [] : [{ seconds: facts.seconds, setting: "a constant of Mesos", whileSilent }];
+}
+
+function limitOf(facts: DowntimeLimitFacts, member: Member): Omit<DowntimeLimit, "whileSilent"> | undefined {
+  const exists = (name: string): boolean => optionOf(member, name) !== undefined;
+  const timeout = facts.timeout.find(exists);
+  const milliseconds = timeout === undefined ? undefined : durationOf(member, timeout);
+  if (timeout === undefined || milliseconds === undefined) return undefined;
+  const times = facts.times?.find(exists);
+  if (times === undefined) return { seconds: milliseconds / 1000, setting: `\`${timeout}\`` };
+  const seconds = (milliseconds / 1000) * Number(effectiveText(member, times));
+  return { seconds, setting: `\`${timeout}\` × \`${times}\`` };
+}
