@@ -288,3 +288,12 @@ test("of the programs that print a line, those of the cluster file come first", 
   const { results } = await mesosc(["explain", "java.net.BindException: Address already in use"], { folder });
   expect(results).toMatch(/^ZooKeeper:[^]*Marathon/);
 });
+
+test.each([
+  'Caused by: java.lang.reflect.InaccessibleObjectException: Unable to make protected final java.lang.Class java.lang.ClassLoader.defineClass(java.lang.String,byte[],int,int,java.security.ProtectionDomain) throws java.lang.ClassFormatError accessible: module java.base does not "opens java.lang" to unnamed module @5e265ba4',
+  "Caused by: java.lang.ClassNotFoundException: javax.xml.bind.JAXBContext",
+  "java.lang.NoClassDefFoundError: javax/xml/bind/JAXBContext",
+])("a framework on a Java that is too new: %s", async (line) => {
+  const { results } = await mesosc(["explain", line], { folder: temporaryFolder() });
+  expect(results).toMatch(/^Chronos:[^]*jvm \{ home[^]*^Marathon:[^]*explain java-unsupported/m);
+});

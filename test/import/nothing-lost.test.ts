@@ -375,3 +375,14 @@ test.each(named)("$what", async ({ files, expected }) => {
   const hidden = beside.map(({ content }) => reveal(content));
   expect([...told, ...hidden].join("\n")).toMatch(expected);
 });
+
+test("the Java of a running Marathon becomes `home`, without the options that mesosc adds", async () => {
+  const words = ["/opt/jdk-17/bin/java", ...marathon.slice(1), "--master", "zk://z1:2181/mesos"];
+  const files = running(words, ["JDK_JAVA_OPTIONS=--add-opens=java.base/java.lang=ALL-UNNAMED"]);
+  const stored = Object.entries(files).map(
+    ([path, content]) => ({ kind: "file", path, content, mode: 0o644 }) as const,
+  );
+  const { text } = await importCluster([{ name: "z1", files: storeOf(stored) }], { name: "c", targets });
+  expect(text).toContain('jvm { home = "/opt/jdk-17" }');
+  expect(text).not.toContain("environment");
+});

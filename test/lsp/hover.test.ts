@@ -178,3 +178,8 @@ m5    10.0.0.5`,
   );
   expect(await said(around("").replace("masters on", "mast|ers on"), { capabilities })).not.toMatch(/---|\*\*|`|\|/);
 });
+
+test("the settings that choose a Java, and not the program's `version`", async () => {
+  expect(await said(around('jvm { ho|me = "/opt/jdk8" }', ensemble))).toContain("contains `bin/java`");
+  expect(await said(around("jvm { ver|sion = 8 }", ensemble))).toContain("major version of the Java");
+});
