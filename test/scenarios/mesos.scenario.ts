@@ -68,8 +68,9 @@ mesosScenario("ZooKeeper restarts", {}, async (cluster) => {
 });
 
 mesosScenario("a setting fails only in the leading master", {}, async (cluster) => {
-  await assertFailedSafely(cluster, await rollOut(cluster, { masters: "registry_fetch_timeout = 1ms" }));
-  const changed = await hostsWith(cluster.masters, "/etc/mesos-master/registry_fetch_timeout", "1ms");
+  // On a busy host, the timer of a longer timeout can fire after the master has read the registry.
+  await assertFailedSafely(cluster, await rollOut(cluster, { masters: "registry_fetch_timeout = 1ns" }));
+  const changed = await hostsWith(cluster.masters, "/etc/mesos-master/registry_fetch_timeout", "1ns");
   assert.isEmpty(changed, `not rolled back on ${changed.join(", ")}`);
   assertHarmless(await rollOut(cluster, {}));
 });
@@ -83,7 +84,9 @@ mesosScenario("a setting fails only in the leading Marathon", {}, async (cluster
 });
 
 mesosScenario("an agent exits with its new settings", {}, async (cluster) => {
-  await assertFailedSafely(cluster, await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }));
+  // The playbook's default timeout is far longer than the masters wait for an agent.
+  const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, "-e tries=300");
+  await assertFailedSafely(cluster, rollout);
   assertHarmless(await rollOut(cluster, {}));
 });
 
@@ -94,6 +97,7 @@ mesosScenario("agents with new attributes are replaced", {}, async (cluster) => 
     return leader?.slaves.filter(({ active }) => active).map(({ id }) => id) ?? [];
   };
   const oldIds = await agentIds();
+  const oldTasks = tasksOf(cluster);
   const processes = await mainProcesses(cluster.agents, "mesos-slave");
   const refused = await rollOut(cluster, change);
   assertFailed(refused, "the run without permission");
@@ -102,7 +106,7 @@ mesosScenario("agents with new attributes are replaced", {}, async (cluster) => 
 
   const replaced = await rollOut(cluster, change, unsafe);
   assertCompleted(replaced);
-  assert.equal(replaced.tasksLost, replaced.tasksBefore, "tasks of the old agents are still running");
+  assert.lengthOf(endedTasks(oldTasks), oldTasks.length, "tasks of the old agents are still running");
   assert.isFalse(
     (await agentIds()).some((id) => oldIds.includes(id)),
     "an old agent is still active",

@@ -1,4 +1,5 @@
 // A booted Mesos cluster, and the measurements of its rollouts.
+import { setTimeout as sleep } from "node:timers/promises";
 import { assert } from "vitest";
 import { closeLabs } from "../../reality/boot/lab.ts";
 import type { Node } from "../../reality/boot/node.ts";
@@ -35,7 +36,7 @@ export interface Cluster extends Environment {
 
 const hostCount = 5;
 
-/** Longer than the 75 s after which masters give up on an agent, so that a shorter wait hides no lost task. */
+/** Enough for Marathon to start on a busy host. The playbook's default would make failures slow. */
 const healthTimeout = 100;
 
 /** How long a cluster may take to recover after the playbook has exited. */
@@ -137,9 +138,10 @@ async function measure(cluster: Cluster, run: () => Promise<Result>): Promise<Ro
   const seconds = (Date.now() - start) / 1000;
   const problemsAtExit = await problemsOf(cluster);
   await isHealthyWithin(cluster, recoverySeconds);
-  // A framework kills the tasks that it has replaced shortly after their agent returns.
-  await within(3, () => false);
-  const losses = { tasksBefore: tasks.length, tasksLost: endedTasks(tasks).length };
+  await sleep(3000);
+  // Marathon can take minutes to kill a task that it has replaced while the agent was unreachable.
+  const replaced = Math.max(0, tasksOf(cluster).length - tasks.length);
+  const losses = { tasksBefore: tasks.length, tasksLost: endedTasks(tasks).length + replaced };
   const rollout = { ...result, ...cluster.monitor.outagesSince(start), ...losses, seconds, problemsAtExit };
   cluster.measured.push(rollout);
   return rollout;
