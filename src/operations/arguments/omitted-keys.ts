@@ -20,7 +20,7 @@ export function addOmittedValue({ names, unused }: ProgramDraft, name: string, f
 
 /** For a setting that names a key file which mesosc has deployed. */
 export function addOmittedFile({ unused }: ProgramDraft, name: string, path: string): void {
-  const reason = `the collector left this key on the host, so ${name} only has its path; set it to \`secret("file:…")\` before the next rollout, which removes files that mesosc doesn't generate anymore`;
+  const reason = `the collector left this key on the host, so ${name} only has its path; set it to \`secret("file:…")\` if mesosc should deploy the key to new hosts too`;
   unused.push({ names: [name], file: path, reason, because: "omitted" });
 }
 
