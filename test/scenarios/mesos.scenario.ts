@@ -68,8 +68,9 @@ mesosScenario("ZooKeeper restarts", {}, async (cluster) => {
 });
 
 mesosScenario("a setting fails only in the leading master", {}, async (cluster) => {
-  // On a busy host, the timer of a longer timeout can fire after the master has read the registry.
-  await assertFailedSafely(cluster, await rollOut(cluster, { masters: "registry_fetch_timeout = 1ns" }));
+  // On a busy host, a master sometimes reads the registry before the timer starts, so writing has to time out too.
+  const masters = "registry_fetch_timeout = 1ns  registry_store_timeout = 1ns";
+  await assertFailedSafely(cluster, await rollOut(cluster, { masters }));
   const changed = await hostsWith(cluster.masters, "/etc/mesos-master/registry_fetch_timeout", "1ns");
   assert.isEmpty(changed, `not rolled back on ${changed.join(", ")}`);
   assertHarmless(await rollOut(cluster, {}));
