@@ -33,8 +33,12 @@ export async function startJob(lab: Lab): Promise<void> {
 }
 
 async function post(lab: Lab, url: string, body: object): Promise<void> {
-  const options = ["--fail", "--max-time", "60", "--header", "Content-Type: application/json"];
-  await waitFor(url, async () => (await lab.run("curl", ...options, "--data", JSON.stringify(body), url)).status === 0);
+  const request = ["--header", "Content-Type: application/json", "--data", JSON.stringify(body), url];
+  await waitFor(url, async () => {
+    const { stdout } = await lab.run("curl", "-m", "60", "-o", "/dev/null", "-w", "%{http_code}", ...request);
+    // 409: an earlier attempt timed out, but created the app.
+    return /^(2..|409)$/.test(stdout);
+  });
 }
 
 export function runningTasks(hosts: readonly Node[]): Task[] {
