@@ -17,7 +17,7 @@ const removeLabVariable = `set -e
 for archive in nodes/*.tar; do
   mkdir unpacked
   tar -xpf "$archive" -C unpacked
-  sed -z -i /^JAVA_TOOL_OPTIONS=/d unpacked/mesosc/environments/*
+  find unpacked -path '*/mesosc/environments/*' -exec sed -z -i /^JAVA_TOOL_OPTIONS=/d {} +
   tar -cf "$archive" -C unpacked .
   rm -r unpacked
 done`;

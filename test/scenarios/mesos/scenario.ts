@@ -25,7 +25,10 @@ async function discard(): Promise<void> {
 
 export function mesosScenario(name: string, setup: Setup, body: (cluster: Cluster) => Promise<void>): void {
   it.skipIf(!canTravel() || !needsProgram("curl"))(name, async () => {
-    const cluster = await begin(setup);
+    const cluster = await begin(setup).catch((error: unknown) => {
+      report(`${name} (setup)`, error, []);
+      throw error;
+    });
     const failure = await body(cluster).catch((error: unknown) => error);
     report(name, failure, cluster.measured);
     await saveLogs(name, cluster, failure !== undefined);
