@@ -155,4 +155,9 @@ describe.skipIf(!canTravel() || !needsProgram("openssl") || nextRelease === unde
     expect(output.match(/^\S+ .*changed=[1-9].*failed=0/gm)?.map((line) => line.split(" ")[0])).toEqual(["zk1"]);
     expect(await said(three[0], "grep", "-c", "maxClientCnxns=99", "/etc/zookeeper/conf/zoo.cfg")).toBe("1");
   });
+
+  it("is recognized by status, plan and import once that trial is reverted", async () => {
+    await journey.succeed(text);
+    await journey.expectRecognized(journey.nodes);
+  });
 });

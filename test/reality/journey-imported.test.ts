@@ -115,4 +115,9 @@ describe.skipIf(!canTravel() || !needsProgram("curl") || newest?.isThere !== tru
       expect(await said(node, "ls", "/etc/mesos-master")).not.toContain("quorum");
     }
   });
+
+  it("is recognized by status, plan and import", () => {
+    const { m1, m2, m3, a1, a2 } = journey.nodes;
+    return journey.expectRecognized({ m1, m2, m3, a1, a2 });
+  });
 });

@@ -164,4 +164,9 @@ describe.skipIf(!canTravel())("the playbook", () => {
     expect(await said(z1, "systemctl", "is-active", "marathon")).toBe("active");
     await untilModes(lab, [z1, z2, z4], ["leader", "follower", "follower"]);
   });
+
+  it("leaves a cluster that status, plan and import recognize", () => {
+    const { z1, z2, z4 } = journey.nodes;
+    return journey.expectRecognized({ z1, z2, z3: z4 });
+  });
 });
