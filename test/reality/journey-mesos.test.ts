@@ -5,16 +5,17 @@ import { beginJourney, canTravel, prepareJourney, type Journey } from "./boot/jo
 import { openLab, type Lab } from "./boot/lab.ts";
 import { leadingMaster, registeredAgent, untilRegistered } from "./boot/mesos.ts";
 import type { Node } from "./boot/node.ts";
-import { packagedTrees } from "./boot/packages.ts";
+import { packagedTrees, releasesInUse } from "./boot/packages.ts";
 import { said } from "./boot/services.ts";
 import { keepWriting } from "./boot/writer.ts";
 import { modeOf, untilModes } from "./boot/zookeeper.ts";
+import { isFrom } from "./doubles/shared/releases.ts";
 
 const addresses = { z1: "10.79.0.1", z2: "10.79.0.2", z3: "10.79.0.3", z4: "10.79.0.4" };
 
 const cluster = (nodes: string, more = "", marathon = "z1"): string => `cluster c {
   os = debian12
-  versions { mesos = 1.4.1  marathon = 1.4.13  chronos = 2.4.0 }
+  versions { mesos = ${releasesInUse.mesos}  marathon = ${releasesInUse.marathon}  chronos = ${releasesInUse.chronos} }
 }
 ${nodes}
 ensemble main on z* { # mesosc: allow ensemble-single it grows
@@ -40,7 +41,8 @@ const killHalfWay = `kill_half_way() {
 }
 kill_half_way`;
 
-const everybody = { agents: [addresses.z1], frameworks: ["chronos-2.4.0", "marathon"] };
+const chronos = isFrom(releasesInUse.chronos, "2.5.0") ? "chronos" : `chronos-${releasesInUse.chronos}`;
+const everybody = { agents: [addresses.z1], frameworks: [chronos, "marathon"] };
 
 const three = "node z[1..3] at 10.79.0.[1..3]";
 
