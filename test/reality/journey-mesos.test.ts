@@ -54,6 +54,8 @@ describe.skipIf(!canTravel())("the playbook", () => {
   beforeAll(async () => {
     lab = await openLab("10.79.0.254");
     journey = await beginJourney(folder, lab, await packagedTrees(lab, Object.keys(addresses)), addresses);
+    // Marathon's package creates this user from 1.5.0.
+    await Promise.all(Object.values(journey.nodes).map((node) => node.run("useradd", "--system", "marathon")));
   });
 
   it("installs one server and one master on a blank machine, and grows them to three with their data", async () => {

@@ -1,5 +1,5 @@
 // The check after a successful rollout: mesosc recognizes its own work on the booted hosts.
-import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { runInBash, type Session } from "../../kit/console.ts";
@@ -31,18 +31,44 @@ async function expectSuccess(session: Session, ...words: readonly string[]): Pro
   expect.soft(/exit code \d+\n$/.exec(output)?.[0], `mesosc ${words.join(" ")}\n${output}`).toBe("exit code 0\n");
 }
 
-/** Runs the collector on each host. Returns a new directory with the archives in `nodes/`. */
+/** Runs the collector on each host. Returns a new directory with the unpacked archives in `nodes/`. */
 async function collect(session: Session, hosts: Readonly<Record<string, Node>>): Promise<string> {
   const directory = mkdtempSync(join(session.folder, "collected-"));
-  mkdirSync(join(directory, "nodes"));
   const script = join(directory, "collect.sh");
   writeFileSync(script, await runInBash("mesosc import --collector", session));
   for (const [name, host] of Object.entries(hosts)) {
-    const archive = join(directory, "nodes", `${name}.tar`);
-    const command = `${host.enter().map(quote).join(" ")} sh -s <${quote(script)} >${quote(archive)} || echo failed`;
-    expect(await runInBash(command, { folder: session.folder })).not.toContain("failed");
+    const tree = join(directory, "nodes", name);
+    mkdirSync(tree, { recursive: true });
+    const collector = `${host.enter().map(quote).join(" ")} env -u TMPDIR sh -s <${quote(script)}`;
+    const command = `set -o pipefail; ${collector} | tar -xpf - -C ${quote(tree)}; echo "exit code $?"`;
+    expect(await runInBash(command, { folder: session.folder })).toMatch(/exit code 0\n$/);
+    await hideTestSetup(join(tree, "mesosc"), host);
+    appendFileSync(join(tree, "mesosc/packages"), frameworkPackages(session, name));
   }
   return directory;
+}
+
+/** Corrects the collected facts in which a test host differs from a real one. */
+async function hideTestSetup(facts: string, host: Node): Promise<void> {
+  // The hosts' systemd gives all services options that make Java start faster.
+  const { stdout } = await host.run("systemd-run", "--quiet", "--pipe", "printenv", "JAVA_TOOL_OPTIONS");
+  for (const process of readdirSync(join(facts, "environments"))) {
+    const path = join(facts, "environments", process);
+    writeFileSync(path, readFileSync(path, "latin1").replace(`JAVA_TOOL_OPTIONS=${stdout.trim()}\0`, ""), "latin1");
+  }
+  // The simulators are Node.js processes, which the collector doesn't find, so only their files are compared.
+  const hasSimulators = (await host.run("pgrep", "--full", "^[^ ]*/node ")).status === 0;
+  if (hasSimulators) writeFileSync(join(facts, "programs"), "zookeeper\n");
+}
+
+/** The hosts' package databases don't list the frameworks, so their versions come from the state file. */
+function frameworkPackages({ folder }: Session, node: string): string {
+  const lines = readFileSync(join(folder, "out.deployed"), "utf8").trim().split("\n");
+  return lines
+    .map((line) => JSON.parse(line) as { node: string; service: { program: string; release?: string } })
+    .filter((line) => line.node === node && ["marathon", "chronos"].includes(line.service.program))
+    .map(({ service }) => `${service.program} ${service.release ?? ""}\n`)
+    .join("");
 }
 
 function quote(word: string): string {
