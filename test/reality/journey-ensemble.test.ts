@@ -23,6 +23,10 @@ const client = "10.75.0.254";
 const nextRelease = unpackedDebianPackage(nextZooKeeper);
 const install = { zookeeper: "cp /opt/next/zookeeper.jar /opt/next/zookeeper-jute.jar /usr/share/java/" };
 const withInstall = `-e '${JSON.stringify({ install })}'`;
+/** What a real upgrade to Debian 13 changes besides the JAR files. */
+const recordUpgrade = `sed -i '/^Package: .*zookeeper/,/^Version/s/^Version: .*/Version: 3.9.3-1/' /var/lib/dpkg/status
+sed -i --follow-symlinks 's/^VERSION_ID=.*/VERSION_ID="13"/' /etc/os-release
+echo 13.0 >/etc/debian_version`;
 
 /** The parts of the example in docs/zookeeper.md. */
 const page = readFileSync(join(import.meta.dirname, "../../docs/zookeeper.md"), "utf8");
@@ -158,6 +162,7 @@ describe.skipIf(!canTravel() || !needsProgram("openssl") || nextRelease === unde
 
   it("is recognized by status, plan and import once that trial is reverted", async () => {
     await journey.succeed(text);
+    await Promise.all(Object.values(journey.nodes).map((node) => node.run("sh", "-c", recordUpgrade)));
     await journey.expectRecognized(journey.nodes);
   });
 });
