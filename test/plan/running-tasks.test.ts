@@ -82,6 +82,11 @@ describe("a deadline is half of the shortest timeout, deployed or new", () => {
     expect(groupIn(forPlaybook(before, after), "mesos-slave")).toMatchObject({ silentDeadline, deadline });
   });
 
+  test("and agents get their backoff in addition, to register", () => {
+    const plan = forPlaybook(undefined, { agents: "registration_backoff_factor = 1min" });
+    expect(groupIn(plan, "mesos-slave")).toMatchObject({ silentDeadline: 37, backoff: 61 });
+  });
+
   test("frameworks", () => {
     const plan = forPlaybook({}, { marathon: "failover_timeout = 2min" });
     expect(groupIn(plan, "marathon")).toMatchObject({ deadline: 60, registersAs: "marathon" });
@@ -91,7 +96,7 @@ describe("a deadline is half of the shortest timeout, deployed or new", () => {
 
 describe("a timeout that a restart would exceed", () => {
   const short = { chronos: "failover_timeout = 5s" };
-  const problem = "chronos: its tasks are killed if it is down for 5 s (`failover_timeout`)";
+  const problem = "chronos: its tasks are killed if it is down for 5 s (";
 
   test.each<[string, Parts, boolean]>([
     ["its own restart", { chronos: `${short.chronos}  disable_after_failures = 3` }, true],
@@ -101,6 +106,14 @@ describe("a timeout that a restart would exceed", () => {
     ["a restart of another framework", { ...short, marathon: "max_instances_per_offer = 3" }, false],
   ])("and %s", (_, after, isBlocked) => {
     expect(forPlaybook(short, after).problems).toEqual(isBlocked ? [expect.stringContaining(problem)] : []);
+  });
+
+  test("is the deployed one if the change raises it", () => {
+    const plan = planBetween(cluster(short), cluster());
+    expect(printPlan(plan, "text")).toContain("restart, which can kill tasks");
+    expect(stepsBetween(cluster(short), cluster())).toMatch(
+      /\(the deployed `failover_timeout`\).*: roll out the new value/,
+    );
   });
 
   test("blocks restarts that the plan doesn't have", () => {
@@ -116,6 +129,20 @@ test.each<[string, Parts, string]>([
   expect(forPlaybook({}, after).steps).toMatchObject([
     { action, drains: true, identityFiles: { a3: "/var/lib/mesos/meta/slaves/latest" } },
   ]);
+});
+
+test.each([
+  ["in the same role", cluster({ on: "z*" })],
+  ["in another role", cluster({ on: "z*" }).replace("agents on", "agents next on")],
+])("new agents %s start before the old ones are drained", (_, after) => {
+  const { steps } = planBetween(cluster(), after);
+  expect(steps.map(({ action, nodes }) => `${action} ${nodes.join()}`)).toEqual(["start z1,z2", "stop a1,a2,a3"]);
+});
+
+test("M3s registers with a prefix", () => {
+  const { checked } = analysisOf(`${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod }`);
+  const groups = checked === undefined ? [] : playbookPlan(serviceGroups(checked), undefined).groups;
+  expect(groups.map(({ registersAs }) => registersAs)).toContain("m3sprod");
 });
 
 test.each<[string, Parts | undefined, Parts, boolean]>([

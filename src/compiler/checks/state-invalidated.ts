@@ -85,7 +85,7 @@ function* conflictsIn(
     const nodes = nodeNames(group.map(({ member }) => member));
     const removed = formatList(removedItems(first, fact, option));
     const change = fact.change === "removal" ? `removes ${removed} from` : "changes";
-    const action = `manual step for the operator: ${fact.action.replace("{removed}", () => removed)}`;
+    const action = `manual step: ${fact.action.replace("{removed}", () => removed)}`;
     yield {
       span: settingSpan(settingOf(first.member, option.name), role),
       nodes,

@@ -81,7 +81,9 @@ function movedWords(role: Role, nodes: string, option: string, from: string): Wo
 function lostWords(role: Role, nodes: string, option: string, from: string): Wording {
   // Running tasks use the state.
   const advice =
-    role.target.rollout.drained === true ? "drain it first" : "move the state while the service is stopped";
+    role.target.rollout.drained === true
+      ? "allow this warning so that the playbook drains and replaces the agent"
+      : "move the state while the service is stopped";
   return {
     message: `${roleDoes(roleTitle(role), "start")} without state on ${nodes}: it is still in ${from}`,
     help: `${advice}, or set \`${option}\` to ${from} again`,

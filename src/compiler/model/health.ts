@@ -2,6 +2,7 @@
 import type { HealthFacts, Saying } from "../targets/target.ts";
 import { applies } from "./conditions.ts";
 import type { Member } from "./cluster.ts";
+import { effectiveText } from "./effective-text.ts";
 
 export interface Health extends Omit<HealthFacts, "starting" | "variants"> {
   readonly starting: readonly Saying[];
@@ -17,4 +18,11 @@ export function healthOf(member: Member): Health | undefined {
     ...facts,
     starting: typeof starting === "string" ? [{ says: starting, means: "it isn't ready yet" }] : starting,
   };
+}
+
+/** The name under which the service registers with the masters; undefined if that is unknown, or if it doesn't register. */
+export function frameworkName(member: Member): string | undefined {
+  const { registersAs, namePrefix = "" } = member.role.target.status;
+  const name = registersAs === undefined ? undefined : effectiveText(member, registersAs);
+  return name === undefined ? undefined : namePrefix + name;
 }

@@ -100,6 +100,8 @@ export interface StatusFacts {
   readonly plainPort?: number;
   /** The option with the name under which it registers with the masters. */
   readonly registersAs?: OptionName;
+  /** What the program puts before that name. */
+  readonly namePrefix?: Line;
   /** The page that it has for Prometheus. */
   readonly metrics?: MetricsFacts;
   /** The page where it shows its options to everybody, secrets included, unless this option makes visitors log in. */

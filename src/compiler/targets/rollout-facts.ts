@@ -78,6 +78,8 @@ export interface DowntimeFacts {
    */
   readonly restartSeconds: number;
   readonly limits: NonEmpty<DowntimeLimitFacts>;
+  /** Options with the longest random delay before the service registers. It answers the masters meanwhile. */
+  readonly backoff?: NonEmpty<OptionName>;
   readonly sources?: Sources;
 }
 

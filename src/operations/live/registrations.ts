@@ -1,7 +1,7 @@
 // Compares the agents and frameworks that the leading master has with those of the cluster file.
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
-import { effectiveText } from "../../compiler/model/effective-text.ts";
+import { frameworkName } from "../../compiler/model/health.ts";
 import agentUnknown from "../../compiler/record/codes/agent-unknown.ts";
 import serviceUnregistered from "../../compiler/record/codes/service-unregistered.ts";
 import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
@@ -73,7 +73,7 @@ export function frameworkProblems(
       target.status.connectOnly === true ? isAnswering(each) : each.told.leads,
     );
     for (const candidate of candidates) {
-      const name = frameworkName(candidate);
+      const name = frameworkName(candidate.service.member);
       if (name === undefined || names.has(name)) continue;
       problems.push(hasHidden ? maybeHidden(candidate) : unregistered(candidate, master));
     }
@@ -87,7 +87,7 @@ export function withRegisteredLeaders(services: readonly ServiceStatus[]): reado
   return services.map((status) => {
     const { service, told } = status;
     if (service.member.role.target.status.connectOnly !== true || !isAnswering(status)) return status;
-    const name = frameworkName(status);
+    const name = frameworkName(status.service.member);
     const { pid, hostname } = frameworks.find((each) => name !== undefined && each["name"] === name) ?? {};
     // The port in `pid` is that of the scheduler's driver.
     const hosts = [pid, hostname].filter((each) => typeof each === "string").map((each) => each.replace(/:\d+$/, ""));
@@ -99,12 +99,6 @@ export function withRegisteredLeaders(services: readonly ServiceStatus[]): reado
 
 function activeFrameworks(master: ServiceStatus): readonly Readonly<Record<string, unknown>>[] {
   return objectsIn(master.told.facts.frameworks).filter((each) => each["active"] !== false);
-}
-
-/** The name under which the service registers; undefined if that is unknown, or if it doesn't register. */
-function frameworkName({ service: { member } }: ServiceStatus): string | undefined {
-  const option = member.role.target.status.registersAs;
-  return option === undefined ? undefined : effectiveText(member, option);
 }
 
 function objectsIn(list: unknown): readonly Readonly<Record<string, unknown>>[] {

@@ -74,6 +74,7 @@ function effectOf(change: PlannedChange): string {
     case "changed":
       if (change.losesRegistration === true) return "restart, after which the masters refuse it";
       if (effects.length > 0) return `restart, after which ${formatList(effects)}`;
+      if (change.risksTasks === true) return "restart, which can kill tasks";
       return meanwhile === undefined ? "restart" : `restart, ${meanwhile}`;
     case "refused":
       return "drain, then restart as new";

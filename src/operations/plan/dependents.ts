@@ -6,6 +6,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { groupOfMember, serviceName } from "./groups.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
+import { drains } from "./steps.ts";
 
 /** The roles that a restart of `role` can interrupt, in start order. */
 export function dependentsOf(role: Role, cluster: Cluster): readonly Dependent[] {
@@ -45,8 +46,7 @@ export function withRunningDependents(
 }
 
 export function withDependents(step: Step, dependents: readonly Dependent[]): Step {
-  const isDrain = step.rollout.drained === true && step.action !== "restart";
-  if (step.action === "start" || isDrain) return step;
+  if (step.action === "start" || drains(step)) return step;
   const hasDowntime = step.wait !== "each" || step.action === "pause" || step.action === "copy";
   return { ...step, interrupts: dependents.filter(({ onlyByDowntime }) => hasDowntime || !onlyByDowntime) };
 }

@@ -12,12 +12,17 @@ import type { Obstacle } from "./obstacles.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
 
-interface DowntimeLimit {
+interface Timeout {
   readonly seconds: number;
   /** The options that it comes from, for messages. */
   readonly setting: string;
+}
+
+interface DowntimeLimit extends Timeout {
   /** Whether it only applies until the service answers at its port. */
   readonly whileSilent: boolean;
+  /** Whether the cluster file has a longer one, which only counts after the restart. */
+  readonly isReplaced: boolean;
 }
 
 /** By the name of a role, the shortest first. */
@@ -26,13 +31,22 @@ export type DowntimeLimits = ReadonlyMap<string, readonly DowntimeLimit[]>;
 /** A rollout is subject to the deployed timeouts and to the new ones. */
 export function downtimeLimits(cluster: CheckedCluster, changes: readonly PlannedChange[] = []): DowntimeLimits {
   const deployed = changes.length === 0 ? [] : samplesOf(cluster, changes).filter(isDeployed).map(beforeChange);
-  const membersOf = (role: Role | undefined): readonly Member[] => [
-    ...deployed.filter((member) => member.role === role),
-    ...(role?.members ?? []),
-  ];
+  const limitOfRole = (facts: DowntimeLimitFacts, own: Role): readonly DowntimeLimit[] => {
+    const role = facts.of === "masters" ? cluster.masters : own;
+    const planned = shortestLimit(facts, role?.members ?? []);
+    const former = shortestLimit(
+      facts,
+      deployed.filter((member) => member.role === role),
+    );
+    const isReplaced = former !== undefined && former.seconds < (planned?.seconds ?? Infinity);
+    const constant =
+      facts.seconds === undefined ? undefined : { seconds: facts.seconds, setting: "a constant of Mesos" };
+    const limit = (isReplaced ? former : planned) ?? constant;
+    return limit === undefined ? [] : [{ ...limit, whileSilent: facts.whileSilent ?? false, isReplaced }];
+  };
   const limitsOf = (role: Role): readonly DowntimeLimit[] =>
     (role.target.rollout.downtime?.limits ?? [])
-      .flatMap((facts) => shortestLimit(facts, membersOf(facts.of === "masters" ? cluster.masters : role)))
+      .flatMap((facts) => limitOfRole(facts, role))
       .sort((left, right) => left.seconds - right.seconds);
   return new Map(cluster.roles.map((role) => [role.name, limitsOf(role)]));
 }
@@ -42,11 +56,27 @@ export function downtimeObstacle(role: Role, limits: DowntimeLimits): Obstacle |
   const required = 2 * (role.target.rollout.downtime?.restartSeconds ?? 0);
   const [shortest] = limits.get(role.name) ?? [];
   if (shortest === undefined || shortest.seconds >= required) return undefined;
-  const { seconds, setting } = shortest;
+  const { seconds, setting, isReplaced } = shortest;
+  const source = isReplaced ? `the deployed ${setting}` : setting;
+  const allow = "while no important task runs, with this warning allowed";
   return {
-    problem: `its tasks are killed if it is down for ${formatTime(seconds * 1000)} (${setting}), and a restart can take longer`,
-    first: `raise ${setting} to ${formatTime(required * 1000)} or more, and roll that out while no important task runs`,
+    problem: `its tasks are killed if it is down for ${formatTime(seconds * 1000)} (${source}), and a restart can take longer`,
+    first: isReplaced
+      ? `roll out the new value ${allow}`
+      : `raise ${setting} to ${formatTime(required * 1000)} or more, and roll that out ${allow}`,
   };
+}
+
+/** Marks the changes whose restart can kill tasks. */
+export function withTasksAtRisk(
+  changes: readonly PlannedChange[],
+  { roles }: CheckedCluster,
+  limits: DowntimeLimits,
+): readonly PlannedChange[] {
+  const atRisk = roles.filter((role) => downtimeObstacle(role, limits) !== undefined).map(({ name }) => name);
+  return changes.map((change) =>
+    atRisk.includes(change.service.role ?? "") ? { ...change, risksTasks: true } : change,
+  );
 }
 
 /** Whether restarting `role` takes `other` down. Frameworks have no deadline while the masters fail over. */
@@ -74,18 +104,16 @@ export function downtimeProblems(
   });
 }
 
-function shortestLimit(facts: DowntimeLimitFacts, members: readonly Member[]): readonly DowntimeLimit[] {
-  const whileSilent = facts.whileSilent ?? false;
-  let shortest: DowntimeLimit | undefined;
+function shortestLimit(facts: DowntimeLimitFacts, members: readonly Member[]): Timeout | undefined {
+  let shortest: Timeout | undefined;
   for (const member of members) {
     const limit = limitOf(facts, member);
-    if (limit !== undefined && limit.seconds < (shortest?.seconds ?? Infinity)) shortest = { ...limit, whileSilent };
+    if (limit !== undefined && limit.seconds < (shortest?.seconds ?? Infinity)) shortest = limit;
   }
-  if (shortest !== undefined) return [shortest];
-  return facts.seconds === undefined ? [] : [{ seconds: facts.seconds, setting: "a constant of Mesos", whileSilent }];
+  return shortest;
 }
 
-function limitOf(facts: DowntimeLimitFacts, member: Member): Omit<DowntimeLimit, "whileSilent"> | undefined {
+function limitOf(facts: DowntimeLimitFacts, member: Member): Timeout | undefined {
   const exists = (name: string): boolean => optionOf(member, name) !== undefined;
   const timeout = facts.timeout.find(exists);
   const milliseconds = timeout === undefined ? undefined : durationOf(member, timeout);

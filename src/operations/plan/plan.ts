@@ -14,7 +14,7 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { classifyChanges } from "./classify.ts";
 import { withRunningDependents } from "./dependents.ts";
-import { downtimeLimits, downtimeProblems, type DowntimeLimits } from "./downtime.ts";
+import { downtimeLimits, downtimeProblems, withTasksAtRisk, type DowntimeLimits } from "./downtime.ts";
 import { fileComparer, type DigestFiles } from "./file-changes.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
 import { withMovedServers } from "./moved-servers.ts";
@@ -80,7 +80,7 @@ export function planChange(
       changed: nodesThatAre("kept", changes),
       removed: nodesThatAre("removed", changes),
     },
-    changes,
+    changes: withTasksAtRisk(changes, cluster, downtime),
     steps,
     ways: new Map(groups.map(({ group, way }) => [group, way])),
     downtime,

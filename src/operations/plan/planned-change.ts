@@ -16,6 +16,8 @@ export interface PlannedChange extends Omit<ServiceChange, "kind"> {
   readonly losesRegistration?: boolean;
   /** The stored state that the change invalidates. */
   readonly invalidated?: readonly InvalidatedState[];
+  /** Whether its restart can take longer than the masters tolerate. */
+  readonly risksTasks?: boolean;
   /** By option: the setting in the cluster file that mesosc makes it from, such as `users`. */
   readonly madeFrom?: ReadonlyMap<string, string>;
 }

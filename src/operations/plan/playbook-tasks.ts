@@ -1,5 +1,6 @@
 // The parts of `plan.json` that protect running tasks: deadlines, drains, and who has to register with the masters.
-import { effectiveText } from "../../compiler/model/effective-text.ts";
+import { frameworkName } from "../../compiler/model/health.ts";
+import { durationOf } from "../../compiler/model/timing.ts";
 import type { Change } from "../../compiler/record/compare.ts";
 import { defaultOf, isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { downtimeObstacle, takesDown, type DowntimeLimits } from "./downtime.ts";
@@ -8,12 +9,15 @@ import type { Plan } from "./plan.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "./step.ts";
+import { drains } from "./steps.ts";
 
 export interface TaskProtection {
   /** The seconds after which a restart is given up, so that the rollback is in time; 0 without a limit. */
   readonly deadline: number;
   /** The same for a service that doesn't answer at its port yet. */
   readonly silentDeadline: number;
+  /** The seconds that a healthy service may wait on purpose before it registers. */
+  readonly backoff: number;
   /** Why a restart that the plan doesn't have would kill tasks. */
   readonly restartProblems: readonly string[];
   /** The name of a framework at the masters; "" for other services. A trailing `*` matches any suffix. */
@@ -37,19 +41,21 @@ export function taskProtection(
     deadline: half(own.find(({ whileSilent }) => !whileSilent)?.seconds),
     silentDeadline: half(own[0]?.seconds),
     restartProblems,
-    registersAs: frameworkName(group),
+    backoff: backoffOf(group),
+    registersAs: namePattern(group),
   };
 }
 
 /** A default that is only known at run time begins with the name of the program: `chronos-2.4.0`. */
-function frameworkName({ target, members: [member] }: ServiceGroup): string {
-  const option = target.status.registersAs;
-  if (option === undefined || member === undefined) return "";
-  return effectiveText(member, option) ?? `${target.name}*`;
+function namePattern({ target, members: [member] }: ServiceGroup): string {
+  if (target.status.registersAs === undefined || member === undefined) return "";
+  return frameworkName(member) ?? `${target.name}*`;
 }
 
-export function drains({ action, rollout }: Step): boolean {
-  return rollout.drained === true && (action === "stop" || action === "replace");
+function backoffOf({ target, members }: ServiceGroup): number {
+  const options = target.rollout.downtime?.backoff ?? [];
+  const own = members.map((member) => options.reduce((sum, option) => sum + (durationOf(member, option) ?? 0), 0));
+  return Math.ceil(own.reduce((longest, each) => Math.max(longest, each), 0) / 1000);
 }
 
 /** By node: the deployed file with the ID of each agent that the step drains. An imported host has no record of it. */

@@ -20,7 +20,22 @@ export function defaultOrder(groups: readonly GroupChange[]): Order {
 /** The groups are in start order. */
 export function stepsFor(groups: readonly GroupChange[], order: Order = defaultOrder(groups)): readonly Step[] {
   const remaining = new Map(groups.map((group) => [group, stepsByStage(group)]));
-  return order.flatMap((group) => remaining.get(group)?.shift() ?? []);
+  return drainsAfterStarts(order.flatMap((group) => remaining.get(group)?.shift() ?? []));
+}
+
+export function drains({ action, rollout }: Step): boolean {
+  return rollout.drained === true && (action === "stop" || action === "replace");
+}
+
+/** The tasks of a drained agent need room, so new agents start first, unless one of them takes over its node. */
+function drainsAfterStarts(steps: readonly Step[]): readonly Step[] {
+  const starts = steps.filter(({ action, rollout }) => action === "start" && rollout.drained === true);
+  const end = steps.findLastIndex((step) => starts.includes(step)) + 1;
+  // A step of another role in between may depend on the drain.
+  const begin = steps.findLastIndex(({ rollout }, index) => index < end && rollout.drained !== true) + 1;
+  const taken = new Set(starts.flatMap(({ nodes }) => nodes));
+  const moved = steps.slice(begin, end).filter((step) => drains(step) && !step.nodes.some((node) => taken.has(node)));
+  return [...steps.slice(0, end).filter((step) => !moved.includes(step)), ...moved, ...steps.slice(end)];
 }
 
 function stepsByStage(group: GroupChange): (readonly Step[])[] {

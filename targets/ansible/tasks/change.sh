@@ -15,6 +15,7 @@
 
 change() {
   local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
+  local retired=""
   # It finishes even if the playbook is killed.
   trap '' HUP PIPE
   open_records
@@ -25,7 +26,10 @@ change() {
   problem=$(settle_switch 2>&1) || give_up $?
   former=$(as_deployed print_directories) now=$(data_directories)
   down_since=$SECONDS
-  problem=$(save 2>&1 && retire 2>&1 && put_in_place 2>&1) || give_up $?
+  problem=$(save 2>&1) || give_up $?
+  retire || exit 2
+  retired=${drain_seconds:+yes}
+  problem=$(put_in_place 2>&1) || give_up $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   stop_others

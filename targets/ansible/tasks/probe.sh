@@ -1,9 +1,8 @@
 # Reports on a service for the gate and for the health checks between steps. mesosc_rollout/report.py reads the lines.
 #
-#   patience=30       wait so many seconds until it is healthy
-#   proves=True       a standby also has to reach its leader
-#   identifies=True   also report the stored ID of an agent
-#   rejoin=True       also check that it could reach its peers after a restart
+#   patience=30   wait so many seconds until it is healthy
+#   proves=True   a standby also has to reach its leader
+#   rejoin=True   also check that it could reach its peers after a restart
 probe() {
   service=$1
   if is_busy 5; then tell status busy && tell_host; else report awaited_state; fi
@@ -15,9 +14,9 @@ tell() {
 
 # $1 is the function that prints the state. The checks are independent, so they run at the same time.
 report() {
-  local now
+  local now id
   tell_data &
-  [ "${identifies-}" != True ] || tell identity "$(stored_identity)"
+  if id=$(stored_identity); then tell identity "$id"; fi
   if [ "${rejoin-}" = True ] && is_asked; then tell_obstacles & fi
   now=$("$1")
   tell_process "$now" &

@@ -12,7 +12,8 @@ print_identity_file() {
 # Unlike `identity`, this also works for an agent that is down, or doesn't answer.
 stored_identity() {
   local target
-  target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
+  # The variable is empty for other services, and unset in a script without facts.
+  [ -n "${identity_file-unknown}" ] && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
 }
 
 # On SIGUSR1, an agent kills its tasks, unregisters and exits. Afterward, it can only start with a new ID.
@@ -25,7 +26,7 @@ retire() {
     "running "?*)
       kill -USR1 "${running#* }"
       while is_alive "$running"; do
-        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $drain_seconds s (mesosc_drain_timeout)."; return 1; }
+        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $drain_seconds s (mesosc_drain_timeout). Run this playbook again."; return 1; }
         sleep 0.1
       done
       ;;

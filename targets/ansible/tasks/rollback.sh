@@ -89,7 +89,8 @@ give_up() {
     echo "Correct what is wrong on this host, and run this playbook again."
     exit 3
   fi
-  echo "Nothing was changed.$now Correct what is wrong on this host, and run this playbook again."
+  if [ -n "$retired" ]; then now="The agent was drained, and has its previous files with a new ID."; else now="Nothing was changed.$now"; fi
+  echo "$now Correct what is wrong on this host, and run this playbook again."
   [ -n "$resumed" ] || forget_attempt
   exit 4
 }

@@ -227,7 +227,7 @@ class Shell:
             position = self.world.model(service).probed(service)
             self.tell(service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else "")
         self.tell_data(service)
-        self.tell(service, f"identity {service.identity}" if self._is_set("identifies") else "")
+        self.tell(service, f"identity {service.identity}" if service.identity else "")
         if self._is_set("rejoin") and service.name not in self.variables["unchecked"].split():
             self.tell_obstacles(service)
         self.tell_host(service)

@@ -50,7 +50,6 @@ class Watch:
         self.is_cut_off = False
         """Whether a connection has failed after the facts were gathered."""
         self.state = run.project.state
-        self.listed = [each for each in self.world.agents.members() if self.world.agents.is_listed(each)]
         self.quorums = [model for model in (self.world.ensemble, self.world.masters) if model.has_quorum()]
 
     def stop(self, session: Session, service: Service) -> None:
@@ -187,10 +186,8 @@ class Watch:
         return "can't lead with its files" if cannot_lead else ""
 
     def _is_cut_off(self, agent: Service) -> bool:
-        """Only a run that has seen the agent registered can tell."""
         return (
-            agent in self.listed
-            and self.world.defect == "register"
+            self.world.defect == "register"
             and not self.world.agents.is_listed(agent)
             and self.world.masters.leader is not None
         )

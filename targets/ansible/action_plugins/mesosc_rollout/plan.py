@@ -50,6 +50,7 @@ class GroupJson(TypedDict):
     stableSeconds: int
     deadline: int
     silentDeadline: int
+    backoff: int
     restartProblems: list[str]
     registersAs: str
     files: list[str]
@@ -157,6 +158,7 @@ class Group:
     stable_seconds: int = 0
     deadline: int = 0
     silent_deadline: int = 0
+    backoff: int = 0
     restart_problems: tuple[str, ...] = ()
     registers_as: str = ""
     files: tuple[str, ...] = ()
@@ -183,6 +185,7 @@ class Group:
             stable_seconds=group["stableSeconds"],
             deadline=group["deadline"],
             silent_deadline=group["silentDeadline"],
+            backoff=group["backoff"],
             restart_problems=tuple(group["restartProblems"]),
             registers_as=group["registersAs"],
             files=tuple(group["files"]),

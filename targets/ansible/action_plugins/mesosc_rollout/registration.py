@@ -1,4 +1,4 @@
-"""Checks that the leading master lists restarted agents. An agent reports success as soon as it finds a master, even if that refuses it."""
+"""Checks that the leading master lists started agents. An agent reports success as soon as it finds a master, even if that refuses it."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ REGISTRATION_SECONDS = 10
 
 def registrar_for(run: Run, step: Step) -> str:
     """The master to query about the agents of this step; empty if there is none."""
-    is_restart = run.plan.group(step.group).registers and step.action == "restart"
-    if not (is_restart or step.drains) or step.service in run.options.names("unchecked"):
+    is_start = run.plan.group(step.group).registers and step.action in ("start", "restart")
+    if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
     reports = {host: run.report(host, masters.service) for host in masters.members}
@@ -54,7 +54,7 @@ def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster
 
 def read_clock(task: Task) -> Result:
     """Registrations from before the restart don't count."""
-    _clock(task.run).put(list_agents(task, task.step, "The agents were not restarted.").clock)
+    _clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
     return {}
 
 
@@ -64,7 +64,7 @@ def await_registered(task: Task, index: int | None = None) -> Result:
     finished = run.done(index).all()
     done = {host: finished[host] for host in schedule.last_batch(run, index)}
     absent, leader, deadline = list(done), "", _deadline(run, step, list(done.values()))
-    for _ in run.polls(2 * run.options.timeout):
+    for _ in run.polls(2 * run.options.timeout + run.plan.group(step.group).backoff):
         roster = list_agents(task, index, "It is unknown whether the agents have registered.")
         absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
         if not absent:
@@ -75,7 +75,7 @@ def await_registered(task: Task, index: int | None = None) -> Result:
         if roster.time >= deadline:
             break
         leader = roster.leader
-    problem = f"The leading master doesn't list the agents on {listed(absent)}. The other agents were not restarted."
+    problem = f"The leading master doesn't list the agents on {listed(absent)}. The other agents were not changed."
     raise RolloutError(f"{problem} {_override(step)}", absent)
 
 
@@ -85,9 +85,10 @@ def _is_registered(done: Done, roster: Roster, since: int) -> bool:
 
 
 def _allowance(run: Run, step: Step) -> int:
-    """An agent that can't talk to the masters is silent for them. A replaced one has no tasks to lose."""
-    limit = 0 if step.drains else run.plan.group(step.group).silent_deadline
-    return min(limit or run.options.timeout, run.options.timeout)
+    """An agent that can't talk to the masters is silent for them. A new one has no tasks to lose."""
+    group = run.plan.group(step.group)
+    limit = group.silent_deadline if step.action == "restart" else 0
+    return min(limit or run.options.timeout, run.options.timeout) + group.backoff
 
 
 def _deadline(run: Run, step: Step, batch: list[Done]) -> float:

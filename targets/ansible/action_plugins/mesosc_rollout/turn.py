@@ -76,7 +76,6 @@ class Batch:
             service,
             self._patience(host.name),
             rejoin=rejoin,
-            identifies=self.step.drains,
             **self.identity_variables(host.name),
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.

@@ -6,7 +6,7 @@ side, while the hosts that the step has changed watch their own processes. The f
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from . import schedule
@@ -30,7 +30,10 @@ class Goal:
     stable: int = 0
     """How long the same master and the same schedulers have to lead."""
     requires_leader: bool = False
-    requires_agents: bool = False
+    agents: Mapping[str, str] = field(default_factory=dict)
+    """The hosts of the required agents, by ID."""
+    agent_count: int = 0
+    """What is required instead if the list of agents is hidden."""
     frameworks: tuple[Group, ...] = ()
 
     def problems(self, roster: Roster) -> list[str]:
@@ -39,9 +42,7 @@ class Goal:
             for group in self.frameworks
             if not _is_active(group, roster, self.before)
         ]
-        if self.requires_agents and self.before is not None:
-            problems += _missing_agents(self.before, roster)
-        return problems
+        return [*problems, *_missing_agents(self, roster)]
 
     def leaders(self, roster: Roster) -> list[object]:
         names = [group.registers_as for group in self.frameworks]
@@ -83,6 +84,15 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
     )
     if not requires_leader:
         return Goal(before)
+    agent_groups = [each for each in run.plan.groups if each.registers]
+    agents: dict[str, str] = {}
+    count = 0
+    if is_upstream and all(map(can_register, agent_groups)):
+        agents, count = _agents_before(before, _healthy_agents(run, agent_groups, run.rollout.reached))
+    if is_last:
+        # An earlier run may have locked them out. Their own health check only says that they have found a master.
+        finished = [each for each in schedule.finished_groups(run) if each.registers and can_register(each)]
+        agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected)))
     is_settling = is_upstream or bool(own.registers_as)
     deadlines = [group.deadline for group in frameworks if group.deadline and own is not masters]
     return Goal(
@@ -90,7 +100,8 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
         patience=min([patience, *deadlines]),
         stable=max(group.stable_seconds for group in (masters, *frameworks)) if is_settling else 0,
         requires_leader=True,
-        requires_agents=is_upstream and all(can_register(each) for each in run.plan.groups if each.registers),
+        agents=agents,
+        agent_count=count,
         frameworks=tuple(frameworks),
     )
 
@@ -204,16 +215,44 @@ def _may_run(run: Run, group: Group) -> bool:
 
 
 def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
-    """If `acls` hide the framework, the number of active ones is the only evidence."""
-    if any(each.has_name(group.registers_as) for each in roster.frameworks):
-        return True
-    return roster.hidden_frameworks >= max(1, before.hidden_frameworks if before else 0)
+    """If `acls` hide the framework, the number of hidden ones is the only evidence."""
+
+    def is_listed(view: Roster) -> bool:
+        return any(each.has_name(group.registers_as) for each in view.frameworks)
+
+    required = 1 if before is None else max(1, before.hidden_frameworks + is_listed(before))
+    return is_listed(roster) or roster.hidden_frameworks >= required
 
 
-def _missing_agents(before: Roster, roster: Roster) -> list[str]:
-    if before.agents_hidden or roster.agents_hidden:
-        missing = before.active_agents - roster.active_agents
-        return [f"{missing} of {before.active_agents} agents haven't registered again."] if missing > 0 else []
+def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) -> dict[str, str]:
+    """The hosts of the cluster file's agents, by ID."""
+    agents = {}
+    for group in groups:
+        reports = {host: run.report(host, group.service) for host in group.members if host in hosts}
+        for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
+            reports.update({host: done.report for host, done in run.done(index).all().items()})
+        agents.update(
+            {each.identity: host for host, each in reports.items() if each and each.is_serving and each.identity}
+        )
+    return agents
+
+
+def _agents_before(before: Roster | None, healthy: Mapping[str, str]) -> tuple[dict[str, str], int]:
+    """The agents that were registered before a step, and their number. Without a settled leader, the healthy ones count."""
+    if before is None:
+        return dict(healthy), len(healthy)
+    agents = {
+        identity: healthy.get(identity, each.hostname) for identity, each in before.agents.items() if each.is_present
+    }
+    unknown = {identity: host for identity, host in healthy.items() if identity in before.recovering}
+    return {**agents, **unknown}, before.active_agents
+
+
+def _missing_agents(goal: Goal, roster: Roster) -> list[str]:
+    advice = "To go on without them, add the agents' service to mesosc_unchecked."
+    if roster.agents_hidden or (goal.before is not None and goal.before.agents_hidden):
+        missing = goal.agent_count - roster.active_agents
+        return [f"{missing} of {goal.agent_count} agents haven't registered. {advice}"] if missing > 0 else []
     present = {identity for identity, agent in roster.agents.items() if agent.is_present}
-    hosts = [each.hostname for identity, each in before.agents.items() if each.is_present and identity not in present]
-    return [f"The agents on {listed(hosts)} haven't registered again."] if hosts else []
+    hosts = [host for identity, host in goal.agents.items() if identity not in present]
+    return [f"The leading master doesn't list the agents on {listed(hosts)}. {advice}"] if hosts else []
