@@ -126,6 +126,7 @@ class Simulation:
             self._finish(Flags())
         else:
             self._finish(Flags(), first)
+            self._check_removed_hosts()
 
     def start_rival(self, reverts: bool, unlocks: bool, unreachable: tuple[str, ...]) -> None:
         """A colleague starts a run while this one is going on."""
@@ -222,6 +223,16 @@ class Simulation:
     def _quorums(self, run: Invocation) -> list[Quorum]:
         services = {group.service for group in run.compiled.plan.groups}
         return [model for model in (self.world.ensemble, self.world.masters) if model.name in services]
+
+    def _check_removed_hosts(self) -> None:
+        """The plan still has the steps that removed a host, but a later run has no reason to contact it."""
+        plan = self.operator.project.plan
+        if not plan.left or self.world.violations or self.world.excused:
+            return
+        run = self.operator.run()
+        contacted = sorted({node for node, _ in run.sessions if node not in plan.nodes})
+        if contacted or run.status != 0:
+            self.world.violate("removed host", f"a later run has contacted {contacted}: {run.output}")
 
     def _check_state_file(self) -> None:
         project = self.operator.project

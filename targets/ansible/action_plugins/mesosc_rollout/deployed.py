@@ -32,6 +32,11 @@ def save_facts(run: Run, ownership: Ownership) -> None:
     _write(run, state)
 
 
+def addresses(run: Run) -> set[str]:
+    """The hosts that have a record in the state file."""
+    return {record.address for record in state_file.read(state_file.path_for(run.project.directory))}
+
+
 def write_error(run: Run) -> Table[str]:
     return Table(run.store, "state-file-error")
 

@@ -21,14 +21,21 @@ class Ownership:
     foreign: tuple[tuple[str, str], ...]
     departed: tuple[str, ...]
     """The addresses of hosts that are not in the cluster file, and may still have its services."""
+    removed: frozenset[str]
+    """The addresses of hosts that the plan removes, and that an earlier run has finished with. They are not contacted."""
 
 
-def ownership(plan: Plan, facts: Mapping[str, Facts], adopt: Collection[str], new_id: str) -> Ownership:
-    """`facts` has the hosts that were reached."""
+def ownership(
+    plan: Plan, facts: Mapping[str, Facts], adopt: Collection[str], new_id: str, recorded: Collection[str]
+) -> Ownership:
+    """`facts` has the hosts that were reached, and `recorded` the addresses in the state file."""
     machines = {each.machine for host, each in facts.items() if host in plan.nodes}
     aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
     owner = _stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
     listed = _listed_addresses(plan, facts, owner)
+    # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
+    is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
+    removed = {*plan.left.values()} - {*listed, *recorded, *facts} if is_known else set()
 
     def is_own(host: str, stored: str) -> bool:
         is_adopted = "all" in adopt or host in adopt
@@ -40,7 +47,8 @@ def ownership(plan: Plan, facts: Mapping[str, Facts], adopt: Collection[str], ne
         aliases=frozenset(aliases),
         own=tuple((host, service) for host, service, stored in services if is_own(host, stored)),
         foreign=tuple((host, service) for host, service, stored in services if not is_own(host, stored)),
-        departed=tuple(sorted({*listed, *plan.left.values()} - {*plan.nodes.values()})),
+        departed=tuple(sorted({*listed, *plan.left.values()} - {*plan.nodes.values(), *removed})),
+        removed=frozenset(removed),
     )
 
 

@@ -107,7 +107,8 @@ def _survey(run: Run) -> Rollout:
 
 
 def _ownership(run: Run) -> Ownership:
-    return ownership(run.plan, deployed.reached_facts(run), run.options.names("adopt"), run.holder.token[:8])
+    facts, recorded = deployed.reached_facts(run), deployed.addresses(run)
+    return ownership(run.plan, facts, run.options.names("adopt"), run.holder.token[:8], recorded)
 
 
 def _departed(run: Run, found: Ownership) -> list[str]:
@@ -147,7 +148,7 @@ def _host_problems(facts: Mapping[str, Facts]) -> list[str]:
 
 def _unrecorded_leavers(run: Run, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
     """The departed hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
-    recorded = {record.address for record in state_file.read(state_file.path_for(run.project.directory))}
+    recorded = deployed.addresses(run)
     return [address for address in found.departed if address not in facts and address not in recorded]
 
 

@@ -46,7 +46,8 @@ class Survey:
         """A step of the plan, with the hosts that haven't taken it."""
         hosts = [self.plan.left.get(node, node) for node in step.nodes]
         reached = [host for host in hosts if host in self.facts]
-        unreachable = [host for host in hosts if host not in self.facts and host not in self.ownership.aliases]
+        settled = self.ownership.aliases | self.ownership.removed
+        unreachable = [host for host in hosts if host not in self.facts and host not in settled]
         todo = self._to_stop(step, reached) if step.action == "stop" else self._to_change(step, reached)
         return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
 
