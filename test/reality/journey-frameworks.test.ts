@@ -123,4 +123,6 @@ describe.skipIf(!canTravel())("with running tasks, the playbook", () => {
       .toMatchObject([{ host: m2.address }, { host: m2.address }]);
     expect((await processes()).filter((each) => original.includes(each))).toEqual([]);
   });
+
+  it("leaves a cluster that status, plan and import recognize", () => journey.expectRecognized(journey.nodes));
 });
