@@ -51,6 +51,13 @@ function installRealDaemons(root: string, tree: string, java: DefaultJava): void
     `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava8}"\n`,
     0o644,
   );
+  // The Linux launcher would create freezer cgroups on the test machine itself.
+  for (const service of ["mesos-slave", "mesos-agent"])
+    put(
+      `/usr/lib/systemd/system/${service}.service.d/launcher.conf`,
+      "[Service]\nEnvironment=MESOS_LAUNCHER=posix\n",
+      0o644,
+    );
   linkDaemons(root, tree);
 }
 

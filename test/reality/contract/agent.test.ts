@@ -1,6 +1,7 @@
 // The behavior of Mesos agents and their tasks that mesosc relies on.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { expect } from "vitest";
 import { secondsHere } from "../../kit/patience.ts";
 import {
@@ -31,7 +32,6 @@ describeContract("a Mesos agent", (contract) => {
     const pid = await runApp(testbed, marathon);
     const task = await runningTask(testbed, marathon);
     const { id, used_resources } = await listedAgent(testbed, master, agent);
-    // The agent adds 0.1 CPUs and 32 MB for the executor, but the master doesn't count them.
     expect(used_resources).toMatchObject({ cpus: 0.5, mem: 32 });
 
     await agent.stop();
@@ -89,7 +89,11 @@ describeContract("a Mesos agent", (contract) => {
       const pings = secondsHere(4);
       const master = await startLeader(testbed, { agent_ping_timeout: "1secs", max_agent_ping_timeouts: pings });
       const agent = startAgent(testbed, 11);
-      const marathon = startMarathon(testbed, 21);
+      // Until Marathon expunges a lost task, it would adopt the task again, and later kill the replacement instead.
+      const marathon = startMarathon(testbed, 21, {
+        task_lost_expunge_initial_delay: 1000,
+        task_lost_expunge_interval: 1000,
+      });
       const pid = await runApp(testbed, marathon);
       const { id } = await listedAgent(testbed, master, agent);
       const other = startAgent(testbed, 12);
@@ -115,38 +119,46 @@ describeContract("a Mesos agent", (contract) => {
     expect(await untilProcesses(testbed, 0)).toEqual([]);
   });
 
-  contract("is DRAINING until its tasks have ended, and Marathon moves them", async (testbed) => {
-    const master = await startLeader(testbed);
-    const agent = startAgent(testbed, 11);
-    const marathon = startMarathon(testbed, 21);
-    const pid = await runApp(testbed, marathon, {
-      cmd: `trap '' TERM; exec ${taskCommand(testbed)}`,
-      taskKillGracePeriodSeconds: 600,
-    });
-    const { id } = await listedAgent(testbed, master, agent);
-    const other = startAgent(testbed, 12);
-    await listedAgent(testbed, master, other);
+  contract(
+    "is DRAINING until its tasks have ended, even after max_grace_period, and Marathon moves them",
+    async (testbed) => {
+      const master = await startLeader(testbed);
+      const agent = startAgent(testbed, 11);
+      const marathon = startMarathon(testbed, 21);
+      const pid = await runApp(testbed, marathon, {
+        cmd: `trap '' TERM; exec ${taskCommand(testbed)}`,
+        taskKillGracePeriodSeconds: 600,
+      });
+      const { id } = await listedAgent(testbed, master, agent);
+      const other = startAgent(testbed, 12);
+      await listedAgent(testbed, master, other);
 
-    expect((await callForAgent(master, "DRAIN_AGENT", id)).status).toBe(200);
-    expect(await listedAgent(testbed, master, agent, ({ deactivated }) => deactivated)).toMatchObject({
-      active: false,
-      drain_info: { state: "DRAINING" },
-      used_resources: { cpus: 0.5 },
-    });
-    expect(await callForAgent(master, "REACTIVATE_AGENT", id)).toMatchObject({
-      status: 400,
-      body: "Agent is still in the DRAINING state",
-    });
-    expect(await taskProcesses(testbed)).toContain(pid);
+      expect((await callForAgent(master, "DRAIN_AGENT", id)).status).toBe(200);
+      expect(await listedAgent(testbed, master, agent, ({ deactivated }) => deactivated)).toMatchObject({
+        active: false,
+        drain_info: { state: "DRAINING" },
+        used_resources: { cpus: 0.5 },
+      });
+      expect(await callForAgent(master, "REACTIVATE_AGENT", id)).toMatchObject({
+        status: 400,
+        body: "Agent is still in the DRAINING state",
+      });
 
-    expect((await callForAgent(master, "DRAIN_AGENT", id, { max_grace_period: { nanoseconds: 1e9 } })).status).toBe(
-      200,
-    );
-    const drained = await listedAgent(testbed, master, agent, (model) => model.drain_info?.state === "DRAINED");
-    expect(drained.used_resources.cpus).toBe(0);
-    expect(agent.ended()).toBeUndefined();
-    await runningTask(testbed, marathon, other);
-    expect(await untilProcesses(testbed, 1)).not.toContain(pid);
-    await listedFramework(testbed, master, "marathon", ({ TASK_RUNNING }) => TASK_RUNNING === 1);
-  });
+      // The command executor ignores this limit, and waits for the task's own grace period.
+      expect((await callForAgent(master, "DRAIN_AGENT", id, { max_grace_period: { seconds: 1 } })).status).toBe(200);
+      await pause(3000);
+      expect(await listedAgent(testbed, master, agent, ({ deactivated }) => deactivated)).toMatchObject({
+        drain_info: { state: "DRAINING", config: { max_grace_period: { nanoseconds: 1e9 } } },
+      });
+      expect(await taskProcesses(testbed)).toContain(pid);
+
+      await testbed.lab.run("kill", "-KILL", pid);
+      const drained = await listedAgent(testbed, master, agent, (model) => model.drain_info?.state === "DRAINED");
+      expect(drained.used_resources.cpus).toBe(0);
+      expect(agent.ended()).toBeUndefined();
+      await runningTask(testbed, marathon, other);
+      expect(await untilProcesses(testbed, 1)).not.toContain(pid);
+      await listedFramework(testbed, master, "marathon", ({ TASK_RUNNING }) => TASK_RUNNING === 1);
+    },
+  );
 });

@@ -1,4 +1,5 @@
 // The behavior of Chronos that mesosc relies on.
+import { setTimeout as pause } from "node:timers/promises";
 import { expect } from "vitest";
 import {
   addOpens,
@@ -87,16 +88,20 @@ describeContract("Chronos", (contract) => {
     expect(chronos.output()).toContain("Framework has been removed");
   });
 
-  contract("steps down while ZooKeeper restarts, and is elected again", async (testbed) => {
+  contract("stays listed as active while ZooKeeper is down, and then subscribes again", async (testbed) => {
     const master = await startLeader(testbed);
     const zooKeeper = await testbed.startZooKeeper(testbed.address(9));
     const chronos = startChronos(testbed, 21, { zk_hosts: `${testbed.address(9)}:2181` });
-    const { id } = await listedFramework(testbed, master, "chronos");
+    const { id, pid } = await listedFramework(testbed, master, "chronos");
     await untilPong(testbed, chronos);
     await zooKeeper.stop();
-    await listedFramework(testbed, master, "chronos", ({ active }) => !active);
+    await pause(3000);
+    expect(await master.get("/master/state-summary")).toMatchObject({ frameworks: [{ pid, active: true }] });
     zooKeeper.start();
-    expect((await listedFramework(testbed, master, "chronos")).id).toBe(id);
+    expect(await listedFramework(testbed, master, "chronos", (model) => model.pid !== pid)).toMatchObject({
+      id,
+      active: true,
+    });
     expect(chronos.ended()).toBeUndefined();
   });
 });

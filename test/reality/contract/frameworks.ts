@@ -44,7 +44,15 @@ export function startMarathon(
     zk: `zk://${testbed.zooKeeper}${testbed.zooKeeperPath}/marathon`,
     min_revive_offers_interval: 500,
   };
-  return startFramework(testbed, ["/usr/share/marathon/bin/marathon"], host, { ...defaults, ...flags }, environment);
+  // With the defaults of 10 s, Marathon exits on a busy host.
+  const timeouts = { zk_session_timeout: 20_000, zk_connection_timeout: 60_000 };
+  return startFramework(
+    testbed,
+    ["/usr/share/marathon/bin/marathon"],
+    host,
+    { ...defaults, ...timeouts, ...flags },
+    environment,
+  );
 }
 
 /** With `run_jar`, the start script reads no configuration files, and doesn't send the output to syslog. */

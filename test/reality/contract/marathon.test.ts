@@ -46,7 +46,7 @@ describeContract("Marathon", (contract) => {
         new_group_enforce_role: "Off",
         webui_url: null,
       },
-      zookeeper_config: { zk_session_timeout: 10_000 },
+      zookeeper_config: { zk_session_timeout: 20_000 },
       http_config: { http_port: 8080, https_port: 8443 },
     });
 

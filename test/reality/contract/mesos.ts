@@ -32,6 +32,7 @@ export interface AgentList {
 export interface FrameworkModel {
   readonly id: string;
   readonly name: string;
+  readonly pid: string;
   readonly hostname: string;
   readonly active: boolean;
   readonly TASK_RUNNING: number;

@@ -1,4 +1,5 @@
 // The scheduler driver of libmesos, as the leading Marathon or Chronos uses it.
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname, userInfo } from "node:os";
 import type { Login } from "../mesos/access.ts";
@@ -25,6 +26,7 @@ export interface Driver {
   kill(taskId: string): void;
   /** The call UPDATE_FRAMEWORK, with the framework's own settings. */
   update(): void;
+  /** As in libmesos, the connection stays open, so the master still lists the framework as active. */
   stop(): void;
 }
 
@@ -46,7 +48,7 @@ export function startDriver(
     id,
     name,
     hostname: hostnameOf(options),
-    pid: `scheduler-${String(process.pid)}@${process.env["LIBPROCESS_IP"] ?? hostnameOf(options)}:${process.env["LIBPROCESS_PORT"] ?? "0"}`,
+    pid: `scheduler-${randomUUID()}@${process.env["LIBPROCESS_IP"] ?? hostnameOf(options)}:${process.env["LIBPROCESS_PORT"] ?? "0"}`,
     user: userOf(options),
     role: options("mesos_role") ?? "*",
     principal: options("mesos_authentication_principal"),
@@ -62,7 +64,12 @@ export function startDriver(
     sent++;
     link?.send(message);
   };
-  const stop = followMaster<FromFramework, ToFramework>(options("master"), {
+  let isStopped = false;
+  const stop = (): void => {
+    isStopped = true;
+    stopFollowing();
+  };
+  const stopFollowing = followMaster<FromFramework, ToFramework>(options("master"), {
     kind: "framework",
     detected() {
       view = undefined;
@@ -73,6 +80,7 @@ export function startDriver(
       [link, view, sent] = [opened, undefined, 0];
       send({ type: "subscribe", info, login });
       link.onMessage((message) => {
+        if (isStopped) return;
         if (message.type === "view") {
           view = message;
           scheduler.changed();

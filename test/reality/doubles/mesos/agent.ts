@@ -52,7 +52,7 @@ export async function runAgent(given: Given, values: FlagValues): Promise<void> 
   const handle = (message: ToAgent): void => {
     if (message.type === "ping") link?.send({ type: "pong" });
     else if (message.type === "launch") executors.launch(message.task);
-    else if (message.type === "kill") executors.kill(message.taskId, message.maxGraceSeconds);
+    else if (message.type === "kill") executors.kill(message.taskId);
     else if (message.type === "registered") {
       if (message.id !== state.info.id) identity.store(message.id);
       state.info = { ...info, id: message.id };

@@ -134,14 +134,13 @@ export async function removeAgent(
   publish(leadership);
 }
 
-/** Kills the tasks of an agent that the registry lists as draining. */
+/** Kills the tasks of an agent that the registry lists as draining. The command executor ignores `max_grace_period`. */
 export async function drain(leadership: Leadership, id: string): Promise<void> {
   const agent = leadership.agents.get(id);
   const config = leadership.registry.agents().get(id)?.drain?.config;
   publish(leadership);
   if (agent === undefined || config === undefined) return;
-  const maxGraceSeconds = config.max_grace_period && config.max_grace_period.nanoseconds / 1e9;
-  for (const taskId of agent.tasks.keys()) agent.link?.send({ type: "kill", taskId, maxGraceSeconds });
+  for (const taskId of agent.tasks.keys()) agent.link?.send({ type: "kill", taskId });
   await finishDrain(leadership, agent);
 }
 

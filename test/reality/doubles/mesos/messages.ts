@@ -57,7 +57,7 @@ export type ToAgent =
   | { readonly type: "registered"; readonly id: string }
   | { readonly type: "ping" }
   | { readonly type: "launch"; readonly task: Task }
-  | { readonly type: "kill"; readonly taskId: string; readonly maxGraceSeconds?: number | undefined }
+  | { readonly type: "kill"; readonly taskId: string }
   | { readonly type: "refused" | "shutdown"; readonly reason: string };
 
 export type FromFramework =

@@ -5,7 +5,9 @@ import { drain, removeAgent } from "./master-agents.ts";
 import { publish, type Leadership } from "./master-state.ts";
 import type { DrainInfo } from "./registry.ts";
 
-interface Arguments extends Partial<DrainInfo["config"]> {
+interface Arguments {
+  readonly max_grace_period?: { readonly seconds?: number };
+  readonly mark_gone?: boolean;
   readonly agent_id?: { readonly value?: string };
 }
 
@@ -34,7 +36,10 @@ const calls: Readonly<Record<string, Call>> = {
       if (!isKnown(leadership, id)) return badRequest("Unknown agent");
       const info: DrainInfo = {
         state: "DRAINING",
-        config: { ...(max_grace_period && { max_grace_period }), mark_gone },
+        config: {
+          ...(max_grace_period && { max_grace_period: { nanoseconds: (max_grace_period.seconds ?? 0) * 1e9 } }),
+          mark_gone,
+        },
       };
       await leadership.registry.update(id, (entry) => entry && { ...entry, isDeactivated: true, drain: info });
       void drain(leadership, id);

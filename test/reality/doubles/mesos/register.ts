@@ -11,7 +11,7 @@ export interface MasterClient<Outgoing, Incoming> {
   connected(link: Link<Outgoing, Incoming>): void;
 }
 
-/** Connects to each new leader, and again after a lost connection. Returns a function that disconnects for good. */
+/** Connects to each new leader, and again after a lost connection. Returns a function that stops this, and leaves the link open. */
 export function followMaster<Outgoing, Incoming>(
   url: string | undefined,
   client: MasterClient<Outgoing, Incoming>,
@@ -47,6 +47,6 @@ export function followMaster<Outgoing, Incoming>(
   })();
   return () => {
     stop.abort();
-    change(undefined);
+    master = undefined;
   };
 }
