@@ -140,7 +140,9 @@ test.each([
 });
 
 test("M3s registers with a prefix", () => {
-  const { checked } = analysisOf(`${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod }`);
+  const { checked } = analysisOf(
+    `${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod  MESOS_MASTER = "10.0.0.1:5050" }`,
+  );
   const groups = checked === undefined ? [] : playbookPlan(serviceGroups(checked), undefined).groups;
   expect(groups.map(({ registersAs }) => registersAs)).toContain("m3sprod");
 });

@@ -69,7 +69,9 @@ describe.skipIf(!canTravel())("with running tasks, the playbook", () => {
   });
 
   it("rolls back masters that exit when they are elected", async () => {
-    const output = await journey.rollOut(cluster({ masters: "registry_fetch_timeout = 1ms" }));
+    const output = await journey.rollOut(
+      cluster({ masters: "registry_fetch_timeout = 1ns  registry_store_timeout = 1ns" }),
+    );
     expect(output).toMatch(/The rollout has failed[^]*Rolled back mesos-master on/);
     for (const node of all) expect(await said(node, "ls", "/etc/mesos-master"), output).not.toContain("registry_fetch");
     await leadingMaster(lab, all);
