@@ -52,6 +52,13 @@ describe.skipIf(!canBeAlone).each(["sh", "bash --posix"])("with %s", (shell) => 
     expect(results).toMatch(/work_dir += "\/srv\/mesos"/);
     expect(results).toMatch(/attributes +\{ rack = r7 \}/);
   });
+
+  test("an agent that is configured to look up its name goes on doing that", async () => {
+    const agent = `-a /opt/mesos/sbin/mesos-agent "${process.execPath}" agent.js --port=15051 --hostname_lookup=true`;
+    const { results } = await collect(agent, "a7", { "agent.js": daemon }, shell);
+    expect(results).toMatch(/hostname_lookup += true/);
+    expect(results).not.toMatch(/hostname +=/);
+  });
 });
 
 /** Answers Docker's command line as its daemon does, about one container. */

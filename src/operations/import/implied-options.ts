@@ -10,6 +10,8 @@ type ReleasedProgram = ProgramArguments & { readonly release: Release | undefine
 
 /** An agent that found out its host name by itself refuses to start under another one, or loses its tasks. */
 export function withRunningName<Program extends ReleasedProgram>(program: Program, files: NodeFiles): Program {
+  // With `hostname_lookup` in the cluster file, mesosc writes no name either.
+  if (switchesOff(program.target, "hostname").some((name) => program.options.has(name))) return program;
   const { hostname = nameFoundBy(program, files) } = stateOf(program, files);
   if (!keepsName(program.target) || typeof hostname !== "string") return program;
   return withOption(program, "hostname", hostname);
