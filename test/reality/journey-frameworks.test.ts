@@ -6,8 +6,9 @@ import { openLab, type Lab } from "./boot/lab.ts";
 import { leadingMarathon, runApp, runningTasks } from "./boot/marathon.ts";
 import { leadingMaster, masterState, registeredAgent } from "./boot/mesos.ts";
 import type { Node } from "./boot/node.ts";
-import { packagedTrees, releasesInUse } from "./boot/packages.ts";
+import { packagedTrees } from "./boot/packages.ts";
 import { said } from "./boot/services.ts";
+import { contractReleases } from "./real-daemons.ts";
 
 const addresses = { m1: "10.83.0.1", m2: "10.83.0.2", m3: "10.83.0.3" };
 
@@ -15,7 +16,7 @@ type Parts = Partial<Record<"masters" | "on" | "agents" | "marathon", string>>;
 
 const cluster = ({ masters = "", on = "m[2..3]", agents = "", marathon = "" }: Parts = {}): string => `cluster c {
   os = debian12
-  versions { mesos = ${releasesInUse.mesos}  marathon = ${releasesInUse.marathon} }
+  versions { mesos = ${contractReleases.mesos}  marathon = ${contractReleases.marathon} }
 }
 node m[1..3] at 10.83.0.[1..3]
 ensemble main on m1 { # mesosc: allow ensemble-single it is a test
@@ -56,7 +57,9 @@ describe.skipIf(!canTravel())("with running tasks, the playbook", () => {
 
   beforeAll(async () => {
     lab = await openLab("10.83.0.254");
-    journey = await beginJourney(folder, lab, await packagedTrees(lab, Object.keys(addresses)), addresses);
+    const packages = { releases: contractReleases, java: "system" } as const;
+    const trees = await packagedTrees(lab, Object.keys(addresses), undefined, packages);
+    journey = await beginJourney(folder, lab, trees, addresses);
     all = Object.values<Node>(journey.nodes);
   });
 

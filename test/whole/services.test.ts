@@ -80,6 +80,7 @@ const marathon: Service = {
   command: ["/usr/bin/marathon"],
   environment: [{ name: "LIBPROCESS_IP", value: "10.0.0.9" }],
   environmentFile: "/etc/default/marathon",
+  restartDelaySeconds: 1,
   successStatus: [143],
   switchedOff: [],
 };
@@ -88,6 +89,7 @@ const chronos: Service = {
   ...marathon,
   name: "chronos",
   description: "Chronos",
+  restartDelaySeconds: 20,
   role: "framework chronos",
   command: ["/usr/bin/chronos"],
   environmentFile: "/etc/default/chronos",
