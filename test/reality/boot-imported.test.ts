@@ -85,7 +85,7 @@ describe.skipIf(!canBootZooKeeper())("a running cluster", () => {
     const { messages } = await mesosc(["import", "nodes", "-o", "cluster.mesos"], lab);
     expect(messages).toMatchInlineSnapshot(`
       "read 3 nodes: ZooKeeper on 1, Mesos master on 2, Mesos agent on 1, Marathon on 1
-      wrote cluster.mesos (26 lines) and 1 secret in secrets/
+      wrote cluster.mesos (29 lines) and 1 secret in secrets/
       wrote out.deployed: what the machines have now, for \`mesosc plan\`
 
       compared with the sources, program by program:
@@ -137,7 +137,10 @@ describe.skipIf(!canBootZooKeeper())("a running cluster", () => {
         service    { open_files = 8192 }
       }
 
-      framework marathon on m1 { http_credentials = secret("file:secrets/marathon-http_credentials") }
+      framework marathon on m1 {
+        http_credentials = secret("file:secrets/marathon-http_credentials")
+        service { restart_delay = 20s }
+      }
       "
     `);
   });

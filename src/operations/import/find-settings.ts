@@ -92,12 +92,13 @@ function* keptDefaults(program: ImportedProgram, member: Member): Iterable<Setti
   }
 }
 
-/** Undefined if the program was told the option, or has no default for it. */
+/** Undefined if the program is configured with another value, or has no default for the option. */
 function defaultInUse({ target, options }: ImportedProgram, release: Release, name: string): string | undefined {
   const facts = target.options.get(name);
-  if (facts === undefined || options.has(name) || options.has(`no-${name}`)) return undefined;
+  if (facts === undefined || options.has(`no-${name}`)) return undefined;
   const value = optionIn(facts, release)?.default;
-  return value === undefined ? undefined : String(value);
+  const given = options.has(name) ? (options.get(name)?.text ?? "true") : String(value);
+  return value === undefined || given !== String(value) ? undefined : given;
 }
 
 /** `JAVA_HOME`, if `jvm { home }` can replace it. */

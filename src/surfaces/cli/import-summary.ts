@@ -67,11 +67,17 @@ function printComparison({ cluster, comparison, open, replacedNames }: Imported)
   );
   const rows = [...groups].map(([key, same]) => [`  ${joinNames(same.map(({ node }) => node))}`, ...key.split("\0")]);
   const lines = ["compared with the sources, program by program:", ...alignColumns(rows)];
-  const limits = [...new Set(comparison.flatMap(({ addedLimits }) => addedLimits))].sort();
+  const limits = mergeByName(comparison.flatMap(({ addedLimits }) => addedLimits));
   if (limits.length > 0) lines.push(`  where yours say nothing, mesosc's services have ${limits.join(", ")}`);
   if (replacedNames.length > 0)
     lines.push(`  mesosc writes the addresses of the servers instead of ${visible(joinNames(replacedNames))}`);
   return lines;
+}
+
+/** Programs can have different defaults: `restart_delay = 1s or 20s`. */
+function mergeByName(settings: readonly string[]): readonly string[] {
+  const byName = groupBy([...new Set(settings)].sort(), (setting) => setting.slice(0, setting.indexOf(" = ") + 3));
+  return [...byName].map(([start, own]) => start + own.map((setting) => setting.slice(start.length)).join(" or "));
 }
 
 function printErrors({ diagnostics, allowed }: Imported): readonly string[] {
