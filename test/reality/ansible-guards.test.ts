@@ -1,4 +1,5 @@
 // The host's side of a rollout that fails closed: the lock, permits, data checks, secrets and log excerpts.
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
@@ -145,6 +146,11 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
   test("that version 0.4.0 has deployed keeps its records, compares its secrets, and takes a change", async () => {
     const folder = temporaryFolder();
     run("tar", ["-xzf", join(import.meta.dirname, "../../fixtures/released/9857d54/outputs.tar.gz"), "-C", folder]);
+    // With these settings, Marathon's files are those of that version.
+    const source = join(folder, "secrets.mesos");
+    const unchanged = "$& service { restart_delay = 20s }";
+    const withJava11 = readFileSync(source, "utf8").replace("debian12", "debian11");
+    writeFileSync(source, withJava11.replace(/framework marathon .*?\{/, unchanged));
     const compile = (out: string, TOKEN: string) =>
       mesosc(["compile", "secrets.mesos", "-o", out, "--format", "ansible"], {
         folder,

@@ -61,6 +61,8 @@ describe.skipIf(!canTravel())("with running tasks, the playbook", () => {
     const trees = await packagedTrees(lab, Object.keys(addresses), undefined, packages);
     journey = await beginJourney(folder, lab, trees, addresses);
     all = Object.values<Node>(journey.nodes);
+    // Marathon's package would create it.
+    await Promise.all(all.map((node) => node.run("useradd", "--system", "marathon")));
   });
 
   it("ends the first rollout when Marathon has registered", async () => {

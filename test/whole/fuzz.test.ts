@@ -95,7 +95,7 @@ test("unchanged programs", () => {
 
 test("programs with random changes", () => {
   let compiled = 0;
-  const count = runs(400);
+  const count = runs(1200);
   fc.assert(
     fc.property(mutant, ({ files, given }) => {
       if (compileAny(files, given) === "compiled") compiled++;

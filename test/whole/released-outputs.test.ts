@@ -96,15 +96,15 @@ describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
     ["the playbook", plan],
     ["import", ["plan", "imported/cluster.mesos"]],
   ])(
-    "written by %s: only Marathon's Java options change, and the other deployed files are unknown",
+    "written by %s: only Marathon's Java options and restart delay change, and the other deployed files are unknown",
     async (_, words) => {
       const outcome = await unpacked(release).call([...words, "--format", "json"]);
       expect(outcome.messages).toContain(".deployed");
       const summaries = changesIn(outcome).map(
         ({ files, differences }) => files ?? differences.map(({ name }) => name),
       );
-      const javaOptions = ["environment JDK_JAVA_OPTIONS"];
-      expect(summaries).toEqual([...Array.from({ length: 7 }, () => "unknown"), javaOptions, javaOptions]);
+      const marathon = ["restart_delay", "environment JDK_JAVA_OPTIONS"];
+      expect(summaries).toEqual([...Array.from({ length: 7 }, () => "unknown"), marathon, marathon]);
     },
   );
 
