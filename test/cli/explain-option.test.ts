@@ -132,7 +132,7 @@ test("what an option does to others is said with its conditions", async () => {
     "Without `executor_registration_timeout`, `containerizers = docker` gives each task one minute",
   );
   expect(await oneLine("mesos-agent", "cgroups_root")).toContain(
-    "Another root cgroup: agents can neither limit nor kill containers that already run. Drain the agents first.",
+    "Another root cgroup: agents can neither limit nor kill containers that already run. Keep the old value, or allow the change",
   );
 });
 

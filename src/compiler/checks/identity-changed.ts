@@ -34,7 +34,12 @@ const check = declareChangeCheck({
 
 If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` keeps the tasks (since Mesos 1.5). For other changes, the agent has to be drained, which kills its tasks, and started with a new ID. The playbook does that once you allow this warning, or pass \`-e mesosc_unsafe=true\`.
 
-Without the playbook, send the agent SIGUSR1 and stop its service when it has exited. Then put the new files in place, delete \`meta/slaves/latest\` in its \`work_dir\`, and start it. After a reboot, an agent accepts any change.
+Without the playbook, ask the leading master to drain it (since Mesos 1.9). The ID is in the agent's \`/state\`:
+
+    curl MASTER:5050/api/v1 -H 'Content-Type: application/json' \\
+      -d '{"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": "ID"}}}'
+
+Then send the agent SIGUSR1, and stop its service when it has exited. Put the new files in place, delete \`meta/slaves/latest\` in its \`work_dir\`, and start it. After a reboot, an agent accepts any change.
 
 If you didn't import a running cluster, mesosc has nothing to compare with. Set \`hostname\` to the name that the master's web interface shows, because mesosc would set the node's address, and leave attributes and resources as they are.`,
   bad: {
@@ -73,7 +78,7 @@ export default check;
 function adviceFor({ member, option, before, acceptedWith }: Change, isSameBefore: boolean): string {
   if (acceptedWith !== undefined) return `set \`${acceptedWith}\` to keep the tasks`;
   if (before === undefined || isWritten(settingOf(member, option))) {
-    return "keep the old value, or allow this warning so that the playbook drains and replaces the agent";
+    return "keep the old value, or allow the change so that the playbook drains and replaces the agent";
   }
   return isSameBefore
     ? `to keep it running, set \`${option} = "${before}"\``

@@ -82,7 +82,7 @@ function lostWords(role: Role, nodes: string, option: string, from: string): Wor
   // Running tasks use the state.
   const advice =
     role.target.rollout.drained === true
-      ? "allow this warning so that the playbook drains and replaces the agent"
+      ? "allow the change so that the playbook drains and replaces the agent"
       : "move the state while the service is stopped";
   return {
     message: `${roleDoes(roleTitle(role), "start")} without state on ${nodes}: it is still in ${from}`,
