@@ -20,8 +20,19 @@ export function unmetPrerequisites(first: GroupState, second: GroupState): reado
   const span = second.samples[0]?.member.role.span;
   if (span === undefined) return [];
   const isAhead = first.completed === 0 && second.completed > 0;
-  const rules = isAhead ? [upgradeOrder, addressOrder, aclOrder, credentialOrder] : [credentialOrder];
+  const rules = isAhead ? [startOrder, upgradeOrder, addressOrder, aclOrder, credentialOrder] : [credentialOrder];
   return rules.flatMap((rule) => rule(first, second) ?? []).map((obstacle) => diagnose(wayUnsafe, span, obstacle));
+}
+
+/** Agents and frameworks only become healthy with a master. */
+function startOrder(first: GroupState, second: GroupState): Obstacle | undefined {
+  const role = first.samples[0]?.member.role;
+  const added = first.group.changes.filter(({ kind }) => kind === "added");
+  if (role?.kind !== "masters" || added.length < role.members.length) return undefined;
+  return {
+    problem: `${titleOf(second)} would restart before any master is running`,
+    first: "roll out the masters separately",
+  };
 }
 
 /** Upstream upgrades masters before agents, and a framework can require the library in the package of either. */

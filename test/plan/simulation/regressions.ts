@@ -17,6 +17,8 @@ export const regressions: readonly string[] = [
   // Masters that refuse all agents passed the health check.
   "masters with agents / plan / leader 0 / files-prevent-registration at 0 / repeat",
   "masters with agents / plan / leader 0 / files-prevent-registration at 0 / controller-is-killed at 90 / repeat",
+  // The plan restarted the agents before it started the only master.
+  "agents: between two restarts of the masters / restart / leader 2 / m1 is-reinstalled at 46 / no-state",
   // The only master came back with its previous files after its log was copied.
   "masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-mount at 52 / no-state",
   // A downtime began that the run couldn't end.

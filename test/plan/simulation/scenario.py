@@ -212,6 +212,10 @@ class Simulation:
         steps = (run.store.get("survey", "value") or SimpleNamespace(steps=())).steps
         damaged = [host for host in self.world.hosts.values() if host.has_lost_data]
         is_foreign = any(each.data and each.data.is_foreign for each in self.world.services())
+        masters = set(run.compiled.plan.masters.members)
+        # New masters have no interim settings for the old agents, so the plan is blocked.
+        if masters and masters <= {host.name for host in damaged} and "only accept TLS" in run.output:
+            return True
         if not damaged or not (is_foreign or re.search("has no data|have the data|left no quorum|resync", run.output)):
             return False
         if "have the data" in run.output:
