@@ -33,7 +33,7 @@ test("one diagnostic for each setting, with all nodes", () => {
   expect(messages(code, program, after(""))).toEqual([
     "`port` changed on a1 and a2, but a running Mesos agent refuses to restart with a different value",
   ]);
-  expect(help(code, program, after(""))).toContain("restart it as a new agent");
+  expect(help(code, program, after(""))).toContain("drains and replaces the agent");
 });
 
 test("an agent of a release that ignores the change", () => {
@@ -64,14 +64,16 @@ test("additions, which only an agent with an additive policy accepts", () => {
     "set `reconfiguration_policy = additive` to keep the tasks",
   );
   expect(messages(code, cluster(`{ ${attributes}  reconfiguration_policy = additive }`), before)).toEqual([]);
-  expect(help(code, cluster(`{ ${attributes} }`, { mesos: "1.4.1" }), before)).toContain("as a new agent");
+  expect(help(code, cluster(`{ ${attributes} }`, { mesos: "1.4.1" }), before)).toContain(
+    "drains and replaces the agent",
+  );
 });
 
 test("a policy does not help if another change is no addition", () => {
   const before = after("{ attributes { rack = r1 } }");
   const program = cluster("{ port = 5052  attributes { rack = r1  disk = ssd } }");
   expect(messages(code, program, before)).toHaveLength(2);
-  expect(help(code, program, before)).toContain("as a new agent");
+  expect(help(code, program, before)).toContain("drains and replaces the agent");
 });
 
 test("an agent that is new on its node", () => {

@@ -33,14 +33,17 @@ Add a cipher to the masters' list, and keep the others: agents, Marathon and Chr
   bad: `
 masters on m[1..3] {
   environment {
-    LIBPROCESS_SSL_ENABLED = true
+    LIBPROCESS_SSL_ENABLED   = true
     ^^^^^^^^^^^^^^^^^^^^^^ no cipher for framework mesos-dns
-    LIBPROCESS_SSL_KEY_FILE = "/etc/mesos/key.pem"
+    LIBPROCESS_SSL_KEY_FILE  = "/etc/mesos/key.pem"
     LIBPROCESS_SSL_CERT_FILE = "/etc/mesos/cert.pem"
   }
 }
 framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
-  good: ["ENABLED = true", 'ENABLED = true\n    LIBPROCESS_SSL_CIPHERS = "ECDHE-RSA-AES128-GCM-SHA256:AES128-SHA"'],
+  good: [
+    "ENABLED   = true",
+    'ENABLED   = true\n    LIBPROCESS_SSL_CIPHERS   = "ECDHE-RSA-AES128-GCM-SHA256:AES128-SHA"',
+  ],
   contracts: [
     {
       option: "LIBPROCESS_SSL_CIPHERS",
