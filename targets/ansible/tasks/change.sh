@@ -182,7 +182,7 @@ stop_others() {
   local other others=${switched_off-}
   ! is_new_machine || others="$others ${services-}"
   for other in $others; do
-    if [ "$other" = "$service" ] || ! service=$other is_running; then continue; fi
+    if [[ " $service ${undrained-} " == *" $other "* ]] || ! service=$other is_running; then continue; fi
     service=$other stop_now
     stopped="$stopped $other"
   done

@@ -34,6 +34,7 @@
 #   resync=True        the operator has asked for that, so it may be running if it is known not to serve the cluster
 #   identifies=True    it is only healthy when it has an ID
 #   drain_seconds=600  retire an agent before it is stopped or changed, and wait so long for its tasks (retire.sh)
+#   undrained='a b'    the agents here that a later step drains, so they keep running although the new files switch them off
 #   drained=True       the masters have already drained it
 #   former_identity_file=…   the deployed link to its ID, for a host without stored facts
 #   data_id=…          the ID to store with its data

@@ -64,6 +64,12 @@ def finished_groups(run: Run) -> list[Group]:
     return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
 
 
+def undrained_agents(run: Run, host: str) -> list[str]:
+    """The services on the host whose drain is still to come."""
+    drains = [(index, step) for index, step in enumerate(run.rollout.steps) if step.drains]
+    return [step.service for index, step in drains if host in run.remaining(index)]
+
+
 def joining_hosts(run: Run, group: str) -> frozenset[str]:
     """The members whose first start is still to come."""
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]

@@ -6,7 +6,7 @@ import base64
 from collections.abc import Callable
 from hashlib import sha256
 
-from . import drain, gate, registration
+from . import drain, gate, registration, schedule
 from .connection import Command, Reply
 from .errors import RolloutError
 from .host import ANY_SERVICE
@@ -113,6 +113,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         "resync": str(host.name in step.resync),
         "identifies": str(bool(registration.registrar_for(run, step))),
         "data_id": permit.data_id or new_id,
+        "undrained": " ".join(schedule.undrained_agents(run, host.name)),
     }
     if step.drains:
         variables.update(_retirement(task, batch, permit))
