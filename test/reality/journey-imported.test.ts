@@ -67,7 +67,8 @@ describe.skipIf(!canTravel() || !needsProgram("curl") || newest?.isThere !== tru
     const page = join(root, "docs/grow.md");
     const text = readFileSync(page, "utf8");
     await runExamples(text, "console", journey.session);
-    await expect(await runExamples(text, "console machines", journey.session)).toMatchFileSnapshot(page);
+    const shown = await runExamples(text, "console machines", journey.session);
+    await expect(shown, readFileSync(join(folder, "rollout.log"), "utf8")).toMatchFileSnapshot(page);
     const { lost, longestPauseSeconds } = await stopWriting();
     expect(lost).toBe(0);
     expect(longestPauseSeconds).toBeLessThan(secondsHere(30));

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import pickle
 from dataclasses import dataclass
 from pathlib import Path
@@ -32,8 +33,8 @@ class FileStore:
     def put(self, table: str, key: str, value: object) -> None:
         file = self.directory / table / quote(key, safe="")
         file.parent.mkdir(parents=True, exist_ok=True)
-        # The tasks of other hosts may be reading the table.
-        partial = self.directory / f"{table}.{file.name}.partial"
+        # The tasks of other hosts may be reading the table, or writing the same key.
+        partial = self.directory / f"{table}.{file.name}.{os.getpid()}.partial"
         partial.write_bytes(pickle.dumps(value))
         partial.replace(file)
 

@@ -1,0 +1,21 @@
+// Ansible runs the task of each host in its own process, and these share the state of a run.
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../kit/folder.ts";
+import { needsProgram, runAside } from "../kit/real.ts";
+
+const writer = `
+import sys
+from pathlib import Path
+from mesosc_rollout.notes import FileStore
+store = FileStore(Path(sys.argv[1]))
+for _ in range(2000):
+    store.put("roster", "value", "view")
+    assert store.get("roster", "value") == "view"`;
+
+test.skipIf(!needsProgram("python3"))("several hosts can write the same key at the same time", async () => {
+  const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
+  const command = [`PYTHONPATH=${plugins}`, "python3", "-B", "-c", writer, temporaryFolder({})];
+  const results = await Promise.all([1, 2, 3].map(() => runAside("env", command)));
+  expect(results.map(({ stderr }) => stderr)).toEqual(["", "", ""]);
+});
