@@ -147,10 +147,15 @@ test("M3s registers with a prefix", () => {
   expect(groups.map(({ registersAs }) => registersAs)).toContain("m3sprod");
 });
 
+const tls = `environment {
+  LIBPROCESS_SSL_ENABLED = true  LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c"
+}`;
+
 test.each<[string, Parts | undefined, Parts, boolean]>([
   ["a setting", {}, { masters: "offer_timeout = 1min" }, false],
   ["more ZooKeeper servers", {}, { servers: "m*, z*" }, false],
   ["another client port", {}, { zk: "clientPort = 2182" }, true],
+  ["TLS", {}, { masters: tls, agents: tls, marathon: tls, chronos: tls }, true],
   ["an unknown deployed state", undefined, {}, true],
 ])("agents and frameworks may be disconnected between steps: %s", (_, before, after, expected) => {
   expect(forPlaybook(before, after).mayDisconnect).toBe(expected);

@@ -76,7 +76,12 @@ export function identityFiles(step: Step, changes: readonly PlannedChange[]): Re
 /** Whether agents and frameworks may be unable to register until they, or the masters, have taken a later step. */
 export function mayDisconnect(plan: Plan | undefined): boolean {
   if (plan === undefined || plan.unsafe.length > 0) return true;
-  return plan.changes.some(({ changes }) => changes.some(losesRendezvous));
+  // A master that has TLS with a downgrade doesn't always keep its connection to a framework without TLS.
+  const hasInterimVariables = ({ service, target, changes }: PlannedChange): boolean =>
+    target.role === "masters" &&
+    changes.some(({ kind }) => kind === "variable") &&
+    (plan.ways.get(groupOf(service))?.rounds.length ?? 0) > 0;
+  return plan.changes.some((change) => change.changes.some(losesRendezvous) || hasInterimVariables(change));
 }
 
 /** Whether a ZooKeeper URL changes in another way than by gaining servers. */
