@@ -36,7 +36,7 @@ async function expectRecognized(cluster: CheckedCluster | undefined): Promise<vo
   ).toEqual([]);
 }
 
-// test/import/round-trip.test.ts imports these. In one, `prefix` names another version than the cluster file.
+// test/import/round-trip.test.ts imports these. In one, `prefix` has a different version from the cluster file.
 test.each(corpusClusters().filter(({ name }) => name !== "prefix-release bad"))("$name", ({ checked }) =>
   expectInSync(checked),
 );

@@ -107,7 +107,7 @@ function toldText(value: unknown, option: Option, adds = ""): string | undefined
 
 type Reading = { readonly value: RecordValue } | "as written" | "not known";
 
-/** Programs print some values in another way than they read them. */
+/** Programs report some values in a different format from their input. */
 function readTold(option: Option, text: string, expected: RecordValue | undefined): Reading {
   if (isUnknownText(expected)) return "not known";
   if (expected === undefined && hasVaryingDefault(option)) return "as written";

@@ -84,7 +84,7 @@ export function mayDisconnect(plan: Plan | undefined): boolean {
   return plan.changes.some((change) => change.changes.some(losesRendezvous) || hasInterimVariables(change));
 }
 
-/** Whether a ZooKeeper URL changes in another way than by gaining servers. */
+/** Whether a ZooKeeper URL has any change other than added servers. */
 function losesRendezvous({ before, after }: Change): boolean {
   if (!isServerList(before) || !isServerList(after)) return isServerList(before) || isServerList(after);
   const isSameLogin = printRecordValue(before.login ?? "") === printRecordValue(after.login ?? "");

@@ -19,7 +19,7 @@ from .task import Task
 from .wording import listed
 
 FAILOVER_SECONDS = 15
-"""How long a leader is waited for if none is required. Without one, nobody knows which agents have to come back."""
+"""How long to wait for a leader if none is required. Its list of agents is the baseline for the next step."""
 
 
 @dataclass(frozen=True)
