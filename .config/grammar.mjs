@@ -123,6 +123,8 @@ ${tokenRows.join("\n")}
 - Whitespace and comments can appear between any two tokens. A comment runs from \`#\` or \`//\` to the end of the line, or
   from \`/*\` to \`*/\`.
 - Keywords are lowercase. Declaration keywords are reserved only at the start of a declaration, so \`cluster\` is a valid key.
+- After \`amend\` or \`drop\`, a role needs no \`placement\`. After \`drop\`, a declaration ends with its name. Both words are also
+  valid names and keys.
 - A setting whose value is a list of nodes (\`observers\`) can omit the brackets around the list.
 
 ## Syntax diagrams

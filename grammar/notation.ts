@@ -3,10 +3,10 @@ import * as t from "./tokens.ts";
 
 export type RuleName =
   | "file"
-  | "declaration"
-  | ("include" | "let" | "cluster" | "group" | "node" | "ensemble" | "masters" | "agents" | "framework")
+  | ("declaration" | "amendment")
+  | ("include" | "let" | "cluster" | "group" | "node" | "ensemble" | "masters" | "agents" | "framework" | "client")
   | ("addresses" | "instance" | "placement" | "selector" | "exclusion")
-  | ("block" | "override" | "section" | "setting")
+  | ("block" | "override" | "section" | "setting" | "removal")
   | ("value" | "argument" | "list" | "map" | "entry" | "flagValue");
 
 export type Expression = Terminal | Reference | Group | Optional | List;
@@ -52,6 +52,9 @@ const literals = {
   masters: t.Masters,
   agents: t.Agents,
   framework: t.Framework,
+  client: t.Client,
+  amend: t.Amend,
+  drop: t.Drop,
   on: t.On,
   at: t.At,
   as: t.As,
@@ -68,15 +71,18 @@ const literals = {
 
 export type Literal = keyof typeof literals;
 
+function expand(member: Expression | Literal): Expression {
+  return typeof member === "string" ? { kind: "literal", name: member, type: literals[member] } : member;
+}
+
 /** All members, in order. */
 export function seq(...members: readonly (Expression | Literal)[]): Expression {
-  const expand = (name: Literal): Terminal => ({ kind: "literal", name, type: literals[name] });
-  return { kind: "seq", members: members.map((member) => (typeof member === "string" ? expand(member) : member)) };
+  return { kind: "seq", members: members.map(expand) };
 }
 
 /** Exactly one of the members. */
-export function choice(...members: readonly Expression[]): Expression {
-  return { kind: "choice", members };
+export function choice(...members: readonly (Expression | Literal)[]): Expression {
+  return { kind: "choice", members: members.map(expand) };
 }
 
 export function optional(item: Terminal | Reference): Expression {

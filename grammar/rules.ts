@@ -4,8 +4,11 @@ import { NAME, STRING, VARIABLE, WORD } from "./notation.ts";
 
 // prettier-ignore
 export const rules = grammar(($) => ({
-  file:        repeat($.declaration),
-  declaration: choice($.include, $.let, $.cluster, $.group, $.node, $.ensemble, $.masters, $.agents, $.framework),
+  file:        repeat(choice($.declaration, $.amendment)),
+  declaration: choice($.include, $.let, $.cluster, $.group, $.node,
+                      $.ensemble, $.masters, $.agents, $.framework, $.client),
+  // After `amend` or `drop`, a role needs no placement. After `drop`, a declaration ends with its name.
+  amendment:   seq(choice("amend", "drop"), $.declaration),
 
   // Declarations
   include:     seq("include", STRING),
@@ -17,6 +20,7 @@ export const rules = grammar(($) => ({
   masters:     seq("masters", $.placement, optional($.block)),
   agents:      seq("agents", optional(NAME), $.placement, optional($.block)),
   framework:   seq("framework", NAME, optional($.instance), $.placement, optional($.block)),
+  client:      seq("client", NAME, optional($.instance), optional($.addresses), optional($.block)),
 
   // Clauses
   addresses:   seq("at", commaSep1(choice(NAME, STRING))),
@@ -26,8 +30,9 @@ export const rules = grammar(($) => ({
   exclusion:   seq("except", commaSep1(NAME)),
 
   // Blocks
-  block:       seq("{", repeat(choice($.override, $.section, $.setting)), "}"),
+  block:       seq("{", repeat(choice($.override, $.removal, $.section, $.setting)), "}"),
   override:    seq($.placement, $.block),
+  removal:     seq("drop", choice($.placement, WORD)),
   section:     seq(WORD, $.block),
   setting:     seq(WORD, "=", $.value),
 

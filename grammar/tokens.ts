@@ -46,6 +46,8 @@ export const Word = category("Word", Any);
 export const Name = category("Name", Word);
 /** Starts a declaration. Elsewhere it is an ordinary name. */
 export const Keyword = category("Keyword", Name);
+/** `amend` and `drop`. They are ordinary names unless a declaration, or a key to drop, follows. */
+export const Modifier = category("Modifier", Name);
 /** `on`, `at`, `as` and `except`. */
 export const Clause = category("Clause", Word);
 /** A string of any form, terminated or not. */
@@ -98,12 +100,15 @@ export const Ensemble = keyword("ensemble");
 export const Masters = keyword("masters");
 export const Agents = keyword("agents");
 export const Framework = keyword("framework");
+export const Client = keyword("client");
+export const Amend = keyword("amend", Modifier);
+export const Drop = keyword("drop", Modifier);
 export const On = keyword("on", Clause);
 export const At = keyword("at", Clause);
 export const As = keyword("as", Clause);
 export const Except = keyword("except", Clause);
 
-export const declarationKeywords = [Include, Let, Cluster, Group, Node, Ensemble, Masters, Agents, Framework];
+export const declarationKeywords = [Include, Let, Cluster, Group, Node, Ensemble, Masters, Agents, Framework, Client];
 
 function quoted(name: string, pattern: CustomPatternMatcherFunc | RegExp): TokenType {
   return createToken({ name, pattern, start_chars_hint: ['"'], line_breaks: true, categories: [Text] });
@@ -216,6 +221,8 @@ export const allTokens: TokenType[] = [
   Ipv6,
   Colon,
   ...declarationKeywords,
+  Amend,
+  Drop,
   On,
   At,
   As,

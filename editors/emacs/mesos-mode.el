@@ -77,11 +77,17 @@ Skips the selector of an `on' block."
     (,(concat mesos--start "\\(framework\\)[[:space:]]+\\(" mesos--name "\\)\\(?:[[:space:]]+\\(as\\)[[:space:]]+\\(" mesos--name "\\)\\)?")
      (1 font-lock-keyword-face) (2 font-lock-type-face)
      (3 font-lock-keyword-face nil t) (4 font-lock-type-face nil t))
+    ;; `client' is also a common value and node name, so it is a keyword only at the start of a line.
+    (,(concat "^[[:blank:]]*\\(client\\)[[:blank:]]+\\(" mesos--name "\\)\\(?:[[:blank:]]+\\(as\\)[[:blank:]]+\\(" mesos--name "\\)\\)?")
+     (1 font-lock-keyword-face) (2 font-lock-type-face)
+     (3 font-lock-keyword-face nil t) (4 font-lock-type-face nil t))
     (,(concat mesos--start "\\(masters\\|agents\\)[[:space:]]+on[[:space:]]") 1 font-lock-keyword-face)
     (,(concat mesos--start "\\(agents\\)[[:space:]]+\\(" mesos--name "\\)[[:space:]]+on[[:space:]]")
      (1 font-lock-keyword-face) (2 font-lock-type-face))
     (,(concat mesos--start "\\(node\\)[[:space:]]+[^[:space:]={}]") 1 font-lock-keyword-face)
     ("[[:space:]{}]\\(on\\|at\\|except\\)[[:space:]]+[^[:space:]={}:]" 1 font-lock-keyword-face)
+    (,(concat mesos--start "\\(amend\\|drop\\)[[:blank:]]+\\(?:\\(masters\\|agents\\|let\\)\\_>\\|[[:alpha:]]\\)")
+     (1 font-lock-keyword-face) (2 font-lock-keyword-face nil t))
     (mesos--match-section 1 font-lock-function-name-face)
     (,(concat "\\(" mesos--word "\\)[[:space:]]*=") 1 font-lock-variable-name-face)
     (,(concat "\\(" mesos--name "\\):\\(?:[[:space:]]\\|$\\)") 1 font-lock-variable-name-face)
@@ -89,16 +95,16 @@ Skips the selector of an `on' block."
     ("\\$[[:alpha:]_][[:alnum:]_.-]*" . font-lock-variable-name-face)
     ("[[:alpha:]][[:alnum:]+.-]*://[^][:space:]\"{}]*" . font-lock-string-face)
     ("[[:alnum:]_.*?%+:-]\\(\\[[^][{}=\"]*\\]\\)" 1 font-lock-builtin-face)
-    (,(concat "\\(?:^\\|[][[:space:](,={}]\\)\\(-?[0-9]+\\(?:\\.+[0-9]+\\)*\\(?:%\\|[A-Za-z]+\\)?\\)\\(?:" mesos--end "\\|$\\)")
+    (,(concat "\\(?:^\\|[][[:space:](,={}]\\)\\(-?[0-9]+\\(?:\\.+[0-9]+\\)*\\(?:%\\|/[0-9]+\\|[A-Za-z]+\\)?\\)\\(?:" mesos--end "\\|$\\)")
      1 font-lock-constant-face)
-    ("\\(?:^\\|[[[:space:],=(]\\)\\([[:xdigit:]]*:[[:xdigit:]]*:[[:xdigit:]:.]*\\)" 1 font-lock-constant-face)
+    ("\\(?:^\\|[[[:space:],=(]\\)\\([[:xdigit:]]*:[[:xdigit:]]*:[[:xdigit:]:.]*\\(?:/[0-9]+\\)?\\)" 1 font-lock-constant-face)
     (,(concat "[[:space:]=:[,]\\(true\\|false\\)\\(?:" mesos--end "\\|$\\)") 1 font-lock-constant-face)
     ("\\${[[:blank:]]*[[:alpha:]_][[:alnum:]_.-]*[[:blank:]]*}" 0 font-lock-variable-name-face prepend)
     ("\\(?:#\\|//\\)[[:space:]]*\\(mesosc[[:space:]]*:[[:space:]]*allow\\)[[:space:]]+\\([^[:space:]]+\\)"
      (1 font-lock-preprocessor-face prepend) (2 font-lock-constant-face prepend)))
   "Highlighting besides comments and strings.")
 
-(defconst mesos--head "[[:space:]]*\\_<\\(?:node\\|group\\|ensemble\\|masters\\|agents\\|framework\\|on\\)\\_>")
+(defconst mesos--head "[[:space:]]*\\_<\\(?:amend\\|node\\|group\\|ensemble\\|masters\\|agents\\|framework\\|client\\|on\\)\\_>")
 (defconst mesos--unfinished "\\(?:,\\|\\_<\\(?:on\\|at\\|as\\|except\\)\\|^[[:space:]]*\\(?:masters\\|agents\\)\\)\\'")
 
 (defun mesos--code ()
@@ -170,7 +176,7 @@ This is the current line if it doesn't continue another one."
               syntax-propertize-function mesos--propertize
               font-lock-defaults '(mesos-font-lock-keywords)
               imenu-generic-expression
-              `((nil ,(concat "^\\(?:cluster\\|group\\|ensemble\\|node\\|let\\|framework\\)[[:space:]]+\\([^[:space:]={}]+\\)") 1)
+              `((nil ,(concat "^\\(?:cluster\\|group\\|ensemble\\|node\\|let\\|framework\\|client\\)[[:space:]]+\\([^[:space:]={}]+\\)") 1)
                 (nil "^\\(masters\\|agents\\)\\_>" 1))))
 
 ;;;###autoload

@@ -48,7 +48,7 @@ const sources: LabeledSources = [
  * alignment.
  */
 function shapesOf(text: string): readonly string[] {
-  const keywords = /^(?:include|let|cluster|group|node|ensemble|masters|agents|framework|on|at|as|except)$/;
+  const keywords = /^(?:include|let|cluster|group|node|ensemble|masters|agents|framework|client|on|at|as|except)$/;
   const lines = text.split("\n").map((line) =>
     line
       .replaceAll(/[\w.-]+/g, (word) => (keywords.test(word) ? word : "x"))

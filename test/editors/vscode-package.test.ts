@@ -195,7 +195,9 @@ describe("snippets", () => {
 
   test.each(Object.entries(snippets))("%s has no syntax errors", (_, { prefix, body }) => {
     const part = inserted(body);
-    const within = ["resources", "credentials"].includes(prefix) ? `masters on m {\n${part}\n}\n` : `${part}\n`;
+    const within = ["resources", "credentials", "backups"].includes(prefix)
+      ? `masters on m {\n${part}\n}\n`
+      : `${part}\n`;
     const codes = diagnosticsOf(within).map(({ code }) => code.code);
     for (const code of ["syntax-error", "unterminated-string", "unknown-declaration", "pattern-malformed"]) {
       expect(codes).not.toContain(code);

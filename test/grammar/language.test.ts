@@ -17,6 +17,8 @@ test.each(blocks.map(({ program }) => [/cluster \w+/.exec(program)?.[0] ?? progr
   (_, program) => {
     const { file, diagnostics } = parse({ uri: "language.md", name: "language.md", text: program });
     expect(diagnostics.map((diagnostic) => inWords(diagnostic).message)).toEqual([]);
-    expect(file.declarations.filter(({ kind }) => kind === "cluster")).toHaveLength(1);
+    expect(file.declarations.filter(({ kind, modifier }) => kind === "cluster" && modifier === undefined)).toHaveLength(
+      1,
+    );
   },
 );

@@ -14,7 +14,7 @@ test("chevrotain accepts the grammar", () => {
 });
 
 const lexeme = fc.constantFrom(
-  ..."include let cluster group node ensemble masters agents framework on at as except".split(" "),
+  ..."include let cluster group node ensemble masters agents framework amend drop on at as except".split(" "),
   ...["word", "n[1..3]", "zk://a:1,", "::1", '"text"', "$name", "{", "}", "[", "]", "(", ")", ",", ":", "=", "\n"],
 );
 

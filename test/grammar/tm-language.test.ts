@@ -78,6 +78,7 @@ test("keys, sections and `on` blocks", () => {
 test.each([
   ["30s", "constant.numeric.duration"],
   ["5mins", "constant.numeric.duration"],
+  ["15m", "constant.numeric.duration"],
   ["30GB", "constant.numeric.size"],
   ["2181", "constant.numeric"],
   ["-0.5", "constant.numeric"],

@@ -15,7 +15,7 @@ endif
 
 " Line ends after which a declaration continues on the next line.
 let s:unfinished = '\%(,\|\<\%(on\|at\|as\|except\)\|^\s*\%(masters\|agents\)\)$'
-let s:head = '^\s*\%(node\|group\|ensemble\|masters\|agents\|framework\|on\)\>'
+let s:head = '^\s*\%(amend\|node\|group\|ensemble\|masters\|agents\|framework\|client\|on\)\>'
 
 function! GetMesosIndent() abort
   if s:GoesOn(v:lnum)

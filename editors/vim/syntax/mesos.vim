@@ -27,12 +27,12 @@ call s:match('mesosWord', s:word, '')
 call s:match('mesosPattern', '\%([0-9A-Za-z_.*?%+:\]-]\)\@1<=\%(\[[^][{}="]*\]\)\+', '')
 call s:match('mesosNumber', s:before . '-\=\d\+\%(\.\d\+\)\=%\=' . s:behind, '')
 call s:match('mesosVersion', s:before . '\d\+\%(\.\d\+\)\{2,}' . s:behind, '')
-call s:match('mesosAddress', s:before . '\d\{1,3}\%(\.\d\{1,3}\)\{3}' . s:behind, '')
+call s:match('mesosAddress', s:before . '\d\{1,3}\%(\.\d\{1,3}\)\{3}\%(/\d\+\)\=' . s:behind, '')
 call s:match('mesosRange', s:before . '\d\+\.\.\d\+' . s:behind, '')
-call s:match('mesosDuration', s:before . '\d\+\%(\.\d\+\)\=\%(ns\|us\|ms\|s\|secs\=\|mins\=\|h\|hrs\=\|d\|days\=\|weeks\=\)' . s:behind, '')
+call s:match('mesosDuration', s:before . '\d\+\%(\.\d\+\)\=\%(ns\|us\|ms\|s\|secs\=\|m\|mins\=\|h\|hrs\=\|d\|days\=\|weeks\=\)' . s:behind, '')
 call s:match('mesosSize', s:before . '\d\+\%(\.\d\+\)\=\%(B\|KB\|MB\|GB\|TB\)' . s:behind, '')
 call s:match('mesosBoolean', s:before . '\%(true\|false\)' . s:behind, '')
-call s:match('mesosAddress', '\%([0-9A-Za-z_.:]\)\@1<!\%(\x\+:\|:\)\%(:\|\x\+:\)[0-9A-Fa-f:.]*', '')
+call s:match('mesosAddress', '\%([0-9A-Za-z_.:]\)\@1<!\%(\x\+:\|:\)\%(:\|\x\+:\)[0-9A-Fa-f:.]*\%(/\d\+\)\=', '')
 call s:match('mesosUrl', '\a[0-9A-Za-z_+.-]*://[^[:space:]"{}\]]*', '')
 syntax match mesosLet `\$[A-Za-z_][0-9A-Za-z_.-]*`
 syntax match mesosCall `[A-Za-z_][0-9A-Za-z_-]*\ze\s*(`
@@ -42,10 +42,12 @@ call s:match('mesosJoint', '\%([[:space:]]\)\@1<=\%(on\|at\|except\)\ze\_s\+[^[:
 call s:match('mesosDeclaration', s:start . 'include\ze\s*"', '')
 call s:match('mesosDeclaration', s:start . 'let\ze\s\+[0-9A-Za-z_.-]\+\s*=', 'nextgroup=mesosLetName skipwhite')
 call s:match('mesosDeclaration', s:start . '\%(cluster\|group\|ensemble\)\ze\%(\s*[={]\)\@!\%(\s\|$\)', 'nextgroup=mesosName skipwhite')
-call s:match('mesosDeclaration', s:start . 'framework\ze\s\+[0-9A-Za-z_.-]', 'nextgroup=mesosKind skipwhite')
+call s:match('mesosDeclaration', s:start . '\%(framework\|client\)\ze\s\+\%(\%(at\|on\|as\|except\)\s\)\@![0-9A-Za-z_.-]', 'nextgroup=mesosKind skipwhite')
 call s:match('mesosDeclaration', s:start . '\%(masters\|agents\)\ze\_s\+on\_s', '')
 call s:match('mesosDeclaration', s:start . 'agents\ze\s\+[0-9A-Za-z_.-]\+\s\+on\s', 'nextgroup=mesosName skipwhite')
 call s:match('mesosDeclaration', s:start . 'node\ze\s\+[^[:space:]={}]', '')
+call s:match('mesosDeclaration', s:start . '\%(amend\|drop\)\ze\s\+\%(let\|cluster\|group\|node\|ensemble\|masters\|agents\|framework\|client\)\>', '')
+call s:match('mesosDeclaration', s:start . '\%(amend\|drop\)\s\+\%(masters\|agents\|let\%(.*=\)\@!\)\>', '')
 syntax match mesosName contained `[0-9A-Za-z_.-]\+`
 syntax match mesosLetName contained `[0-9A-Za-z_.-]\+`
 syntax match mesosKind contained `[0-9A-Za-z_.-]\+` nextgroup=mesosAs skipwhite
@@ -53,7 +55,8 @@ syntax match mesosAs contained `as\ze\s` nextgroup=mesosName skipwhite
 
 " Blocks: settings, sections and `on` blocks.
 syntax region mesosBlock matchgroup=mesosBrace start=`{` end=`}` fold
-      \ contains=@mesosValue,mesosSection,mesosKey,mesosNarrowing
+      \ contains=@mesosValue,mesosSection,mesosKey,mesosNarrowing,mesosDrop
+call s:match('mesosDrop', s:start . '\%(=\s\)\@2<!drop\%(\s\+on\>\)\=\ze\s\+\w', 'contained')
 call s:match('mesosSection', s:start . '[A-Za-z_][0-9A-Za-z_.-]*\ze\s*{', 'contained')
 call s:match('mesosKey', s:word . '\ze\s*=', 'contained')
 call s:match('mesosKey', s:word . '\ze\s*:\%(//\|\x*:\)\@!', 'contained')
@@ -91,6 +94,7 @@ highlight default link mesosDeclaration Keyword
 highlight default link mesosJoint Keyword
 highlight default link mesosAs Keyword
 highlight default link mesosNarrow Keyword
+highlight default link mesosDrop Keyword
 highlight default link mesosName Type
 highlight default link mesosKind Type
 highlight default link mesosSection Structure

@@ -19,6 +19,7 @@ export function demoteKeyword(token: Token): void {
  */
 export function startsDeclaration(peek: LookAhead, place: "file" | "brackets"): boolean {
   const [before, token, next] = [peek(0), peek(1), peek(2)];
+  if (isOf(token, t.Modifier)) return startsAmendment(peek, place);
   if (!isOf(token, t.Keyword)) return false;
   const leadsLine = startsLine(token, before);
   if (place === "brackets" || expectsName(before)) {
@@ -35,6 +36,15 @@ export function startsDeclaration(peek: LookAhead, place: "file" | "brackets"): 
   if (!leadsLine && isOf(before, t.Word) && !canStartDeclaration(peek)) return false;
   // In `let = 5` the name is missing, but `cluster = x` is a setting outside of its block.
   return !isOf(next, t.Separator) || (leadsLine && (isOf(next, t.Colon) || isOf(token, t.Let) || isOf(token, t.Group)));
+}
+
+/** Whether the next token, `amend` or `drop`, modifies a declaration. In a block, `drop cluster` removes an option. */
+function startsAmendment(peek: LookAhead, place: "file" | "brackets"): boolean {
+  const [before, token, next] = [peek(0), peek(1), peek(2)];
+  if (!isOf(next, t.Keyword)) return false;
+  if (place === "file" && !expectsName(before)) return true;
+  if (place === "brackets" && (isOf(token, t.Drop) || isOf(peek(3), t.Equals))) return false;
+  return startsLine(token, before) && !startsLine(next, token);
 }
 
 /** Whether the next keyword may start a declaration, possibly an incomplete one. */
@@ -57,6 +67,7 @@ const afterName = new Map<TokenType, readonly TokenType[]>([
   [t.Ensemble, [t.On, t.LeftBrace]],
   [t.Agents, [t.On]],
   [t.Framework, [t.On, t.As]],
+  [t.Client, [t.At, t.As, t.LeftBrace]],
 ]);
 
 /** Stricter than `canStartDeclaration`: the first tokens must be valid. */

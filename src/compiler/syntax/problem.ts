@@ -57,7 +57,7 @@ export function misplaced(text: string, place: ParsingContext): Problem {
 }
 
 export function looseSetting(key: string): Problem {
-  const help = `settings go in the block of a declaration: \`masters on … { ${excerpt(key)} = … }\``;
+  const help = `move \`${excerpt(key)} = …\` between the braces of the cluster, node or role that it applies to`;
   return { message: `setting ${quote(key)} is outside any block`, help };
 }
 
@@ -105,6 +105,32 @@ export function colonAfterKeyword(keyword: string): Problem {
 /** `node zk1 = 10.0.0.1`. */
 export function insteadOfAt(separator: string): Problem {
   return { message: `expected \`at\` before an address, found \`${separator}\``, label: "write `at`" };
+}
+
+/** `at $network` or `at [10.0.0.1, 10.0.0.2]`. `token` is the variable or the bracket. */
+export function valueAsAddress(token: string): Problem {
+  const help =
+    token === "["
+      ? "write addresses without brackets, separated by commas"
+      : `interpolate the variable: "\${${excerpt(token.slice(1))}}"`;
+  return { message: `expected an address, found ${quote(token)}`, label: "expected an address", help };
+}
+
+/** `client solr 9.8`. */
+export function versionInHeader(version: string): Problem {
+  return {
+    ...misplaced(version, "header"),
+    help: `a version belongs in the block: \`{ version = ${excerpt(version)} }\``,
+  };
+}
+
+/** `client solr at 10.0.0.1 as search`, or `client solr at m* except m1`. */
+export function lateClause(clause: "as" | "except"): Problem {
+  const help =
+    clause === "as"
+      ? "the name comes first: `client PRODUCT as NAME at ADDRESSES`"
+      : "list only the client's own addresses; to exclude nodes, declare a `group` and use its name";
+  return { ...misplaced(clause, "header"), help };
 }
 
 /** `on on m1`. */

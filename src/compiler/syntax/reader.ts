@@ -76,7 +76,7 @@ export abstract class Reader extends GrammarParser<Parts> {
 
   /** Whether the token at a distance starts a declaration. */
   startsDeclaration(distance = 1): boolean {
-    if (!this.isNext(t.Keyword, distance)) return false;
+    if (!this.isNext(t.Keyword, distance) && !this.isNext(t.Modifier, distance)) return false;
     const look = (further: number): Token => this.LA(distance - 1 + further);
     return startsDeclaration(look, this.open.length > 0 ? "brackets" : "file");
   }

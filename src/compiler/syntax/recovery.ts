@@ -24,7 +24,9 @@ export function recoveryFor(reader: Reader): Recovery {
 function declarations(reader: Reader): Recovery {
   const endHeader = (): void => void skipRestOfHeader(reader);
   const placement = (before: (parts: Parts) => Token | Syntax | undefined): Part => ({
-    missing: (parts) => reader.missing("`on`", before(parts)),
+    missing: (parts) => {
+      if (modifierOf(parts) === undefined || reader.isWordInHeader()) reader.missing("`on`", before(parts));
+    },
     after: endHeader,
   });
   const missingPath = ({ first }: Parts): void => {
@@ -32,15 +34,16 @@ function declarations(reader: Reader): Recovery {
     if (word === undefined) reader.missing("a path in quotes", first);
     else reportUnquoted(reader, [word]);
   };
+  const start: Part = { when: () => reader.startsDeclaration() };
   return {
-    file: { list: topLevel(reader), parts: { declaration: { when: () => reader.startsDeclaration() } } },
+    file: { list: topLevel(reader), parts: { declaration: start, amendment: start } },
     include: { parts: { STRING: { missing: missingPath, after: endHeader } } },
     let: { parts: { NAME: name(reader), ...assignment(reader, "=", endHeader) } },
     cluster: { parts: { NAME: { ...name(reader), after: ({ NAME }) => reportSpacesInName(reader, NAME) } } },
     group: {
       parts: {
         NAME: name(reader),
-        "=": { missing: ({ NAME }) => reader.missing("`=`", NAME) },
+        "=": { missing: (parts) => reader.missing("`=`", modifierOf(parts) === "drop" ? undefined : parts.NAME) },
         selector: { after: endHeader },
       },
     },
@@ -74,7 +77,24 @@ function declarations(reader: Reader): Recovery {
         placement: placement(({ NAME, instance }) => instance ?? NAME),
       },
     },
+    client: {
+      parts: {
+        NAME: name(reader, "a product or a name"),
+        addresses: {
+          missing: ({ NAME, instance }) => reportMissingAt(reader, instance ?? NAME),
+          after: () => {
+            reportLateClause(reader);
+            endHeader();
+          },
+        },
+      },
+    },
   };
+}
+
+/** The word before a declaration, given the parts of that declaration's rule. */
+function modifierOf({ parent }: Parts): string | undefined {
+  return (parent?.parent?.amend ?? parent?.parent?.drop)?.image;
 }
 
 function clauses(reader: Reader): Recovery {
@@ -85,13 +105,13 @@ function clauses(reader: Reader): Recovery {
   });
   const missingInstanceName = (parts: Parts): void => {
     reader.missing("a name", parts.first);
-    // The placeholder keeps the framework from getting its default name.
+    // The placeholder keeps a framework or a client from getting its default name.
     parts.NAME = { kind: "word", text: "", span: reader.spanOf(parts.first), hasError: true };
   };
   return {
     addresses: {
       parts: {
-        at: { accept: [t.At, t.Separator], read: (token) => readAt(reader, token) },
+        at: { accept: [t.At, t.On, t.Separator], read: (token) => readAt(reader, token) },
         NAME: { read: (token) => readAddress(reader, token) },
       },
       list: headerList(reader, "an address", "addresses", ({ first }) => first),
@@ -109,6 +129,11 @@ function blocks(reader: Reader): Recovery {
       parts: {
         "{": { read: (token) => reader.enter(token, "block") },
         override: { when: () => reader.isNext(t.On) && !reader.isNext(t.Equals, 2) },
+        removal: {
+          when: () =>
+            reader.isNext(t.Word, 2) &&
+            (reader.peek(2).startLine === reader.peek(1).startLine || !reader.isNext(t.Equals, 3)),
+        },
         section: { when: () => reader.startsKey() && reader.isKeyOfSection() },
         setting: { when: () => reader.startsKey() },
         "}": closer(reader, "}"),
@@ -116,6 +141,7 @@ function blocks(reader: Reader): Recovery {
       list: { continues: () => !reader.atEnd(), unexpected: (token) => skipUnexpected(reader, token, "block") },
     },
     override: { parts: { block: { missing: ({ placement }) => reader.missing("a block", placement) } } },
+    removal: { parts: { drop: { read: (token) => token }, WORD: { accept: [t.Name, t.At, t.As, t.Except] } } },
     section: { parts: { WORD: key } },
     setting: { parts: { WORD: key, ...assignment(reader, "=") } },
   };
@@ -165,12 +191,28 @@ function closer(reader: Reader, bracket: problems.Closer): Part {
   return { missing: tolerate, after: (parts) => reader.leave(parts[bracket]) };
 }
 
-/** `at`, or a separator in its place: `node zk1 = 10.0.0.1`. */
+/** `at`, or a mistake in its place: `node zk1 = 10.0.0.1`, `client solr on 10.0.0.1`. */
 function readAt(reader: Reader, token: Token): Token {
   if (isOf(token, t.At)) return reader.keyword(token);
   const span = reader.spanOf(token);
-  reader.correct(span, problems.insteadOfAt(token.image), { title: "Write `at`", edits: [{ span, text: " at " }] });
+  const text = isOf(token, t.On) ? "at" : " at ";
+  reader.correct(span, problems.insteadOfAt(token.image), { title: "Write `at`", edits: [{ span, text }] });
   return token;
+}
+
+/** Reports a word after a client's name: its version, or an address without `at`. */
+function reportMissingAt(reader: Reader, name: WordSyntax | undefined): void {
+  if (!reader.isWordInHeader()) return;
+  const next = reader.peek(1);
+  if (/^\d+(?:\.\d+){0,2}$/.test(next.image)) reader.report(reader.spanOf(next), problems.versionInHeader(next.image));
+  else reader.missing("`at`", name);
+}
+
+/** Reports `as` or `except` after a client's addresses. */
+function reportLateClause(reader: Reader): void {
+  const next = reader.peek(1);
+  if (!reader.sameLine() || (next.image !== "as" && next.image !== "except")) return;
+  reader.report(reader.spanOf(next), problems.lateClause(next.image));
 }
 
 /** Settings whose value is a selector, which needs no brackets. */
@@ -187,7 +229,8 @@ function assignment(reader: Reader, expected: "=" | ":", andThen?: () => void): 
     const separator = parts[expected];
     const items = parts.items as ValueSyntax[];
     if (separator === undefined) {
-      reader.missing(expected === "=" && items.length === 0 ? "`=` and a value" : `\`${expected}\``, key);
+      if (modifierOf(parts) !== "drop")
+        reader.missing(expected === "=" && items.length === 0 ? "`=` and a value" : `\`${expected}\``, key);
     } else if (separator.image !== expected && key !== undefined) {
       reader.report(reader.spanOf(separator), problems.wrongSeparator(spanText(key.span), expected));
     } else if (items.length === 0) reader.missing("a value", separator);
@@ -240,16 +283,24 @@ function headerList(
 ): ListHooks<Parts> {
   return {
     ...commas(reader, expected, context === "addresses" ? "tolerate" : "report"),
-    continues({ previous }) {
+    continues({ previous, parent }) {
       if (reader.isNext(t.Comma)) return true;
       const isString = context === "addresses" && reader.isNext(t.Text);
       if (previous !== "item")
         return (isString || reader.startsName()) && (reader.sameLine() || !reader.isNext(t.Equals, 2));
+      // No block follows the selector in `drop on m1`, so the next word starts another item of the block.
+      const rule = parent?.on === undefined ? parent?.parent?.parent : parent.parent;
+      if (rule?.drop !== undefined && reader.innermost() !== undefined) return false;
       // Another item follows without a comma.
       if (context === "name" || !reader.isWordInHeader()) return false;
       return (isString || reader.isNext(t.Name)) && !reader.isNext(t.Equals, 2);
     },
     end(parts) {
+      const isValue = reader.sameLine() && (reader.isNext(t.LetReference) || reader.isNext(t.LeftBracket));
+      if (context === "addresses" && parts.previous !== "item" && isValue) {
+        reader.report(reader.spanOf(reader.peek(1)), problems.valueAsAddress(reader.peek(1).image));
+        return;
+      }
       if (parts.previous === "comma") reader.missing(expected, reader.peek(0));
       if (parts.items.length === 0) reader.missing(expected, before(parts));
     },
@@ -285,6 +336,7 @@ function splitNode(reader: Reader, node: NodeSyntax): readonly NodeSyntax[] {
   const replacement = commonPattern(names.map(({ text }) => text));
   const span = cover(first.span, last.span);
   reader.report(span, problems.severalNames(names.length, replacement), replace(span, replacement));
+  if (node.modifier !== undefined) return [node];
   const addresses = node.addresses.slice(0, 1).map((address) => ({ ...address, hasError: true }) as const);
   return names.map((pattern) => ({ ...node, pattern, addresses, span: pattern === first ? node.span : pattern.span }));
 }

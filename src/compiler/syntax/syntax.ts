@@ -28,26 +28,33 @@ export interface WordSyntax extends Node<"word"> {
   readonly text: string;
 }
 
-export interface IncludeSyntax extends Node<"include"> {
+interface Declaration<Kind extends string> extends Node<Kind> {
+  /** `amend` or `drop`. The span of the declaration includes it. */
+  readonly modifier?: WordSyntax;
+  /** The offset of the keyword after a modifier. */
+  readonly keywordStart?: number;
+}
+
+export interface IncludeSyntax extends Declaration<"include"> {
   readonly path: StringSyntax | undefined;
 }
 
-export interface LetSyntax extends Node<"let"> {
+export interface LetSyntax extends Declaration<"let"> {
   readonly name: WordSyntax | undefined;
   readonly value: ValueSyntax | undefined;
 }
 
-export interface ClusterSyntax extends Node<"cluster"> {
+export interface ClusterSyntax extends Declaration<"cluster"> {
   readonly name: WordSyntax | undefined;
   readonly block: BlockSyntax | undefined;
 }
 
-export interface GroupSyntax extends Node<"group"> {
+export interface GroupSyntax extends Declaration<"group"> {
   readonly name: WordSyntax | undefined;
   readonly selector: SelectorSyntax | undefined;
 }
 
-export interface NodeSyntax extends Node<"node"> {
+export interface NodeSyntax extends Declaration<"node"> {
   readonly pattern: WordSyntax | undefined;
   /** Empty without `at`. */
   readonly addresses: readonly (WordSyntax | StringSyntax)[];
@@ -55,7 +62,7 @@ export interface NodeSyntax extends Node<"node"> {
 }
 
 /** `… on m* { … }`. */
-interface RoleNode<Kind extends string> extends Node<Kind> {
+interface RoleNode<Kind extends string> extends Declaration<Kind> {
   readonly selector: SelectorSyntax | undefined;
   readonly block: BlockSyntax | undefined;
 }
@@ -77,8 +84,18 @@ export interface FrameworkSyntax extends RoleNode<"framework"> {
   readonly name: WordSyntax | undefined;
 }
 
+export interface ClientSyntax extends Declaration<"client"> {
+  /** A product such as `solr`, or any other name. */
+  readonly target: WordSyntax | undefined;
+  /** After `as`. */
+  readonly name: WordSyntax | undefined;
+  /** Empty without `at`. */
+  readonly addresses: readonly (WordSyntax | StringSyntax)[];
+  readonly block: BlockSyntax | undefined;
+}
+
 /** A declaration with an unknown keyword. Linking reports it and suggests the nearest keyword. */
-export interface UnknownDeclarationSyntax extends Node<"unknown-declaration"> {
+export interface UnknownDeclarationSyntax extends Declaration<"unknown-declaration"> {
   readonly keyword: WordSyntax;
 }
 
@@ -105,6 +122,12 @@ export interface SectionSyntax extends Node<"section"> {
 export interface NarrowingSyntax extends Node<"narrowing"> {
   readonly selector: SelectorSyntax | undefined;
   readonly block: BlockSyntax | undefined;
+}
+
+/** `drop KEY` or `drop on SELECTOR`, in the block of an amendment. */
+export interface RemovalSyntax extends Node<"removal"> {
+  readonly key: WordSyntax | undefined;
+  readonly selector: SelectorSyntax | undefined;
 }
 
 /** Escapes are decoded, and interpolations are separate parts. */
@@ -146,7 +169,7 @@ export interface CallSyntax extends Node<"call"> {
 }
 
 export type ValueSyntax = WordSyntax | StringSyntax | LetReferenceSyntax | ListSyntax | MapSyntax | CallSyntax;
-export type BlockItemSyntax = SettingSyntax | SectionSyntax | NarrowingSyntax;
+export type BlockItemSyntax = SettingSyntax | SectionSyntax | NarrowingSyntax | RemovalSyntax;
 export type RoleSyntax = EnsembleSyntax | MastersSyntax | AgentsSyntax | FrameworkSyntax;
 export type DeclarationSyntax =
   | IncludeSyntax
@@ -155,6 +178,7 @@ export type DeclarationSyntax =
   | GroupSyntax
   | NodeSyntax
   | RoleSyntax
+  | ClientSyntax
   | UnknownDeclarationSyntax;
 export type Syntax =
   | FileSyntax
@@ -184,4 +208,8 @@ export const declarationWords = [
   "masters",
   "agents",
   "framework",
+  "client",
 ] as const;
+
+/** The words that can precede a declaration. */
+export const modifierWords = ["amend", "drop"] as const;

@@ -2,7 +2,7 @@
 import type { Literal, RuleName } from "../../../grammar/notation.ts";
 import type { Match } from "../../../grammar/parser.ts";
 import type { Token } from "../../../grammar/tokens.ts";
-import type { Span } from "../text/source.ts";
+import { partOf, type Span } from "../text/source.ts";
 import type * as s from "./syntax.ts";
 
 /** The result of each rule and token that other rules use. */
@@ -37,6 +37,11 @@ function keyOf({ WORD }: Parts): s.WordSyntax {
 export const builders: Readonly<Record<RuleName, Builder>> = {
   file: ({ items }) => items as s.DeclarationSyntax[],
   declaration: (_parts, _span, last) => last as s.DeclarationSyntax,
+  amendment: ({ first }, span, last) => {
+    const declaration = last as s.DeclarationSyntax;
+    const modifier = { kind: "word", text: first.image, span: partOf(span, 0, first.image.length) } as const;
+    return { modifier, ...declaration, keywordStart: declaration.span.start, span };
+  },
 
   include: ({ STRING }, span) => ({ kind: "include", path: STRING, span }),
   let: ({ NAME, value }, span) => ({ kind: "let", name: NAME, value, span }),
@@ -48,6 +53,9 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
   agents: ({ NAME, placement, block }, span) => ({ kind: "agents", name: NAME, selector: placement, block, span }),
   framework: ({ NAME, instance, placement, block }, span) => {
     return { kind: "framework", target: NAME, name: instance, selector: placement, block, span };
+  },
+  client: ({ NAME, instance, addresses = [], block }, span) => {
+    return { kind: "client", target: NAME, name: instance, addresses, block, span };
   },
 
   addresses: ({ items }) => items as (s.WordSyntax | s.StringSyntax)[],
@@ -61,6 +69,7 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
 
   block: ({ items }, span) => ({ kind: "block", items: items as s.BlockItemSyntax[], span }),
   override: ({ placement, block }, span) => ({ kind: "narrowing", selector: placement, block, span }),
+  removal: ({ WORD, placement }, span) => ({ kind: "removal", key: WORD, selector: placement, span }),
   section: (parts, span) => ({ kind: "section", key: keyOf(parts), block: parts.block, span }),
   setting: (parts, span) => {
     const key = keyOf(parts);

@@ -39,3 +39,17 @@ export function isWithin({ source, start, end }: Span, outer: Span): boolean {
 export function spanText(span: Span): string {
   return span.source.text.slice(span.start, span.end);
 }
+
+/** The last item that starts at or before `offset`. `items` must be in source order. */
+export function lastBefore<Item extends { readonly span: Span }>(
+  offset: number,
+  items: readonly Item[],
+): Item | undefined {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((items[middle]?.span.start ?? 0) <= offset) low = middle + 1;
+    else high = middle;
+  }
+  return items[low - 1];
+}

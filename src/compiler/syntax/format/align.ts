@@ -13,8 +13,8 @@ interface Column {
 /** From left to right. */
 const columns: readonly Column[] = [
   { kinds: ["setting", "let", "group"], signs: ["="] },
-  { kinds: ["node", "ensemble", "agents", "framework"], signs: ["at", "on"] },
-  { kinds: ["node", "ensemble", "masters", "agents", "framework", "section", "narrowing"], signs: ["{"] },
+  { kinds: ["node", "ensemble", "agents", "framework", "client"], signs: ["at", "on"] },
+  { kinds: ["node", "ensemble", "masters", "agents", "framework", "client", "section", "narrowing"], signs: ["{"] },
 ];
 
 /** Widens gaps to align adjacent items of the same kind. Blank lines and multi-line items end a run; comments between rows don't. */
