@@ -7,6 +7,14 @@ declarations:
     form: include "PATH"
     summary: Includes other files. Takes a path or a glob relative to this file; each file is included once.
     snippet: include "$0"
+  amend:
+    form: amend DECLARATION
+    summary: "Changes a declaration of an included file, such as production's in staging: `amend ensemble main { tickTime = 3000 }`. Addresses, a selector, a value, a node pattern and the cluster's name replace the included ones. Blocks are merged, and `drop KEY` removes a setting or section."
+    snippet: amend $0
+  drop:
+    form: drop KEYWORD NAME
+    summary: "Removes a declaration of an included file: `drop framework chronos`. In the block of an `amend`, `drop KEY` removes a setting or section, and `drop on SELECTOR` removes an override."
+    snippet: drop $0
   let:
     form: let NAME = VALUE
     summary: "Defines a variable: `$NAME`, or `${NAME}` inside a string. `-D NAME=VALUE` overrides it."
@@ -39,8 +47,18 @@ declarations:
     form: framework KIND as NAME on SELECTOR { … }
     summary: Declares a framework, such as Marathon. Name it with `as` to run it more than once.
     snippet: framework ${1:marathon} on $0
+  client:
+    form: client PRODUCT as NAME at ADDRESSES { … }
+    summary: >-
+      Declares a consumer that mesosc doesn't manage, such as Kafka, a load balancer or your operators, at addresses,
+      patterns or networks.
+    snippet: client ${1:kafka} at $0
 
 otherWords:
+  override: amend
+  extend: amend
+  remove: drop
+  delete: drop
   slave: agents
   slaves: agents
   zookeeper: ensemble
@@ -48,6 +66,7 @@ otherWords:
   hosts: node
   machine: node
   machines: node
+  consumer: client
 
 settings:
   - facts:
@@ -61,6 +80,20 @@ settings:
       type: string
       values: [v1, hybrid, v2]
       summary: The cgroup version that the nodes boot with, if it differs from the default of their operating system.
+    places: [cluster, node]
+    narrowing: refused
+  - facts:
+      name: firewall
+      type: string
+      values: [nftables, none]
+      summary: Restricts the cluster's own ports to its nodes and its declared clients.
+    places: [cluster, node]
+    narrowing: refused
+  - facts:
+      name: source_addresses
+      type: list
+      summary: Additional addresses or networks that a node connects from. In firewall rules, they replace its DNS name.
+    takes: IP addresses and networks
     places: [cluster, node]
     narrowing: refused
   - facts:
@@ -128,6 +161,22 @@ settings:
     places: [ensemble]
     narrowing: refused
   - facts:
+      name: metrics
+      type: boolean
+      summary: Enables ZooKeeper's Prometheus endpoint, on port 7000 by default.
+      default:
+        - { value: false }
+    places: [ensemble]
+    feature: true
+  - facts:
+      name: tls
+      type: boolean
+      summary: Encrypts the role's connections, with certificates that `mesosc certs` issues.
+      default:
+        - { value: false }
+    places: [ensemble, masters, agents, framework]
+    feature: true
+  - facts:
       name: peerPort
       type: port
       summary: The port on which followers connect to the leader.
@@ -159,13 +208,25 @@ settings:
 
 sections:
   versions: "The software versions: `versions { mesos = 1.11.0 }`."
+  certificates: "Where and how `mesosc certs` issues the certificates for `tls = true`. All settings are optional."
   service: "How the init system runs the service: restarts and limits."
   environment: Environment variables of the service.
   jvm: "The Java virtual machine: the Java installation, heap size and JVM options."
+  backup: >-
+    Scheduled backups of each ZooKeeper server's data. Upgrades, data moves and membership changes also begin with a
+    backup.
   resources: "Resources that the agent offers: `cpus = 8  mem = 30GB  ports = [31000..32000]`."
   users: >-
     Users who can authenticate, and their passwords: `kafka = secret("env:KAFKA_PASSWORD")`. All other clients are
-    rejected.
+    rejected. `users` authenticates clients but doesn't authorize them: any user can change a znode unless its ACL
+    forbids that. `mesosc client-config --acls` prints the commands that confine each client to its path.
+  peer_users: >-
+    The credentials with which ZooKeeper servers authenticate to each other: `quorum = secret("env:QUORUM_PASSWORD")`.
+    Servers authenticate as the first user, and accept all of them. To change the password without downtime, use three
+    rollouts: add a second user, move it to the first position, and remove the old user.
+  kerberos: >-
+    Kerberos authentication for clients and between ZooKeeper servers. Each node needs a DNS name, a principal with that
+    name, and a keytab. Like `users`, it authenticates clients but doesn't authorize them.
   attributes: Attributes that frameworks can use for placement.
 
 service:
@@ -264,6 +325,142 @@ jvm:
       The major version of the Java runtime, such as 8 or 17. This doesn't select a Java installation; `home` does.
     default:
       - { value: null, words: "the version in the name of `home`; without `home`, the operating system's default" }
+
+kerberos:
+  - name: principal
+    type: string
+    pattern: ^[\w.-]+/[\w.:-]+@[\w.-]+$
+    expects: a principal such as "zookeeper/_HOST@EXAMPLE.COM"
+    summary: The principal of each server. Required. mesosc replaces `_HOST` with the node's DNS name.
+  - name: keytab
+    type: path
+    pattern: ^/[^"\\$\n\r]+$
+    expects: a path on the server without quotes, backslashes or `$`, such as /etc/zookeeper/zookeeper.keytab
+    summary: The path of the keytab on each server. Required. mesosc doesn't copy the keytab, but preflight checks it.
+  - name: clients
+    type: boolean
+    summary: Whether clients authenticate with Kerberos. Set it to false to use `users` instead.
+    default:
+      - { value: true }
+  - name: peers
+    type: boolean
+    summary: Whether servers authenticate to each other with Kerberos. Set it to false to use `peer_users` instead.
+    default:
+      - { value: true }
+
+backup:
+  - name: to
+    type: path
+    pattern: ^/
+    expects: a directory on the server, such as /backup/zookeeper
+    summary: The directory for the archives, on each server. Required. Prefer a separate disk.
+  - name: every
+    type: duration
+    expects: a duration such as 15m, 1h or 1d
+    summary: >-
+      The interval between backups: a number of minutes that divides an hour, a number of hours that divides a day, 1d
+      or 7d.
+    default:
+      - { value: 1h }
+  - name: keep
+    type: integer
+    minimum: 1
+    maximum: 100000
+    summary: The number of scheduled backups that each server keeps. Older ones are deleted after a new one is verified.
+    default:
+      - { value: 48 }
+  - name: after
+    type: string
+    expects: a shell command
+    summary: >-
+      A shell command that runs as root after each scheduled backup, for example to copy the archive off the host. The
+      archive's path is `$1`.
+    default:
+      - { value: null, words: none }
+
+certificates:
+  - name: directory
+    type: string
+    expects: a directory, relative to the cluster file
+    summary: The directory for the CA, the certificates and their keys.
+    default:
+      - { value: null, words: certs/CLUSTER next to the main cluster file }
+  - name: validity
+    type: duration
+    expects: a duration such as 90d
+    minimum: 1s
+    maximum: 36500d
+    summary: How long a new certificate is valid.
+    default:
+      - { value: 365d }
+  - name: renew_before
+    type: duration
+    expects: a duration such as 30d
+    summary: How long before its expiry `mesosc certs` renews a certificate.
+    default:
+      - { value: 30d, words: "30d, or a third of `validity` if that is shorter" }
+  - name: issuer
+    type: string
+    values: [mesosc, external]
+    summary: Who signs the certificates. With `external`, `mesosc certs` writes signing requests for your own CA.
+    default:
+      - { value: mesosc }
+  - name: names
+    type: list
+    expects: DNS names and IP addresses
+    summary: Additional names in each node's certificate, such as `"${node.name}.example.com"` or a load balancer.
+    default:
+      - { value: null, words: none }
+
+client:
+  - name: zk
+    type: string
+    expects: an ensemble's path such as main/solr
+    summary: The ensemble that the client opens a session with, and the client's path in it. `main/` is the root.
+    default:
+      - { value: null, words: "for a known product, its usual path in the only ensemble" }
+  - name: uses
+    type: list
+    expects: names of roles, `tasks` or `metrics`
+    summary: >-
+      The roles that the client connects to, apart from its session. `tasks` is the agents' task ports, and `metrics` is
+      the metrics of every role. `ROLE/tasks` and `ROLE/metrics` select one role.
+    default:
+      - { value: null, words: "none; for `client prometheus`, [metrics]" }
+  - name: version
+    type: string
+    pattern: ^\d{1,9}(\.\d{1,9}){0,4}$
+    expects: a version such as 9.8
+    summary: The version of the client's product, which determines the features that it supports.
+    default:
+      - { value: null, words: the newest version that uses ZooKeeper }
+  - name: user
+    type: string
+    expects: one of the ensemble's users
+    summary: The user that the client authenticates as, from the ensemble's `users`.
+    default:
+      - { value: null, words: "the only user, or the one that is named after the client or its product" }
+  - name: tls
+    type: boolean
+    summary: Whether the client connects to the ensemble's TLS port.
+    default:
+      - { value: null, words: "if the ensemble requires TLS, or has `tls = true` and the product supports it" }
+  - name: session_timeout
+    type: duration
+    unit: ms
+    minimum: 1
+    maximum: 2147483647
+    summary: The session timeout that the client requests.
+    default:
+      - { value: null, words: the product's default }
+  - name: max_buffer
+    type: size
+    unit: B
+    minimum: 1
+    maximum: 2147483647
+    summary: The size of the largest packet that the client handles (`jute.maxbuffer`).
+    default:
+      - { value: null, words: the ensemble's limit }
 
 resources:
   cpus: CPUs, for example 8

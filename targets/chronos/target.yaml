@@ -75,6 +75,11 @@ leaks:
     sources:
       - "mesosphere/chronos-pkg: bin/chronos-framework (set -x)"
 
+features:
+  tls:
+    variablesOf: mesos-master
+    hosts: [hostname, LIBPROCESS_IP, LIBPROCESS_ADVERTISE_IP]
+
 ports:
   - setting: http_port
     purpose: web interface and API
@@ -82,12 +87,13 @@ ports:
     fallback: 8080
     unless: { option: disable_http, is: "true" }
   - setting: https_port
+    address: https_address
     purpose: web interface and API over TLS
     page: https://{host}:{port}/
     fallback: 8443
     when: { option: ssl_keystore_path }
-  - { setting: LIBPROCESS_PORT, purpose: messages from Mesos }
-  - { setting: com.sun.management.jmxremote.port, purpose: JMX }
+  - { setting: LIBPROCESS_PORT, purpose: messages from Mesos, serves: mesos, behindFirewall: 5251 }
+  - { setting: com.sun.management.jmxremote.port, purpose: JMX, serves: monitoring }
 
 dependencies:
   - { title: libmesos, library: libmesos.so, variables: [MESOS_NATIVE_JAVA_LIBRARY, MESOS_NATIVE_LIBRARY] }
@@ -110,6 +116,9 @@ java:
     sources:
       - "mesos/chronos: pom.xml (java.abi; no dependency on JAXB)"
 
+authenticates:
+  - { party: HTTP requests, when: { option: http_credentials } }
+
 rollout:
   restart: leader-last
   until: it responds to /ping
@@ -123,6 +132,7 @@ rollout:
     - role: agents
       when: { option: mesos_checkpoint, is: "false" }
       effect: its tasks on these agents are killed, because `mesos_checkpoint` is false
+  afterRestore: its jobs return to their state in the backup, so runs since then may be repeated
   added: first
   removed: last
   needs:
@@ -132,6 +142,11 @@ rollout:
       since: 2.5.0
       sources:
         - "apache/mesos@0.28.2: src/java/jni/convert.cpp (before 0.28.3)"
+  access:
+    credentials: [http_credentials]
+    certificate: [ssl_keystore_path]
+    requiresCredentials:
+      - { option: http_credentials }
   outside:
     - after: [removed]
       text: remove the nodes that it no longer runs on from load balancers
@@ -157,6 +172,9 @@ rollout:
 status:
   asks: []
   connectOnly: true
+  tlsPorts:
+    - { port: https_port, certificate: ssl_keystore_path }
+    - { port: LIBPROCESS_PORT, if: LIBPROCESS_SSL_ENABLED, certificate: LIBPROCESS_SSL_CERT_FILE }
   registersAs: mesos_framework_name
   sources:
     - >-

@@ -6,6 +6,11 @@ sources:
   - "apache/hadoop: hadoop-common-project/hadoop-common/src/main/java/org/apache/hadoop/fs/CommonConfigurationKeys.java"
 path: /hadoop-ha
 needsPath: true
+setsAclsWith: [password, kerberos, certificate]
+versions:
+  - { schemes: [sasl, digest] }
+  - { since: 3.4.0, tlsVersions: [TLSv1.2, TLSv1.3], sessionTimeout: 10000 }
+multipleFiles: true
 reader: xml
 template:
   - "<!-- core-site.xml on every host. Before the first start, run: hdfs zkfc -formatZK -->"
@@ -17,23 +22,56 @@ template:
   - "  <name>ha.zookeeper.parent-znode</name>"
   - "  <value>{{path}}</value>"
   - </property>
+  - "{{#if sessionTimeout}}"
+  - <property>
+  - "  <name>ha.zookeeper.session-timeout.ms</name>"
+  - "  <value>{{sessionTimeout}}</value>"
+  - </property>
+  - "{{/if}}"
+  - "{{#if digest}}"
+  - <property>
+  - "  <name>ha.zookeeper.auth</name>"
+  - "  <value>digest:{{user}}:PASSWORD</value>"
+  - </property>
+  - "{{/if}}"
+  - "{{#if acl}}"
+  - <property>
+  - "  <name>ha.zookeeper.acl</name>"
+  - "  <value>auth::cdrwa</value>"
+  - </property>
+  - "{{/if}}"
   - <!-- For YARN -->
   - <property>
   - "  <name>hadoop.zk.address</name>"
   - "  <value>{{addresses}}</value>"
   - </property>
-  - "{{#if tls}}"
+  - "{{#if sessionTimeout}}"
   - <property>
-  - "  <name>hadoop.zk.ssl.enabled</name>"
-  - "  <value>true</value>"
+  - "  <name>hadoop.zk.timeout-ms</name>"
+  - "  <value>{{sessionTimeout}}</value>"
   - </property>
-  - <!-- Add hadoop.zk.ssl.truststore.location and hadoop.zk.ssl.keystore.location with their passwords. -->
   - "{{/if}}"
-  - "{{#if maxBuffer}}"
-  - "<!-- Add to HADOOP_OPTS in hadoop-env.sh: -Djute.maxbuffer={{maxBuffer}} -->"
+  - "{{#if digest}}"
+  - <property>
+  - "  <name>hadoop.zk.auth</name>"
+  - "  <value>digest:{{user}}:PASSWORD</value>"
+  - </property>
+  - "{{/if}}"
+  - "{{#if acl}}"
+  - <property>
+  - "  <name>hadoop.zk.acl</name>"
+  - "  <value>auth::cdrwa</value>"
+  - </property>
+  - "{{/if}}"
+  - "{{#if javaOptions}}"
+  - ""
+  - "# hadoop-env.sh on every host"
+  - "{{#each javaOptions}}"
+  - export HADOOP_OPTS="$HADOOP_OPTS {{this}}"
+  - "{{/each}}"
   - "{{/if}}"
   - "{{#if login}}"
-  - "<!-- Add to HADOOP_OPTS in hadoop-env.sh: -Djava.security.auth.login.config=FILE -Dzookeeper.fips-mode=false -->"
-  - "<!-- FILE contains the credentials, and should be readable only by the service's user: -->"
-  - <!-- Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="{{user}}" password="PASSWORD"; }; -->
+  - ""
+  - // {{jaasFile}} on every host, readable only by the service's user
+  - "{{jaas}}"
   - "{{/if}}"

@@ -7,6 +7,7 @@ sources:
     in the quorum)
   - "apache/hbase: hbase-common/src/main/resources/hbase-default.xml (session timeout, connections)"
   - https://hbase.apache.org/docs/zookeeper (TLS)
+  - "apache/hbase: hbase-zookeeper/src/main/java/org/apache/hadoop/hbase/zookeeper/ZKWatcher.java (ACLs in 2.6.4)"
 path: /hbase
 needsPath: true
 settings:
@@ -16,6 +17,10 @@ settings:
   - option: maxClientCnxns
     value: 300
     why: Region servers, jobs and clients on one host share this connection limit. ZooKeeper's default is 60.
+versions:
+  - { schemes: [sasl], sessionTimeout: 90000 }
+  - { since: 2.6.0, tlsVersions: [TLSv1.2, TLSv1.3] }
+multipleFiles: true
 reader: xml
 template:
   - <!-- hbase-site.xml on every host and client -->
@@ -27,6 +32,12 @@ template:
   - "  <name>zookeeper.znode.parent</name>"
   - "  <value>{{path}}</value>"
   - </property>
+  - "{{#if sessionTimeout}}"
+  - <property>
+  - "  <name>zookeeper.session.timeout</name>"
+  - "  <value>{{sessionTimeout}}</value>"
+  - </property>
+  - "{{/if}}"
   - "{{#if tls}}"
   - <property>
   - "  <name>hbase.zookeeper.property.client.secure</name>"
@@ -36,14 +47,25 @@ template:
   - "  <name>hbase.zookeeper.property.clientCnxnSocket</name>"
   - "  <value>org.apache.zookeeper.ClientCnxnSocketNetty</value>"
   - </property>
-  - <!-- Add hbase.zookeeper.property.ssl.trustStore.location and its password. -->
-  - <!-- For client certificates, also add hbase.zookeeper.property.ssl.keyStore.location and its password. -->
   - "{{/if}}"
-  - "{{#if maxBuffer}}"
-  - "<!-- Add to HBASE_OPTS in hbase-env.sh: -Djute.maxbuffer={{maxBuffer}} -->"
+  - "{{#if acl}}"
+  - <!-- Only this setting makes HBase protect its znodes. It also requires Kerberos for HBase's own connections,
+  - "     so configure HBase's principals and keytabs before you enable it."
+  - <property>
+  - "  <name>hbase.security.authentication</name>"
+  - "  <value>kerberos</value>"
+  - </property>
+  - "-->"
+  - "{{/if}}"
+  - "{{#if javaOptions}}"
+  - ""
+  - "# hbase-env.sh on every host and client"
+  - "{{#each javaOptions}}"
+  - export HBASE_OPTS="$HBASE_OPTS {{this}}"
+  - "{{/each}}"
   - "{{/if}}"
   - "{{#if login}}"
-  - "<!-- Add to HBASE_OPTS in hbase-env.sh: -Djava.security.auth.login.config=FILE -Dzookeeper.fips-mode=false -->"
-  - "<!-- FILE contains the credentials, and should be readable only by the service's user: -->"
-  - <!-- Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="{{user}}" password="PASSWORD"; }; -->
+  - ""
+  - // {{jaasFile}} on every host, readable only by the service's user
+  - "{{jaas}}"
   - "{{/if}}"

@@ -5,6 +5,18 @@ sources:
   - https://kafka.apache.org/39/documentation.html#brokerconfigs_zookeeper.connect
   - https://kafka.apache.org/39/documentation.html#zk_authz_ssl
 path: /kafka
+znodes: [/admin, /brokers, /cluster, /config, /consumers, /controller, /controller_epoch, /delegation_token, /feature, /isr_change_notification, /latest_producer_id_block, /log_dir_event_notification]
+setsAclsWith: [password, kerberos, certificate]
+versions:
+  - { schemes: [sasl], tlsVersions: [], sessionTimeout: 6000 }
+  - since: 2.5.0
+    tlsVersions: [TLSv1.2, TLSv1.3]
+    sessionTimeout: 18000
+    sources: ["apache/kafka: docs/upgrade.html (notable changes in 2.5.0)"]
+  - since: 4.0.0
+    usesZooKeeper: false
+    sources: ["apache/kafka: docs/upgrade.html (notable changes in 4.0.0)"]
+multipleFiles: true
 reader: properties
 template:
   - "# server.properties on every broker (Kafka 3.9 and older)"
@@ -12,13 +24,32 @@ template:
   - "{{#if tls}}"
   - zookeeper.ssl.client.enable=true
   - zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
-  - "# Add the location and password of zookeeper.ssl.truststore, and of zookeeper.ssl.keystore for client certificates."
+  - zookeeper.ssl.protocol=TLSv1.3
+  - zookeeper.ssl.enabled.protocols=TLSv1.2,TLSv1.3
+  - zookeeper.ssl.truststore.location={{trustStore}}
   - "{{/if}}"
-  - "{{#if maxBuffer}}"
-  - "# Add to KAFKA_OPTS on every broker: -Djute.maxbuffer={{maxBuffer}}"
+  - "{{#if certificate}}"
+  - zookeeper.ssl.keystore.location={{keyStore}}
+  - "{{/if}}"
+  - "{{#if sessionTimeout}}"
+  - zookeeper.session.timeout.ms={{sessionTimeout}}
+  - "{{/if}}"
+  - "{{#if acl}}"
+  - "# In a running cluster, set this in a second rolling restart, then run zookeeper-security-migration.sh."
+  - "{{#unless login}}"
+  - "# The certificates of all brokers must have the same subject."
+  - "{{/unless}}"
+  - zookeeper.set.acl=true
+  - "{{/if}}"
+  - "{{#if javaOptionsWithoutTls}}"
+  - ""
+  - "# environment on every broker"
+  - "{{#each javaOptionsWithoutTls}}"
+  - export KAFKA_OPTS="$KAFKA_OPTS {{this}}"
+  - "{{/each}}"
   - "{{/if}}"
   - "{{#if login}}"
-  - "# Add to KAFKA_OPTS on every broker: -Djava.security.auth.login.config=FILE -Dzookeeper.fips-mode=false"
-  - "# FILE contains the credentials, and should be readable only by the service's user:"
-  - '# Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="{{user}}" password="PASSWORD"; };'
+  - ""
+  - // {{jaasFile}} on every broker, readable only by the service's user
+  - "{{jaas}}"
   - "{{/if}}"

@@ -10,7 +10,12 @@ derived:
   FRAMEWORK_NAME: { value: "{instance}", for: further-instances }
 ports:
   - { setting: FRAMEWORK_PORT, purpose: API, fallback: 10000 }
-status: { asks: [], registersAs: FRAMEWORK_NAME, namePrefix: m3s }
+status:
+  asks: []
+  registersAs: FRAMEWORK_NAME
+  namePrefix: m3s
+  tlsPorts:
+    - { port: FRAMEWORK_PORT, certificate: SSL_CRT_BASE64, when: [{ option: SSL_CRT_BASE64 }, { option: SSL_KEY_BASE64 }] }
 
 contracts:
   tls: MESOS_SSL

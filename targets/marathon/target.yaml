@@ -257,6 +257,32 @@ leaks:
     sources:
       - "mesosphere/marathon: src/main/scala/mesosphere/marathon/Main.scala (v1.9.109)"
 
+features:
+  tls:
+    variablesOf: mesos-master
+    sets:
+      - option: ssl_keystore_path
+        value: "/etc/mesosc/marathon{instance}.jks"
+        why: built from the node's certificate before each start
+      - option: ssl_keystore_password
+        value: not-a-secret
+        unless: { option: ssl_keystore_path }
+        why: Java requires a password, but the file's permissions protect the key
+      - { option: https_address, sameAs: http_address, why: the same as `http_address` }
+      - { option: disable_http, value: true, why: "serves only HTTPS, which standbys then use to reach the leader" }
+    keystore:
+      option: ssl_keystore_path
+      password: ssl_keystore_password
+      key: LIBPROCESS_SSL_KEY_FILE
+      certificate: LIBPROCESS_SSL_CERT_FILE
+      authorities: LIBPROCESS_SSL_CA_FILE
+      template: keystore.hbs
+    hosts: [hostname, https_address, LIBPROCESS_IP, LIBPROCESS_ADVERTISE_IP]
+    unavailable:
+      - until: 0.8.2
+        why: standbys can't forward requests over HTTPS before 0.9.0
+        help: upgrade Marathon
+
 ports:
   - setting: http_port
     purpose: web interface and API
@@ -264,15 +290,19 @@ ports:
     fallback: 8080
     unless: { option: disable_http, is: "true" }
   - setting: https_port
+    address: https_address
     purpose: web interface and API over TLS
     page: https://{host}:{port}/
     fallback: 8443
     when: { option: ssl_keystore_path }
-  - { setting: LIBPROCESS_PORT, purpose: messages from Mesos }
-  - { setting: com.sun.management.jmxremote.port, purpose: JMX }
+  - { setting: LIBPROCESS_PORT, purpose: messages from Mesos, serves: mesos, behindFirewall: 5151 }
+  - { setting: com.sun.management.jmxremote.port, purpose: JMX, serves: monitoring }
 
 dependencies:
   - { title: libmesos, library: libmesos.so, variables: [MESOS_NATIVE_JAVA_LIBRARY, MESOS_NATIVE_LIBRARY] }
+  - title: OpenSSL
+    command: [openssl, version]
+    when: { option: ssl_keystore_path, like: '^/etc/mesosc/marathon[^/]*\.jks$', means: is built by mesosc }
 
 java:
   - until: 0.10.1
@@ -306,6 +336,9 @@ java:
     sources:
       - "mesosphere/marathon: project/Dependencies.scala (Guice 4.1.0)"
 
+authenticates:
+  - { party: HTTP requests, when: { option: http_credentials } }
+
 rollout:
   restart: leader-last
   until: it responds to /ping
@@ -321,6 +354,7 @@ rollout:
     - role: agents
       when: { option: checkpoint, is: "false" }
       effect: its tasks on these agents are killed, because `checkpoint` is false
+  afterRestore: its apps return to their state in the backup, so it kills the tasks that were launched since
   added: first
   removed: last
   needs:
@@ -344,6 +378,18 @@ rollout:
       since: 1.7.37
       sources:
         - "mesosphere/marathon: src/main/scala/mesosphere/mesos/LibMesos.scala"
+  access:
+    stores:
+      - certificate: LIBPROCESS_SSL_CERT_FILE
+        key: LIBPROCESS_SSL_KEY_FILE
+        truststore: LIBPROCESS_SSL_CA_FILE
+        peers: true
+        outside: give each HTTPS client `{directory}/trust.pem`, which has both CAs
+    credentials: [http_credentials]
+    certificate: [ssl_keystore_path]
+    requiresCredentials:
+      - { option: http_credentials }
+    tlsAddress: https_address
   outside:
     - after: [removed]
       text: remove the nodes that it no longer runs on from load balancers
@@ -538,9 +584,15 @@ status:
       tells: { options: event_subscriber }
       renames: { type: event_subscriber }
   registersAs: framework_name
+  tlsPorts:
+    - { port: https_port, certificate: ssl_keystore_path }
+    - { port: LIBPROCESS_PORT, if: LIBPROCESS_SSL_ENABLED, certificate: LIBPROCESS_SSL_CERT_FILE }
   metrics:
     path: /metrics/prometheus
     port: http_port
+    tlsPort: https_port
+    address: http_address
+    login: http_credentials
     when: { option: metrics_prometheus, is: "true" }
     since: 1.7.50
   sources:

@@ -168,6 +168,21 @@ leaks:
     sources:
       - "apache/mesos: src/slave/slave.cpp (1.11.0, Flags at startup)"
 
+features:
+  tls:
+    variablesOf: mesos-master
+    variables:
+      - name: LIBPROCESS_SSL_SUPPORT_DOWNGRADE
+        value: true
+        why: executors can't read the node's key, so the agent also accepts plaintext
+    hosts: [hostname, ip, advertise_ip, LIBPROCESS_IP, LIBPROCESS_ADVERTISE_IP]
+    unavailable:
+      - until: 0.28.3
+        why: before 1.0, Mesos can't verify IP addresses in certificates, and its packages are built without TLS
+        help: upgrade to 1.0 or newer; for your own build with `--enable-ssl`, set the `SSL_*` variables in `environment`
+        sources:
+          - https://github.com/d2iq-archive/mesos-deb-packaging/issues/78
+
 ports:
   - { setting: port, purpose: agent, fallback: 5051 }
 stateDirectories: [work_dir]
@@ -305,7 +320,13 @@ contracts:
       removes: CNI networks
   registration: { credential: credential }
 
+authenticates:
+  - { party: executors, when: { option: authenticate_http_executors, is: "true" } }
+  - { party: HTTP reads, when: { option: authenticate_http_readonly, is: "true" } }
+  - { party: HTTP writes, when: { option: authenticate_http_readwrite, is: "true" } }
+
 rollout:
+  afterRestore: tasks survive the restart if their framework uses checkpointing
   needs:
     - program: Docker
       release: 1.8.0
@@ -314,6 +335,22 @@ rollout:
         - { option: containerizers, is: docker }
       sources:
         - "apache/mesos: docs/upgrades.md"
+  access:
+    stores:
+      - certificate: LIBPROCESS_SSL_CERT_FILE
+        key: LIBPROCESS_SSL_KEY_FILE
+        truststore: LIBPROCESS_SSL_CA_FILE
+        peers: true
+    credentials: [http_credentials]
+    certificate: [LIBPROCESS_SSL_CERT_FILE, SSL_CERT_FILE]
+    truststore: [LIBPROCESS_SSL_CA_FILE, SSL_CA_FILE, LIBPROCESS_SSL_CA_DIR, SSL_CA_DIR]
+    requiresCredentials:
+      - { option: authenticate_http_readonly, is: "true" }
+      - { option: authenticate_http_readwrite, is: "true" }
+    requiresCertificate:
+      - { option: LIBPROCESS_SSL_REQUIRE_CLIENT_CERT, is: "true" }
+      - { option: LIBPROCESS_SSL_REQUIRE_CERT, is: "true" }
+      - { option: SSL_REQUIRE_CERT, is: "true" }
   outside:
     - after: [release]
       when: { option: modules }

@@ -52,10 +52,13 @@ ports:
   - setting: port
     address: listener
     purpose: DNS
+    serves: nodes
+    udp: true
     fallback: 53
     unless: { option: dnsOn, is: "false" }
   - setting: httpPort
     purpose: HTTP
+    serves: nodes
     fallback: 8123
     unless: { option: httpOn, is: "false" }
 

@@ -158,6 +158,31 @@ leaks:
     sources:
       - "apache/mesos: src/master/master.cpp (1.11.0, Flags at startup)"
 
+features:
+  tls:
+    variables:
+      - { name: LIBPROCESS_SSL_ENABLED, value: true, why: encrypts Mesos' connections }
+      - { name: LIBPROCESS_SSL_KEY_FILE, certificate: node, why: the node's key }
+      - { name: LIBPROCESS_SSL_CERT_FILE, certificate: node, why: the node's certificate }
+      - { name: LIBPROCESS_SSL_CA_FILE, certificate: ca, why: the trusted CAs }
+      - { name: LIBPROCESS_SSL_VERIFY_CERT, value: true, until: 1.9.0, why: verifies the certificates of servers }
+      - name: LIBPROCESS_SSL_VERIFY_SERVER_CERT
+        formerName: LIBPROCESS_SSL_VERIFY_CERT
+        value: true
+        since: 1.10.0
+        why: verifies the certificates of servers
+      - { name: LIBPROCESS_SSL_VERIFY_IPADD, value: true, why: Mesos connects by IP address }
+      - name: LIBPROCESS_SSL_CIPHERS
+        value: ECDHE-RSA-AES128-GCM-SHA256:ECDHE-RSA-AES256-GCM-SHA384:AES128-SHA:AES256-SHA
+        why: current Go clients require ECDHE, and Mesos' default list has only older ciphers
+    hosts: [hostname, ip, advertise_ip, LIBPROCESS_IP, LIBPROCESS_ADVERTISE_IP]
+    unavailable:
+      - until: 0.28.3
+        why: before 1.0, Mesos can't verify IP addresses in certificates, and its packages are built without TLS
+        help: upgrade to 1.0 or newer; for your own build with `--enable-ssl`, set the `SSL_*` variables in `environment`
+        sources:
+          - https://github.com/d2iq-archive/mesos-deb-packaging/issues/78
+
 ports:
   - { setting: port, purpose: master, page: "http://{host}:{port}/", fallback: 5050 }
 stateDirectories: [work_dir]
@@ -277,6 +302,16 @@ contracts:
     - weights
     - whitelist
 
+authenticates:
+  - { party: agents, when: { option: authenticate_agents, is: "true" } }
+  - { party: agents, when: { option: authenticate_slaves, is: "true" } }
+  - { party: frameworks, when: { option: authenticate_frameworks, is: "true" } }
+  - { party: frameworks, when: { option: authenticate, is: "true" } }
+  - { party: HTTP frameworks, when: { option: authenticate_http_frameworks, is: "true" } }
+  - { party: HTTP reads, when: { option: authenticate_http_readonly, is: "true" } }
+  - { party: HTTP writes, when: { option: authenticate_http_readwrite, is: "true" } }
+  - { party: HTTP writes, when: { option: authenticate_http, is: "true" } }
+
 rollout:
   restart: leader-last
   until: it has recovered its log
@@ -286,6 +321,26 @@ rollout:
   meetAt: zk
   interruptedBy:
     - { role: ensemble, onlyByDowntime: true, effect: its leader exits if its ZooKeeper session expires }
+  afterRestore: tasks keep running; the registry is in the replicated log, which the restore doesn't change
+  access:
+    stores:
+      - certificate: LIBPROCESS_SSL_CERT_FILE
+        key: LIBPROCESS_SSL_KEY_FILE
+        truststore: LIBPROCESS_SSL_CA_FILE
+        peers: true
+        outside: give each HTTPS client `{directory}/trust.pem`, which has both CAs
+    alertSettings: [quorum]
+    credentials: [credentials]
+    certificate: [LIBPROCESS_SSL_CERT_FILE, SSL_CERT_FILE]
+    truststore: [LIBPROCESS_SSL_CA_FILE, SSL_CA_FILE, LIBPROCESS_SSL_CA_DIR, SSL_CA_DIR]
+    requiresCredentials:
+      - { option: authenticate_http, is: "true" }
+      - { option: authenticate_http_readonly, is: "true" }
+      - { option: authenticate_http_readwrite, is: "true" }
+    requiresCertificate:
+      - { option: LIBPROCESS_SSL_REQUIRE_CLIENT_CERT, is: "true" }
+      - { option: LIBPROCESS_SSL_REQUIRE_CERT, is: "true" }
+      - { option: SSL_REQUIRE_CERT, is: "true" }
   outside:
     - after: [release]
       when: { option: modules }

@@ -1,4 +1,10 @@
 # yaml-language-server: $schema=../schemas/yaml/messages.json
+definitions:
+  - &resync >-
+    If the data is damaged or lost, and the other servers have a healthy majority, run the playbook with
+    `-e mesosc_resync=NODE:SERVICE`. If no healthy majority is left, restore a backup with `mesosc restore`. For the
+    steps, run `mesosc explain resync` or `mesosc explain restore`
+
 messages:
   - text: … file is missing
     cause: the configuration file does not exist
@@ -379,8 +385,8 @@ messages:
       because the snapshot was lost
     help: >-
       After an upgrade from a version before 3.5.3, set `snapshot.trust.empty = true` for the first start (available
-      since 3.5.6). Otherwise, leave that option disabled. While a majority of the other servers are healthy, move
-      `version-2` aside, so that the server resyncs from them
+      since 3.5.6). Otherwise, leave that option disabled
+    recovery: *resync
 
   - text: "Client … failed to SASL authenticate: …"
     cause: a client sent an unknown username or an incorrect password
@@ -571,6 +577,7 @@ messages:
       ZooKeeper protocol
     codes: [limits-disagree]
     help: Set the same `jute.maxbuffer` on all servers and clients
+    recovery: *resync
 
   - text: Failed to verify both host address and host name
     since: 3.5.5
@@ -758,8 +765,8 @@ messages:
     cause: the client has seen newer data than this server has
     codes: [zk-mismatch]
     help: >-
-      The error stops once the server has caught up. If it persists, the server has stale data (such as a backup), or
-      isn't in the same ensemble as the client's other servers
+      The error stops once the server has caught up. If it persists, the server has stale data (such as a backup that
+      was copied manually), or isn't in the same ensemble as the client's other servers
 
   - text: >-
       Refusing session(…) request for client … as it has seen zxid … our last zxid is … client must try another server
@@ -767,8 +774,8 @@ messages:
     cause: the client has seen newer data than this server has
     codes: [zk-mismatch]
     help: >-
-      The error stops once the server has caught up. If it persists, the server has stale data (such as a backup), or
-      isn't in the same ensemble as the client's other servers
+      The error stops once the server has caught up. If it persists, the server has stale data (such as a backup that
+      was copied manually), or isn't in the same ensemble as the client's other servers
 
   - text: Exception when following the leader
     cause: the follower lost its connection to the leader, because the leader has stopped or lost its quorum
@@ -821,27 +828,25 @@ messages:
       The exception that follows shows the reason. `EOFException` means that a full disk left the newest
       `version-2/log.*` empty (up to 3.9.2): delete the file if its size is 0. `Permission denied` means that another
       user owns the file: restore its owner
+    recovery: *resync
 
   - text: Unable to load database on disk
     clues: ["Unreasonable length"]
     cause: the data contains a transaction that is larger than `jute.maxbuffer`, or the file is corrupt
     codes: [limits-disagree]
     help: >-
-      Set `jute.maxbuffer` above the reported length on all servers. If the length is implausible, resync this server
+      Set `jute.maxbuffer` above the reported length on all servers. If the length is implausible, the file is corrupt
+    recovery: *resync
 
   - text: The current epoch, …, is older than the last zxid, …
     cause: the `currentEpoch` file is older than the data, because of a full disk or an incomplete copy
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: The accepted epoch, … is less than the current epoch, …
     since: 3.4.7
     absentIn: [3.5.0, 3.5.1]
     cause: the `acceptedEpoch` file is older than `currentEpoch`, because of a full disk or an incomplete copy
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: "Committed proposal cached out of order: … is not the next proposal of …"
     since: 3.9.4
@@ -849,10 +854,9 @@ messages:
       the server's transaction log, or the history that the leader sent, has a gap. Versions before 3.9.4 ignored gaps,
       and 3.9.3 can cause them, so this can first appear after an upgrade
     help: >-
-      While a majority of the other servers are healthy, resync this server: run the playbook with `-e
-      mesosc_resync=NODE`, or stop the server, move its `version-2` directories aside, and start it again. If the error
-      returns, the leader has the gap. A standalone server can't resync: restore a backup, or run the previous version
-      until it has written a new snapshot. The transactions in the gap are lost on this server (ZOOKEEPER-4925)
+      If the error returns after a resync, the leader has the gap. A standalone server can instead run the previous
+      version until it has written a new snapshot, but loses the transactions in the gap (ZOOKEEPER-4925)
+    recovery: *resync
 
   - text: acceptedEpoch.tmp (Permission denied)
     cause: the data directory contains files owned by another user, often because the server was once started as root
@@ -871,6 +875,7 @@ messages:
   - text: Unable to run quorum server
     cause: a server in an ensemble can't read its data
     help: The exception that follows shows the reason, and `mesosc explain` recognizes the common ones
+    recovery: *resync
 
   - text: Unable to access datadir, exiting abnormally
     since: 3.5.0
@@ -885,9 +890,7 @@ messages:
 
   - text: CRC check failed
     cause: a file in the data directory is corrupt
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: Error contacting service. It is probably not running.
     cause: "`zkServer.sh status` received no response"
@@ -989,6 +992,7 @@ messages:
     help: >-
       Set `jute.maxbuffer` above the reported length on all servers and clients. If the length is implausible, the data
       is corrupt
+    recovery: *resync
 
   - text: "Exception causing close of session …: Connection reset by peer"
     cause: a client or a load balancer closed its connection abruptly
@@ -1135,11 +1139,13 @@ messages:
     since: 3.5.0
     cause: "`ZOO_DATADIR_AUTOCREATE_DISABLE` is set, and `dataDir` has no `version-2`"
     help: If the server is new, run `zkServer-initialize.sh`. Otherwise, check that the disk is mounted
+    recovery: *resync
 
   - text: ZooKeeper txnlog directory is missing at … fix the path or run initialize
     since: 3.5.0
     cause: "`ZOO_DATADIR_AUTOCREATE_DISABLE` is set, and `dataLogDir` has no `version-2`"
     help: If the server is new, run `zkServer-initialize.sh`. Otherwise, check that the disk is mounted
+    recovery: *resync
 
   - text: no zookeeper to stop (could not find file …)
     cause: >-
@@ -1251,19 +1257,37 @@ messages:
 
   - text: Not able to find valid snapshots in …
     cause: all of the server's snapshots are corrupt
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: problem reading snap file …
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
     help: If the server starts, delete the file
+    recovery: *resync
+
+  - text: mismatching magic headers … != …
+    cause: a snapshot's header is corrupt, so ZooKeeper tries the previous snapshot
+    help: If the server starts, delete the file shown in the preceding line
+    recovery: *resync
+
+  - text: Incorrent format of InputArchive when deserialize DataTree - missing acls
+    cause: a snapshot is corrupt, so the server exits
+    recovery: *resync
+
+  - text: Last transaction was partial.
+    cause: a transaction log has an incomplete or corrupt record, so ZooKeeper ignores the rest of that file
+    help: >-
+      This is harmless after a crash or a power failure, which can interrupt the last write. Otherwise, the server may
+      have started without some of its transactions
+    recovery: *resync
+
+  - text: "Delete empty tail log file to recover from corruption file: …"
+    since: 3.9.3
+    cause: a full disk or a crash left the newest transaction log empty, so ZooKeeper deletes it
+    help: This is harmless, but check that the disk has space
 
   - text: "Transaction log: … has invalid magic number … != …"
     cause: the file isn't a transaction log, or its header is corrupt
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: >-
       No log files found to truncate! This could happen if you still have snapshots from an old setup or log files were
@@ -1273,14 +1297,12 @@ messages:
       the server must discard transactions that the leader doesn't have, but they aren't in its transaction log
       directory
     help: >-
-      If `dataLogDir` has changed, move `version-2/log.*` there from the previous directory. Otherwise, resync from the
-      other servers: stop this server, move its `version-2` aside, and start it again
+      If `dataLogDir` has changed, move `version-2/log.*` there from the previous directory
+    recovery: *resync
 
   - text: Not able to truncate the log …
     cause: the server failed to discard transactions that the leader doesn't have, so it exits
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: No space left on device
     cause: a disk that ZooKeeper writes to is full
@@ -1296,9 +1318,7 @@ messages:
     cause: >-
       the `acceptedEpoch` file is older than `currentEpoch`, because of a full disk or an incomplete copy. The message
       has the two epochs reversed
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: Ignoring notification from non-cluster member …
     until: 3.5.3
@@ -1852,22 +1872,19 @@ messages:
   - text: "First digest mismatch on txn: …"
     since: 3.6.0
     cause: this server's data has diverged from the leader's
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: Digests are not matching. Value is Zxid.
     since: 3.6.0
     cause: this server's data has diverged from the leader's
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: Unsupported Txn with type=…
     cause: the data was written by a newer version, and contains a transaction type that this version doesn't support
     help: >-
-      Return to the newer version. Alternatively, while a majority of the other servers run the old version, move
-      `version-2` aside, so that the server resyncs from them
+      Return to the newer version. To stay on the old version, resync from servers that still run it, or restore the
+      backup from before the upgrade
+    recovery: *resync
 
   - text: SnapCount should be 2 or more. Now, snapCount is reset to 2
     since: 3.4.6
@@ -2097,29 +2114,28 @@ messages:
 
   - text: Found … in …/version-2/currentEpoch
     cause: the `currentEpoch` file is empty or corrupt, usually because of a full disk or a power failure
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: Found … in …/version-2/acceptedEpoch
     cause: the `acceptedEpoch` file is empty or corrupt, usually because of a full disk or a power failure
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: "CRC corruption in snapshot :  …"
     until: 3.5.10
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
     help: If the server starts, delete the file shown in the preceding line
+    recovery: *resync
 
   - text: "IOException: CRC corruption"
     since: 3.6.0
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
     help: If the server starts, delete the file shown in the preceding line
+    recovery: *resync
 
   - text: Invalid Datatree, unable to find parent … of path …
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
     help: If the server starts, delete the file shown in the preceding line
+    recovery: *resync
 
   - text: Could not rename temporary file … to …
     cause: ZooKeeper can't replace one of its files, because of the permissions of the file or its directory
@@ -2244,9 +2260,7 @@ messages:
 
   - text: "Failed to process transaction type: … error: …"
     cause: a transaction in the data directory is inconsistent with the preceding snapshot
-    help: >-
-      While a majority of the other servers are healthy, stop this server, move its `version-2` aside, and start it
-      again. It resyncs its data from the other servers
+    recovery: *resync
 
   - text: negotiated timeout = …
     cause: >-

@@ -231,10 +231,66 @@ derived:
   sessionRequireClientSASLAuth: { value: true, with: users }
   fips-mode: { value: false, with: users, since: 3.9.6 }
 
+features:
+  metrics:
+    sets:
+      - { option: metricsProvider.className, value: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider }
+    unavailable:
+      - until: 3.5.10
+        why: the Prometheus endpoint was added in 3.6.0
+        help: get metrics from `mesosc status --format prometheus` instead, or upgrade to a newer tarball
+      - when: { packaging: [debian] }
+        why: Debian's package lacks the Prometheus library
+        help: get metrics from `mesosc status --format prometheus` instead, or use `packaging = tarball`
+      - when: { packaging: [kafka, confluent] }
+        unless: { option: CLASSPATH }
+        why: Kafka's distributions lack the Prometheus library
+        help: >-
+          get metrics from `mesosc status --format prometheus` instead, use `packaging = tarball`, or add
+          zookeeper-prometheus-metrics and its dependencies to `environment { CLASSPATH = … }`
+  tls:
+    sets:
+      - { option: sslQuorum, value: true, why: encrypts the connections between servers }
+      - { option: ssl.quorum.keyStore.location, certificate: node, why: the node's key and certificate }
+      - { option: ssl.quorum.trustStore.location, certificate: ca, why: the trusted CAs }
+      - { option: secureClientPort, value: 2281, why: the port for TLS clients }
+      - { option: secureClientPortAddress, sameAs: clientPortAddress, why: the same as `clientPortAddress` }
+      - option: serverCnxnFactory
+        value: org.apache.zookeeper.server.NettyServerCnxnFactory
+        why: only Netty supports TLS
+      - { option: ssl.keyStore.location, certificate: node, why: the node's key and certificate }
+      - { option: ssl.trustStore.location, certificate: ca, why: the trusted CAs }
+      - option: ssl.enabledProtocols
+        value: TLSv1.2,TLSv1.3
+        oldestJava: 11
+        unless: { option: ssl.protocol }
+        why: by default, older clients use only TLS 1.2, and newer ones only TLS 1.3
+      - option: ssl.enabledProtocols
+        value: TLSv1.2
+        unless: { option: ssl.protocol }
+        why: before Java 11, only some updates support TLS 1.3
+      - option: ssl.ciphersuites
+        value: "TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,\
+          TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,\
+          TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"
+        until: 3.9.1
+        oldestJava: 11
+        why: this version's default has no suite for TLS 1.3
+      - option: fips-mode
+        value: false
+        since: 3.9.0
+        why: in FIPS mode, servers don't verify each other's names, so a client's certificate could join the quorum
+    hosts: [clientPortAddress, secureClientPortAddress, admin.serverAddress]
+    unavailable:
+      - until: 3.5.4
+        why: TLS between servers and PEM files were added in 3.5.5
+        help: set a newer `version`; if your system has no package for it, use `packaging = tarball`
+
 ports:
-  - { setting: clientPort, purpose: clients }
-  - { setting: secureClientPort, purpose: clients over TLS }
+  - { setting: clientPort, purpose: clients, serves: sessions }
+  - { setting: secureClientPort, address: secureClientPortAddress, purpose: clients over TLS, serves: sessions }
   - setting: admin.serverPort
+    address: admin.serverAddress
     purpose: admin server
     optional: true # In an ensemble, QuorumPeer only logs the failure.
     page: http://{host}:{port}/commands
@@ -243,16 +299,25 @@ ports:
     unless: { option: admin.enableServer, is: "false" }
   - setting: observerMasterPort
     purpose: observers
+    serves: observers
     when: { option: observerMasterPort }
     unless: { option: observerMasterPort, is: "0" }
   - setting: metricsProvider.httpPort
+    address: metricsProvider.httpHost
     purpose: metrics
+    serves: monitoring
     fallback: 7000
     when: { option: metricsProvider.className, is: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider }
-  - { setting: JMXPORT, purpose: JMX }
-  - { setting: com.sun.management.jmxremote.port, purpose: JMX }
+  - { setting: JMXPORT, purpose: JMX, serves: monitoring }
+  - { setting: JMX_PORT, purpose: JMX, serves: monitoring, when: { packaging: [confluent, kafka] } }
+  - { setting: com.sun.management.jmxremote.port, purpose: JMX, serves: monitoring }
 
 traits:
+  authenticates-only-observers-with-higher-ids: # ZOOKEEPER-4886
+    - { until: 3.8.4 }
+    - { since: 3.9.0, until: 3.9.3 }
+  rejects-peer-passwords-in-fips-mode: # ZOOKEEPER-4889
+    - { since: 3.9.4 }
   has-no-client-port-in-server-lines:
     - { until: 3.4.14 }
   needs-both-session-limits:
@@ -358,6 +423,11 @@ java:
     sources:
       - "apache/zookeeper@release-3.5.4: build.xml (javac.target)"
 
+authenticates:
+  - { party: clients, when: { option: sessionRequireClientSASLAuth, is: "true" } }
+  - { party: clients, when: { option: enforce.auth.enabled, is: "true" } }
+  - { party: servers, when: { option: quorum.auth.serverRequireSasl, is: "true" } }
+
 rollout:
   restart: leader-last
   until: "`srvr` reports its mode"
@@ -365,6 +435,30 @@ rollout:
   added: first
   removed: first
   late: { until: 3.4.14 }
+  access:
+    stores:
+      - certificate: ssl.quorum.keyStore.location
+        related: [ssl.quorum.keyStore.type, ssl.quorum.keyStore.password, ssl.quorum.keyStore.passwordPath]
+        truststore: ssl.quorum.trustStore.location
+        bySubject: true
+        peers: true
+      - certificate: ssl.keyStore.location
+        related: [ssl.keyStore.type, ssl.keyStore.password, ssl.keyStore.passwordPath]
+        truststore: ssl.trustStore.location
+        bySubject: true
+        outside: give each TLS client `{directory}/trust.pem`, which has both CAs, and its new certificate
+    credentials: [java.security.auth.login.config]
+    certificate: [ssl.keyStore.location]
+    truststore: [ssl.trustStore.location]
+    requiresCredentials:
+      - { option: sessionRequireClientSASLAuth, is: "true" }
+      - { option: enforce.auth.enabled, is: "true" }
+    requiresCertificate:
+      - { option: ssl.clientAuth, is: need }
+    tlsAddress: secureClientPortAddress
+    unifiedPort: client.portUnification
+    maxBuffer: jute.maxbuffer
+    alertSettings: [maxCnxns, open_files, fsync.warningthresholdms, tickTime, syncLimit]
   outside:
     - after: [removed, server.*]
       text: update the server list in clients outside the cluster file; `mesosc client-config` prints the new list
@@ -389,8 +483,8 @@ rollout:
     - after: [java.security.auth.login.config]
       unless: [sessionRequireClientSASLAuth]
       text: >-
-        update the usernames and passwords of SASL clients as soon as the first server has restarted: restarted servers
-        accept only the new credentials
+        if the credentials of SASL clients change, update those clients as soon as the first server has restarted:
+        restarted servers accept only the new credentials
     - after: [release]
       since: 3.5.3
       text: >-
@@ -481,6 +575,69 @@ rollout:
         - >-
           apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java
           (refuses to start if snapshots or logs are in the directory of the others)
+  unreadableBackups:
+    - &newer-transactions
+      until: 3.4.14
+      takenBy: { since: 3.5.0 }
+      problem: version {version} took it, whose transaction log can have newer types of transactions and znodes
+      help: set `version = {version}` in the ensemble, and install that version
+      sources:
+        - >-
+          apache/zookeeper@release-3.5.10: zookeeper-server/src/main/java/org/apache/zookeeper/server/util/SerializeUtils.java
+          (`create2` and `reconfig` since 3.5.0, containers since 3.5.1, TTL nodes since 3.5.3)
+    - { <<: *newer-transactions, until: 3.5.0, takenBy: { since: 3.5.1 } }
+    - { <<: *newer-transactions, until: 3.5.2, takenBy: { since: 3.5.3 } }
+    - since: 3.4.11
+      until: 3.4.11
+      when: { option: dataLogDir }
+      problem: version 3.4.11 swaps `dataDir` and `dataLogDir`, so it wouldn't find the restored data
+      help: choose version 3.4.12 or newer
+      sources:
+        - https://issues.apache.org/jira/browse/ZOOKEEPER-2960
+    - until: 3.5.10
+      snapshot: { name: '\.(gz|snappy)$' }
+      problem: its snapshot is compressed, and versions before 3.6 ignore compressed snapshots
+      help: set `version = {version}` in the ensemble, and install that version
+      sources:
+        - >-
+          apache/zookeeper@release-3.6.0:
+          zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/SnapStream.java
+    - since: 3.5.3
+      until: 3.5.6
+      snapshot: none
+      problem: it has a transaction log but no snapshot, and versions 3.5.3 to 3.5.6 can't start from that
+      help: set `version = {version}` in the ensemble, or choose 3.5.7 or newer
+      sources:
+        - https://issues.apache.org/jira/browse/ZOOKEEPER-3644
+    - since: 3.5.7
+      unless: { option: snapshot.trust.empty, is: "true" }
+      snapshot: none
+      problem: it has a transaction log but no snapshot, which version {version} permitted
+      help: set `snapshot.trust.empty = true` in the ensemble, and remove it when every server has written a snapshot
+      sources:
+        - >-
+          apache/zookeeper@release-3.9.4:
+          zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java (restore)
+    # Each section of a snapshot ends with a checksum of 8 bytes and the string "/". The tree is followed by a digest of
+    # 20 bytes, and then by a zxid of 8 bytes. Only the server's options determine which of the two it expects.
+    # Verified with the snapshots of 3.8.0 and 3.9.6, in each direction.
+    - since: 3.9.0
+      when:
+        - { option: digest.enabled, is: "false" }
+        - { option: serializeLastProcessedZxid.enabled, is: "true" }
+      snapshot: { end: "000000012f.{16}000000012f.{56}000000012f(.{32}000000012f)?" }
+      problem: its snapshot has a digest, which a server with `digest.enabled = false` misreads
+      help: remove `digest.enabled = false`, or add `serializeLastProcessedZxid.enabled = false`
+      sources: &snapshot-sections
+        - >-
+          apache/zookeeper@release-3.9.4: zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileSnap.java
+          (deserialize)
+    - since: 3.6.0
+      when: { option: digest.enabled, is: "true" }
+      snapshot: { end: "000000012f.{16}000000012f.{32}000000012f" }
+      problem: its snapshot was written without a digest, and a server with digests enabled misreads it
+      help: set `digest.enabled = false` in the ensemble
+      sources: *snapshot-sections
   rewrites:
     file: zoo.cfg.hbs
     when: { option: reconfigEnabled, is: "true" }
@@ -543,7 +700,42 @@ status:
       tells: { options: "*" }
       adds: /version-2
   plainPort: 2181
-  metrics: { path: /metrics, port: metricsProvider.httpPort }
+  tlsPorts:
+    - { port: clientPort, certificate: ssl.keyStore.location, when: { option: client.portUnification, is: "true" } }
+    # The peer port has the same certificate, but only the leader opens it.
+    - &quorum-certificate
+      port: electionPort
+      certificate: ssl.quorum.keyStore.location
+      when: { option: sslQuorum, is: "true" }
+    - <<: *quorum-certificate
+      when: [{ option: portUnification, is: "true" }, { option: ssl.quorum.keyStore.location }]
+    - { <<: *quorum-certificate, port: admin.serverPort, when: { option: admin.forceHttps, is: "true" } }
+    - { <<: *quorum-certificate, port: admin.serverPort, when: { option: admin.portUnification, is: "true" } }
+  metrics:
+    path: /metrics
+    port: metricsProvider.httpPort
+    address: metricsProvider.httpHost
+    series:
+      serving: uptime
+      inQuorum: quorum_size
+      connections: num_alive_connections
+      rejections: connection_rejected
+      elections: looking_count
+      fsyncs: fsynctime_count
+      fsyncTime: fsynctime_sum
+  counters:
+    since: 3.6.0
+    when: { option: 4lw.commands.whitelist, is: [mntr, "*"] }
+    asks:
+      - pages: [mntr]
+        tells:
+          rejections: zk_connection_rejected
+          elections: zk_looking_count
+          fsyncs: zk_cnt_fsynctime
+          fsyncTime: zk_sum_fsynctime
+      # The names with the Prometheus provider.
+      - pages: [mntr]
+        tells: { fsyncs: zk_fsynctime_count, fsyncTime: zk_fsynctime_sum }
   sources:
     - https://zookeeper.apache.org/doc/r3.8.0/zookeeperAdmin.html#sc_4lw
     - >-

@@ -19,9 +19,21 @@ function raw(manifest: object, ...options: readonly string[]): RawTarget {
 }
 
 const guard = { values: { name: "service.hbs", text: "" }, code: "" };
+const backup = { values: guard.values, service: guard.values, timer: guard.values, cron: guard.values, code: {} };
+const empty = guard.values;
+const firewall = { table: empty, script: empty, unit: empty, dropIn: empty, initScript: empty, job: empty };
 
 function link(target: RawTarget): ReturnType<typeof linkTargets> {
-  return linkTargets({ targets: [target], platforms: [], shapes: [], variables: [], clients: [], guard });
+  return linkTargets({
+    targets: [target],
+    platforms: [],
+    shapes: [],
+    variables: [],
+    clients: [],
+    guard,
+    backup,
+    firewall,
+  });
 }
 
 test("a manifest can omit keys that have defaults", () => {
@@ -80,6 +92,8 @@ test("a manifest with flavours is an init system, and a file under platforms is 
     variables: [],
     clients: [],
     guard,
+    backup,
+    firewall,
   });
   expect(targets.inits.get("runit")?.flavours).toEqual(flavours);
   expect(targets.inits.get("runit")?.templates.has("aurora.hbs")).toBe(true);

@@ -19,4 +19,6 @@ export interface MessageFacts extends VersionRange {
   readonly prevented?: NonEmptyString;
   /** How to fix the problem, in complete sentences without the final period. */
   readonly help?: NonEmptyString;
+  /** How to get damaged or lost data back, in the same form as `help`. Many messages share one procedure. */
+  readonly recovery?: NonEmptyString;
 }

@@ -202,6 +202,8 @@ export interface TransitionRule extends VersionRange {
   readonly peerCredentials?: true;
   /** Applies unless the masters' new `credentials` are known to include the service's previous credential. */
   readonly formerCredential?: true;
+  /** `manual`: applies unless the new settings have `tls = true`. `issued`: applies if the certificate directory has the deployed files. */
+  readonly certificates?: "manual" | "issued";
   /** A regular expression. Only the matching part of the value is compared. */
   readonly part?: NonEmptyString;
   /** Applies if this option also changes. Qualify an option of another daemon: `mesos-master.credentials`. */
@@ -233,6 +235,8 @@ export interface PhaseFacts {
   readonly settings: Readonly<Record<string, string>>;
   /** Options that keep their previous values. A trailing `*` matches any suffix. */
   readonly keeps?: NonEmpty<NonEmptyString>;
+  /** What the operator must do if `keeps` names a secret that is no longer in the cluster file. */
+  readonly beforeRemoval?: NonEmptyString;
   /** The state after this phase, such as `servers accept connections with and without TLS`. */
   readonly result: NonEmptyString;
   /** The prerequisite for the next restart: all other services have their new settings, or the clients are updated. */
@@ -390,6 +394,8 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly extension?: string;
   readonly certificates?: CertificateFacts;
   readonly logins?: JaasFacts;
+  /** For a list of TLS protocols or cipher suites: the TLS versions that its default allows. */
+  readonly defaultTlsVersions?: readonly TlsVersions[];
   /** For paths: the file contains more options, in the same format as the file that refers to it. */
   readonly includes?: boolean;
   /** Whether the daemon replaces `file:///…` with the file's contents, as Mesos does. Not part of the data files. */
@@ -462,3 +468,8 @@ export const optionIn = memoizeByText((facts: OptionFacts, version: Version): Op
       facts.required === true || (typeof facts.required === "object" && inVersionRange(facts.required, version)),
   };
 });
+
+export interface TlsVersions extends VersionRange {
+  /** Java's names, such as `TLSv1.3`. */
+  readonly allows: readonly string[];
+}

@@ -35,6 +35,8 @@ export type Value =
       readonly file?: string | undefined;
       /** The user names in a generated JAAS file, which are not secret. */
       readonly users?: readonly string[];
+      /** The sections of the cluster file that a JAAS file is generated from. */
+      readonly sections?: readonly string[];
     };
 
 /** Whether a missing secret hides the structure of the value, such as the servers of a ZooKeeper URL. */

@@ -114,8 +114,12 @@ export interface StatusFacts {
   readonly registersAs?: OptionName;
   /** A prefix that the daemon adds to that name. */
   readonly namePrefix?: SingleLine;
+  /** The ports whose certificates `status` reads, in addition to those in `rollout.health.tls`. */
+  readonly tlsPorts?: readonly TlsPortFacts[];
   /** The Prometheus endpoint. */
   readonly metrics?: MetricsFacts;
+  /** Additional requests for `mesosc status --format prometheus`. */
+  readonly counters?: CounterFacts;
   /** An endpoint that exposes the options, including secrets, unless the condition enables authentication. */
   readonly shows?: { readonly at: SingleLine; readonly unless: OptionCondition };
   readonly sources?: readonly SingleLine[];
@@ -125,7 +129,37 @@ export interface MetricsFacts extends Conditional {
   readonly path: SingleLine;
   /** The option with the endpoint's port. No metrics are available while that port is closed. */
   readonly port: OptionName;
+  /** The option with the port that serves the endpoint over HTTPS, which is used if `port` is closed. */
+  readonly tlsPort?: OptionName;
+  /** The option with the endpoint's listen address. */
+  readonly address?: OptionName;
+  /** The option that makes the endpoint require HTTP credentials. */
+  readonly login?: OptionName;
+  /**
+   * The names of the metrics that alert rules use. `serving` exists only while a server serves clients, and `inQuorum`
+   * only while it also has a leader.
+   */
+  readonly series?: Readonly<Record<Measurement | "serving" | "inQuorum", SingleLine>>;
 }
+
+export interface TlsPortFacts extends Conditional {
+  /** The `setting` of the port. */
+  readonly port: SingleLine;
+  /** The environment variable that enables TLS. */
+  readonly if?: SingleLine;
+  /** The option or variable with the certificate's file. */
+  readonly certificate: SingleLine;
+}
+
+export interface CounterFacts extends Conditional {
+  readonly asks: NonEmpty<QueryFacts>;
+}
+
+/**
+ * The current client `connections`, and totals since the server started: rejected connections, leader elections, and
+ * syncs of the transaction log with their duration in milliseconds.
+ */
+export type Measurement = "connections" | "rejections" | "elections" | "fsyncs" | "fsyncTime";
 
 export interface QueryFacts {
   /**
@@ -166,7 +200,7 @@ export type ReportedFact =
   | "release"
   | "options"
   | "leader"
-  | "connections"
+  | Measurement
   | "transaction"
   | "znodes"
   | "agents"

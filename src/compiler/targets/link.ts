@@ -29,6 +29,8 @@ export function linkTargets(raw: RawTargets): Targets {
         ...manifest,
         templates: templatesOf(target),
         guard: raw.guard,
+        backup: raw.backup,
+        firewall: raw.firewall,
         source: target.manifest,
       });
     else daemons.set(manifest.name, linkDaemon(manifest, target, variables, shapes));
@@ -85,11 +87,13 @@ const manifestDefaults = {
   leaks: [],
   rollout: { restart: "leader-last", until: "it serves again", added: "last", removed: "last" },
   status: { asks: [] },
+  features: {},
   stateDirectories: [],
   runtimeDirectories: [],
   statePaths: [],
   identity: [],
   traits: {},
+  authenticates: [],
   contracts: {},
   cgroups: [],
   java: [],

@@ -41,6 +41,8 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
       guard: builtin.guard,
+      backup: builtin.backup,
+      firewall: builtin.firewall,
     };
     targets = linkTargets(all);
   }

@@ -15,6 +15,15 @@ export interface DataFormat {
 
 export const jsonFormat: DataFormat = { extension: ".json", toJson: (text) => text };
 
+/** The backup script checks mounts as the start guard does, and sends requests as the playbook does. */
+const sharedBackupParts = ["guard/mounts", "ansible/tasks/requests"];
+
+/** The parts that select the files of each daemon. */
+const backupParts = {
+  zookeeper: ["backup/zookeeper-files", "backup/zookeeper"],
+  "mesos-master": ["backup/mesos-master"],
+};
+
 /**
  * Reads the files of all targets in a directory, which can also be a single target with its own manifest.
  * A missing directory is treated as empty. Messages refer to the directory as `uri`.
@@ -79,6 +88,28 @@ export function readTargetFolder(
       values: template("guard/", "service.hbs"),
       get code() {
         return ["mounts.sh", "guard.sh"].map((name) => template("guard/", name).text).join("\n");
+      },
+    },
+    firewall: {
+      table: template("firewall/", "table.hbs"),
+      script: template("firewall/", "script.hbs"),
+      unit: template("firewall/", "unit.hbs"),
+      dropIn: template("firewall/", "drop-in.hbs"),
+      initScript: template("firewall/", "init-script.hbs"),
+      job: template("firewall/", "job.hbs"),
+    },
+    backup: {
+      values: template("backup/", "values.hbs"),
+      service: template("backup/", "service.hbs"),
+      timer: template("backup/", "timer.hbs"),
+      cron: template("backup/", "cron.hbs"),
+      get code() {
+        const scripts = Object.entries(backupParts).map(([daemon, own]) => {
+          const parts = ["backup/archive", ...own, "backup/take", "backup/catalog", "backup/commands"];
+          const texts = [...sharedBackupParts, ...parts].map((part) => template("", `${part}.sh`).text);
+          return [daemon, texts.join("\n")] as const;
+        });
+        return Object.fromEntries(scripts);
       },
     },
   };

@@ -1,5 +1,5 @@
 // How a change is rolled out to a daemon in a running cluster: `rollout` in a manifest.
-import type { Conditional } from "../catalog/condition.ts";
+import type { Conditional, OptionCondition } from "../catalog/condition.ts";
 import type { SingleLine, NonEmpty, OptionName, Sources } from "../catalog/data-types.ts";
 import type { VersionRange, Version } from "../catalog/version.ts";
 import type { HealthFacts } from "./health-facts.ts";
@@ -41,12 +41,16 @@ export interface RolloutFacts {
   readonly data?: Readonly<Record<string, DataFacts>>;
   /** The oldest version whose stored state a version can read. The last matching entry applies. */
   readonly readsStateSince?: readonly { readonly since: Version; readonly oldest: Version }[];
+  /** The backups that a service can't start from. `mesosc restore` reports the first entry that applies. */
+  readonly unreadableBackups?: NonEmpty<UnreadableBackupFacts>;
   /** The option with the ZooKeeper path at which the services discover each other to form a quorum. */
   readonly meetAt?: OptionName;
   /** The effect of a restart: `tasks keep running`. */
   readonly meanwhile?: SingleLine;
   /** The other roles whose restart interrupts this daemon. */
   readonly interruptedBy?: NonEmpty<InterruptionFacts>;
+  /** What a restore of the ensemble that it uses, and its own restart afterwards, mean for its tasks. */
+  readonly afterRestore?: SingleLine;
   readonly downtime?: DowntimeFacts;
   /**
    * The default of `restart_delay` in seconds, for a daemon that exits on purpose.
@@ -62,6 +66,7 @@ export interface RolloutFacts {
    */
   readonly identity?: { readonly in: OptionName; readonly file: SingleLine; readonly sources?: readonly SingleLine[] };
   readonly outside?: readonly ExternalChangeFacts[];
+  readonly access?: AccessFacts;
   /** Other software that must be installed on the host. */
   readonly needs?: NonEmpty<PrerequisiteFacts>;
   /** A file that the daemon modifies at runtime, or the template of that file. */
@@ -129,6 +134,62 @@ export interface DataFacts extends Conditional {
   /** The option that applies if this one isn't set. */
   readonly unset?: OptionName;
   readonly sources?: readonly SingleLine[];
+}
+
+/** A kind of backup. The versions and conditions select the services that can't read it. */
+export interface UnreadableBackupFacts extends Conditional {
+  /** The versions that took the backup. */
+  readonly takenBy?: VersionRange;
+  /**
+   * `none` for a backup without a snapshot. Otherwise, regular expressions for the name of a snapshot, and for its last
+   * bytes in hexadecimal.
+   */
+  readonly snapshot?: "none" | { readonly name?: SingleLine; readonly end?: SingleLine };
+  /** What is wrong. Here and in `help`, `{version}` is the version that took the backup. */
+  readonly problem: SingleLine;
+  /** What to do. */
+  readonly help: SingleLine;
+  readonly sources: Sources;
+}
+
+/** The options and variables that affect declared clients, in addition to the ports and the TLS settings in `health`. */
+export interface AccessFacts {
+  /** The passwords that the service accepts. In each list of settings, the first one that is set applies. */
+  readonly credentials?: NonEmpty<SingleLine>;
+  /** The service's own certificate. */
+  readonly certificate?: NonEmpty<SingleLine>;
+  /** The CAs of client certificates. */
+  readonly truststore?: NonEmpty<SingleLine>;
+  /** Clients need credentials if one of these conditions matches. Only `option` and `is` are evaluated. */
+  readonly requiresCredentials?: NonEmpty<OptionCondition>;
+  /** The same for client certificates. */
+  readonly requiresCertificate?: NonEmpty<OptionCondition>;
+  /** The listen address of the TLS port, if it has its own. */
+  readonly tlsAddress?: OptionName;
+  /** The boolean option that makes the plaintext port accept TLS too. */
+  readonly unifiedPort?: OptionName;
+  /** The size limit of a message. */
+  readonly maxBuffer?: OptionName;
+  /** The options and service limits whose values appear in alert rules. */
+  readonly alertSettings?: NonEmpty<SingleLine>;
+  /** The files that change when the CA of `tls = true` is replaced. */
+  readonly stores?: NonEmpty<StoreFacts>;
+}
+
+/** The options or variables with the PEM files for one kind of connection. */
+export interface StoreFacts {
+  readonly certificate: SingleLine;
+  /** If the certificate's file doesn't have the key. */
+  readonly key?: SingleLine;
+  /** Other settings that describe the key, such as its format and its password. */
+  readonly related?: NonEmpty<SingleLine>;
+  readonly truststore: SingleLine;
+  /** Whether the cluster's own services verify the certificate. */
+  readonly peers?: true;
+  /** Whether the daemon reads only one CA with each subject from the truststore. */
+  readonly bySubject?: true;
+  /** The manual action that a new CA requires. `{directory}` is replaced with the certificate directory. */
+  readonly outside?: SingleLine;
 }
 
 /** A manual change that is required in software outside the cluster file. */

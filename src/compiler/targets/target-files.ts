@@ -3,7 +3,16 @@ import type { MessageFacts } from "../catalog/message.ts";
 import type { OptionFacts } from "../catalog/option.ts";
 import type { Shape, Shapes } from "../catalog/shape.ts";
 import type { Source } from "../text/source.ts";
-import type { ClientFacts, GuardSource, InitManifest, Platform, DaemonManifest, Template } from "./target.ts";
+import type {
+  BackupSource,
+  ClientFacts,
+  FirewallSource,
+  GuardSource,
+  InitManifest,
+  Platform,
+  DaemonManifest,
+  Template,
+} from "./target.ts";
 
 /** A directory with a manifest: a daemon or an init system. */
 export interface RawTarget {
@@ -29,6 +38,10 @@ export interface RawTargets {
   readonly clients: readonly Source[];
   /** `guard/`. Only the built-in one is used. */
   readonly guard: GuardSource;
+  /** `backup/`. Only the built-in one is used. */
+  readonly backup: BackupSource;
+  /** `firewall/`. Only the built-in one is used. */
+  readonly firewall: FirewallSource;
 }
 
 /** An option as declared in a file, with its data for all versions. */

@@ -17,6 +17,7 @@ import type { VersionRange, Version } from "../catalog/version.ts";
 import type { Source } from "../text/source.ts";
 import type { Contracts } from "./contracts.ts";
 import type { DerivedValue } from "./derived-value.ts";
+import type { FeatureFacts } from "./feature-facts.ts";
 import type { StatusFacts } from "./health-facts.ts";
 import type { ImageFacts } from "./image-facts.ts";
 import type { JavaFacts } from "./java-facts.ts";
@@ -26,6 +27,7 @@ import type { Cgroups, Platform } from "./platform-facts.ts";
 import type { RolloutFacts } from "./rollout-facts.ts";
 import type { DependencyFacts } from "./software-facts.ts";
 
+export type * from "./feature-facts.ts";
 export type * from "./health-facts.ts";
 export type * from "./image-facts.ts";
 export type * from "./java-facts.ts";
@@ -74,6 +76,23 @@ export interface PortFacts extends Conditional {
   readonly address?: OptionName;
   /** The purpose, for messages: `clients`, `admin server`. */
   readonly purpose: SingleLine;
+  /**
+   * Who connects to it. `api`, the default: the clients that use the role, and its own instances. `sessions`: ZooKeeper
+   * clients. `peers`, `observers`: those members of the role. `mesos`: masters and agents. `nodes`: all nodes, and the
+   * clients that use the role. `monitoring`: the clients that use `metrics`.
+   */
+  readonly serves?: "api" | "sessions" | "peers" | "observers" | "mesos" | "nodes" | "monitoring";
+  /** The daemon listens on UDP as well as TCP. */
+  readonly udp?: true;
+  /**
+   * For a framework's port that is random unless the environment variable in `setting` is set: the port to use on a node
+   * with a firewall. If it is taken, the next free port is used.
+   * @asType integer
+   * @minimum 1
+   * @maximum 65535
+   * @expects a port between 1 and 65535
+   */
+  readonly behindFirewall?: number;
   /** The daemon may start even if another process has the port. */
   readonly optional?: true;
   /**
@@ -118,6 +137,10 @@ export interface SecretLeak extends Conditional {
 export interface Traits {
   /** Does not start if the number of GPUs in `resources` differs from the number of listed devices. */
   readonly "counts-gpus"?: NonEmpty<VersionRange>;
+  /** With authentication between servers, an observer can't join voters that have higher IDs. */
+  readonly "authenticates-only-observers-with-higher-ids"?: NonEmpty<VersionRange>;
+  /** In FIPS mode, servers can authenticate to each other only with Kerberos. */
+  readonly "rejects-peer-passwords-in-fips-mode"?: NonEmpty<VersionRange>;
   /** Does not start with `minSessionTimeout` alone. */
   readonly "needs-both-session-limits"?: NonEmpty<VersionRange>;
   /** The server exits if a `server.N` line ends with a client port. */
@@ -174,6 +197,8 @@ export interface DaemonManifest {
   readonly images?: readonly ImageFacts[];
   /** @keysReferTo option */
   readonly derived?: Readonly<Record<string, Derivation>>;
+  /** What each feature setting of the role, such as `metrics`, expands to. */
+  readonly features?: Readonly<Record<string, FeatureFacts>>;
   readonly ports?: readonly PortFacts[];
   readonly leaks?: readonly SecretLeak[];
   readonly contracts?: Contracts;
@@ -194,6 +219,8 @@ export interface DaemonManifest {
   readonly statePaths?: Distinct<OptionName>;
   readonly identity?: readonly IdentityOption[];
   readonly traits?: Traits;
+  /** The parties that must authenticate to the daemon, such as `agents`, for `mesosc graph`. */
+  readonly authenticates?: readonly (Conditional & { readonly party: SingleLine })[];
   /**
    * The daemon reads variables with this prefix, such as `MESOS_`, as options, except those in `freeVariables`. An
    * option's variable defaults to the prefix followed by the option's name in uppercase.
@@ -276,9 +303,25 @@ export interface GuardSource {
   readonly code: string;
 }
 
+/** The templates of the nftables table, and of the files that load it: targets/firewall. */
+export type FirewallSource = Readonly<Record<"table" | "script" | "unit" | "dropIn" | "initScript" | "job", Template>>;
+
+/** The source of the backup script, and of the files that schedule it: targets/backup. */
+export interface BackupSource {
+  /** Sets the values of one service. */
+  readonly values: Template;
+  /** The rest of the script, by daemon. */
+  readonly code: Readonly<Record<string, string>>;
+  readonly service: Template;
+  readonly timer: Template;
+  readonly cron: Template;
+}
+
 export interface InitTarget extends InitManifest {
   readonly templates: ReadonlyMap<string, Template>;
   readonly guard: GuardSource;
+  readonly backup: BackupSource;
+  readonly firewall: FirewallSource;
   readonly source: Source;
 }
 
@@ -331,21 +374,57 @@ export interface ClientFacts {
   readonly path?: string;
   /** The client cannot use the ZooKeeper root. */
   readonly needsPath?: true;
+  /** The client doesn't use ZooKeeper's Java library, so it has no `jute.maxbuffer` to adjust. */
+  readonly ignoresMaxBuffer?: true;
+  /** A command-line tool, which reads certificates and credentials from the working directory. */
+  readonly interactive?: true;
+  /** The top-level znodes that the client creates if it uses the ZooKeeper root, such as `/brokers`. */
+  readonly znodes?: NonEmpty<NonEmptyString>;
+  /** The credentials with which the printed settings make the client protect the znodes that it creates. */
+  readonly setsAclsWith?: NonEmpty<"password" | "kerberos" | "digest" | "certificate">;
+  /** What the product supports, oldest version first. Each entry overrides properties of the earlier ones. */
+  readonly versions?: NonEmpty<ClientVersion>;
   /** The ensemble settings that the client requires, for `mesosc init --for`. */
   readonly settings?: readonly ClientSetting[];
   /**
    * The lines of the client's connection configuration. They can use the values in `clientNames` (available-values.ts).
    */
   readonly template: NonEmpty<string>;
+  /** The template has a part for each file, which starts with an empty line and a comment such as `# FILE on every host`. */
+  readonly multipleFiles?: true;
   /** How values are quoted in the template. */
   readonly reader: Exclude<Reader, "systemd" | "upstart">;
   readonly sources: Sources;
+}
+
+/** A missing property is unknown, and isn't checked. */
+export interface ClientAbilities {
+  /** False if the product no longer supports ZooKeeper. */
+  readonly usesZooKeeper?: boolean;
+  /** The schemes for which the product can send credentials. `ip` and `x509` depend only on the connection. */
+  readonly schemes?: readonly ("sasl" | "digest")[];
+  /** False if the product supports SASL only with passwords. */
+  readonly kerberos?: boolean;
+  /** The TLS versions that the product can use with the settings of its template. Empty if it doesn't support TLS. */
+  readonly tlsVersions?: readonly ("TLSv1.2" | "TLSv1.3")[];
+  /** The ZooKeeper versions that the product works with: `since` is the first that works, and `before` the first that doesn't. */
+  readonly zookeeper?: { readonly since?: Version; readonly before?: Version };
+  /** The session timeout that the product requests by default, in milliseconds. */
+  readonly sessionTimeout?: number;
+}
+
+export interface ClientVersion extends ClientAbilities {
+  /** The first version of the product that this entry applies to. */
+  readonly since?: Version;
+  readonly sources?: Sources;
 }
 
 export interface ClientSetting {
   readonly option: NonEmptyString;
   /** In cluster file syntax, without quotes. */
   readonly value: string | number;
+  /** For a list: the items that the client requires, if `value` has others too. */
+  readonly items?: NonEmpty<NonEmptyString>;
   /** A comment for the cluster file. */
   readonly why: NonEmptyString;
 }

@@ -34,7 +34,7 @@ export function existingTargets({ daemons, inits, variables }: Targets, shapes: 
 }
 
 /** `valid` excludes the targets with errors. */
-export function validateTargets(raw: Omit<RawTargets, "guard">, existing: ExistingTargets) {
+export function validateTargets(raw: Omit<RawTargets, "guard" | "backup" | "firewall">, existing: ExistingTargets) {
   const diagnostics: Diagnostic[] = [];
   function isValid(errors: Iterable<Diagnostic>): boolean {
     const before = diagnostics.length;

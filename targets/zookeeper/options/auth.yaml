@@ -466,6 +466,7 @@ options:
         rounds:
           - settings: { quorum.auth.enableSasl: "true", quorum.auth.serverRequireSasl: "false" }
             keeps: [quorum.auth.*, java.security.auth.login.config]
+            beforeRemoval: keep the credentials unchanged, and roll out `quorum.auth.enableSasl = false` first
             result: servers accept unauthenticated peers
           - settings:
               quorum.auth.enableSasl: "true"
@@ -671,6 +672,7 @@ options:
         rounds:
           - settings: { sessionRequireClientSASLAuth: "false" }
             keeps: [java.security.auth.login.config, authProvider.*]
+            beforeRemoval: keep the credentials unchanged, and roll out `sessionRequireClientSASLAuth = false` first
             result: servers accept clients with and without credentials
             until: clients
         sources:
@@ -718,3 +720,8 @@ options:
     conflicts:
       - { option: java.security.auth.login.config }
       - { option: fips-mode, since: 3.9.6, has: "true" }
+    notes:
+      - text: >-
+          `users` authenticates clients but doesn't authorize them: any user can change a znode unless its ACL forbids
+          that. `mesosc client-config --acls` prints the commands that confine each declared client to its path.
+      - text: For authentication between servers, add `peer_users` or `kerberos`.

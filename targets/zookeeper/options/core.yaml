@@ -50,6 +50,17 @@ options:
             until: clients
         sources:
           - https://zookeeper.apache.org/doc/r3.8.4/zookeeperAdmin.html#Client-Server+TLS
+      - title: closing the plaintext client port while enabling TLS between servers
+        to: ""
+        with: sslQuorum
+        unless: secureClientPort
+        rounds:
+          - settings: {}
+            keeps: [clientPort]
+            result: clients can use both ports
+            until: clients
+        sources:
+          - https://zookeeper.apache.org/doc/r3.8.4/zookeeperAdmin.html#Client-Server+TLS
 
   - name: clientPortAddress
     summary: Address to accept client connections on

@@ -13,9 +13,7 @@ definitions:
       - "apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java"
   - &needs-prometheus-provider
     when: { option: metricsProvider.className, is: org.apache.zookeeper.metrics.impl.DefaultMetricsProvider }
-    why: >-
-      metrics are exported only with
-      `metricsProvider.className = org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider`
+    why: metrics are exported only with `metrics = true`
     sources:
       - >-
         apache/zookeeper:
@@ -148,15 +146,15 @@ options:
     risky:
       - when: { is: [org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider], packaging: [debian] }
         why: >-
-          prevents the server from starting, because Debian's package lacks this class. Use the tarball:
-          `packaging = tarball`
+          prevents the server from starting: Debian's package lacks this class. Use `packaging = tarball`, or
+          `mesosc status --format prometheus`
       - when:
           is: [org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider]
-          packaging: [kafka]
+          packaging: [kafka, confluent]
         unless: { option: CLASSPATH }
         why: >-
-          prevents the server from starting, because Kafka's libraries lack this class. Use the tarball:
-          `packaging = tarball`
+          prevents the server from starting: Kafka's libraries lack this class. Use `packaging = tarball`, or
+          `mesosc status --format prometheus`
     outside:
       - text: "check the metrics that your monitoring reads from `mntr`: the names of averages and percentiles change"
         sources:

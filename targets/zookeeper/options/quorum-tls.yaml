@@ -60,6 +60,7 @@ definitions:
     - { name: PKCS12, since: 3.5.7 }
     - { name: BCFKS, since: 3.5.10, absentIn: [3.6.0, 3.6.1, 3.6.2] }
   - &ca-change
+    certificates: manual
     with: ssl.quorum.keyStore.location
     problem: a server with a certificate from a new CA can't join servers that don't trust that CA
     first: roll out a truststore with both CAs first, then the new keys, and finally a truststore with only the new CA

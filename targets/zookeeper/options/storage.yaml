@@ -181,6 +181,7 @@ options:
     unit: ms
     storedAs: int64
     zero: logs every measurable sync
+    typical: 100
     since: 3.4.9
     absentIn: [3.5.0, 3.5.1]
     default:

@@ -173,6 +173,17 @@ options:
     summary: Port for client connections over TLS
     type: port
     since: 3.5.1
+    detours:
+      - title: switching clients from `tls = true` to plaintext
+        to: ""
+        certificates: issued
+        rounds:
+          - settings: {}
+            keeps: [secureClientPort*, serverCnxnFactory, ssl.*]
+            result: clients can use both ports
+            until: clients
+        sources:
+          - https://zookeeper.apache.org/doc/r3.8.4/zookeeperAdmin.html#Client-Server+TLS
     requires:
       - { option: serverCnxnFactory, has: org.apache.zookeeper.server.NettyServerCnxnFactory }
       - until: 3.8.7
@@ -271,6 +282,8 @@ options:
     summary: Cipher suites for client connections
     type: list
     since: 3.5.5
+    defaultTlsVersions:
+      - { until: 3.9.1, allows: [TLSv1, TLSv1.1, TLSv1.2] }
     notes:
       - until: 3.9.1
         text: Defaults to the TLS 1.2 suites with ECDHE and AES.
@@ -441,6 +454,8 @@ options:
     summary: TLS versions allowed for client connections
     type: list
     since: 3.5.5
+    defaultTlsVersions:
+      - { since: 3.9.6, allows: [TLSv1.2, TLSv1.3] }
     notes:
       - until: 3.9.1
         text: Defaults to the version in `ssl.protocol`, which is TLS 1.2 unless you set it.

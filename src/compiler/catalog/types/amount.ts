@@ -81,6 +81,7 @@ function readMinusOne(datum: Datum, { minusOne }: Option): Value | undefined {
 /** A plain number is in the unit of the option. Ticks are converted when they are printed. */
 export const duration: ValueType = {
   expects(option) {
+    if (option.expects !== undefined) return option.expects;
     if (option.unit === "ticks") return "a number of ticks or a duration such as 20s";
     const unit = unitNamed(durationUnits, option.unit);
     return `a duration such as 30s${unit === undefined ? "" : `, or a number of ${unit.words}`}`;
@@ -98,7 +99,9 @@ export const duration: ValueType = {
     const unit = optionUnit(option);
     const milliseconds = plain !== undefined && unit !== undefined ? plain * unit : parseDuration(text);
     if (datum.kind !== "word" || milliseconds === undefined) {
-      const replacement = suggestDuration(datum, plain, milliseconds);
+      // An option with its own example isn't usually measured in seconds.
+      const seconds = option.expects === undefined ? plain : undefined;
+      const replacement = suggestDuration(datum, seconds, milliseconds);
       return rejectValue(datum, option, this.expects(option), report, replacement);
     }
     const scale = { unit: unit ?? 1, name: unit === undefined ? "ms" : (option.unit ?? ""), parse: parseDuration };

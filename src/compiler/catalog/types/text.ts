@@ -143,7 +143,7 @@ export const path: ValueType = {
     if (isFileUrl && option.pattern?.startsWith("^file:") !== true && option.facts.takesFileUrl !== true)
       return rejectValue(datum, option, "an absolute path, not a URL", report);
     const hasDotSegment =
-      datum.kind === "string" || datum.kind === "word" ? /^\/.*\/\.\.?(?:\/|$)/.test(datum.text) : false;
+      datum.kind === "string" || datum.kind === "word" ? /^(?:\/.*)?\/\.\.?(?:\/|$)/.test(datum.text) : false;
     const expected = hasDotSegment ? "an absolute path without `.` and `..`" : this.expects(option);
     return textType(expected, isPlainPath, "rejected").read(datum, option, report);
   },

@@ -7,6 +7,8 @@ import type { Option } from "../option.ts";
 import type { Report, ValueType } from "../value-type.ts";
 import { rejectValue } from "./text.ts";
 
+export const digestModule = "org.apache.zookeeper.server.auth.DigestLoginModule required";
+
 /**
  * The file has one line `user_NAME="password";` for each user:
  * https://github.com/apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/auth/DigestLoginModule.java
@@ -18,8 +20,7 @@ export const users: ValueType = {
     if (datum.entries.length === 0) return report(diagnose(emptyValue, datum.span, { key: option.name }));
     const lines = datum.entries.map((entry) => readUser(entry, option, report));
     if (lines.includes(undefined)) return undefined;
-    const module = "org.apache.zookeeper.server.auth.DigestLoginModule required";
-    const text = new Secret(`Server {\n  ${module}\n${lines.join("\n")};\n};\n`);
+    const text = new Secret(`Server {\n  ${digestModule}\n${lines.join("\n")};\n};\n`);
     return { kind: "content", text, users: datum.entries.map(({ key }) => key) };
   },
 };
