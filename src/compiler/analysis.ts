@@ -16,6 +16,9 @@ import { applySeverities, noSettings, type Settings } from "./settings/settings.
 import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
 import type { Source } from "./text/source.ts";
+import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
+import { relocate } from "./checks/inherited/relocate.ts";
+import includeCycle from "./link/codes/include-cycle.ts";
 
 /** A cluster file and everything that it can refer to. */
 export interface AnalysisInput {
@@ -41,19 +44,24 @@ export interface Analysis extends Linked {
   /** The main file, followed by the included files. */
   readonly sources: readonly Source[];
   readonly files: readonly FileSyntax[];
+  /** The cluster that this one amends, followed by the bases of that cluster. */
+  readonly bases: readonly Linked[];
   /** The cluster, if there are no errors. */
   readonly checked: CheckedCluster | undefined;
   readonly targets: Targets;
   readonly settings: Settings;
   /** Variable overrides from `-D` or the editor. */
   readonly definitions: CompilerHost["definitions"];
+  /** For `plan`, which also reads the certificates that were replaced. */
+  readonly host: CompilerHost;
 }
 
 /** Never throws for invalid input. */
-export function analyze({ main, find, host, targets, ...input }: AnalysisInput): Analysis {
+export function analyze(input: AnalysisInput): Analysis {
+  const { main, find, host, targets } = input;
   const parsed = parseFiles(main, find);
-  const { files } = parsed;
-  const linked = link({ files, mainSource: main.source }, targets, host);
+  const { files, includes } = parsed;
+  const linked = link({ files, includes, mainSource: main.source }, targets, host);
   const parseDiagnostics = [...input.targetDiagnostics, ...parsed.diagnostics];
   const earlier = [...parseDiagnostics, ...linked.diagnostics];
 
@@ -63,16 +71,35 @@ export function analyze({ main, find, host, targets, ...input }: AnalysisInput):
   const found =
     checkable === undefined ? [] : checks.flatMap((check) => check.run(checkable, input.previous, host.pem));
   const isComplete = checkable !== undefined && !earlier.some(isError);
-  const remaining = applyAllows(files, [...earlier, ...found], {
+  // In an include cycle, two clusters could be each other's base.
+  const hasCycle = parsed.diagnostics.some(({ code }) => code.code === includeCycle.code);
+  const base = hasCycle ? undefined : analyzeBase(linked, input);
+  const bases = base === undefined ? [] : [base, ...base.bases];
+  const overlaps = isComplete ? bases.flatMap((each) => compareWithBase(linked, each)) : [];
+
+  // The comments in inherited files apply first. They are never unused, because other clusters may need them.
+  const isInherited = ({ span }: FileSyntax): boolean => linked.inheritance?.sources.has(span.source) === true;
+  const inherited = applyAllows(files.filter(isInherited), [...earlier, ...found], {
     codes,
-    // An `allow` comment may refer to a check that was skipped because a secret is missing.
-    isComplete: isComplete && linked.missingSecrets.length === 0,
-    skipped: new Set([
-      ...(input.previous === undefined ? comparingCodes : []),
-      ...(host.pem === undefined ? certificateCodes : []),
-      ...liveCodes,
-    ]),
+    isComplete: false,
+    skipped: new Set(),
   });
+  const shared = [...parseDiagnostics, ...(base?.diagnostics ?? [])];
+  const own = relocate([...inherited.diagnostics, ...overlaps], shared, files, linked);
+  const remaining = applyAllows(
+    files.filter((file) => !isInherited(file)),
+    own,
+    {
+      codes,
+      // An `allow` comment may refer to a check that was skipped because a secret is missing.
+      isComplete: isComplete && linked.missingSecrets.length === 0,
+      skipped: new Set([
+        ...(input.previous === undefined ? comparingCodes : []),
+        ...(host.pem === undefined ? certificateCodes : []),
+        ...liveCodes,
+      ]),
+    },
+  );
   // Finding services that write different contents to one file requires the final files, and thus no other errors.
   const clashes = isComplete && !remaining.diagnostics.some(isError) ? fileClashes(checkable) : [];
 
@@ -86,14 +113,24 @@ export function analyze({ main, find, host, targets, ...input }: AnalysisInput):
   return {
     ...linked,
     diagnostics,
-    allowed: applySeverities(remaining.allowed, settings),
+    allowed: applySeverities([...inherited.allowed, ...remaining.allowed], settings),
     sources: files.map(({ span }) => span.source),
     files,
+    bases,
     checked: isComplete && !diagnostics.some(isError) ? (checkable as CheckedCluster) : undefined,
     targets,
     settings,
     definitions: host.definitions,
+    host,
   };
+}
+
+/** Analyzes the cluster that this one amends, without reading its secrets. */
+function analyzeBase({ inheritance }: Linked, input: AnalysisInput): Analysis | undefined {
+  const main = inheritance?.base;
+  if (main === undefined) return undefined;
+  const host = { ...input.host, secret: () => undefined };
+  return analyze({ ...input, main, host, previous: undefined, needsSecrets: false });
 }
 
 /** Codes that compare with the deployed state, so they can't occur in a first compile. */

@@ -14,6 +14,8 @@ export const maxAlternatives = 1000;
 export const maxIncludeDepth = 100;
 /** Nodes in a cluster, and names that one pattern expands to. */
 export const maxNodes = 100_000;
+/** Addresses and networks of all clients together. */
+export const maxClientAddresses = 100_000;
 /** The nesting depth of brackets. The parser is recursive, so deeper nesting could overflow the stack. */
 export const maxBrackets = 64;
 /** The nesting depth of JSON in a value. */

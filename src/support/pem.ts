@@ -26,6 +26,7 @@ export interface Certificate {
 }
 
 interface Key {
+  equals(other: Key): boolean;
   readonly asymmetricKeyType?: string | undefined;
 }
 
@@ -53,6 +54,10 @@ function loadCrypto(): typeof Crypto {
 
 /** The object identifier 1.2.840.113549.1.5.13. */
 const pbes2 = "\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x05\x0d";
+
+export function readDer(bytes: Uint8Array): Certificate {
+  return new (loadCrypto().X509Certificate)(bytes);
+}
 
 export function readPem(content: Text): Pem {
   const text = reveal(content);

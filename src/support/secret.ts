@@ -86,6 +86,11 @@ export class SecretDigest extends Hidden {
     return this.#digestOf && this.isSame(new Secret(revealOutline(text)).digestWith(this.#digestOf));
   }
 
+  /** The digest of another value, for looking this one up among many. Undefined if the key is missing. */
+  digestFor(secret: Secret): string | undefined {
+    return this.#digestOf && secret.digestWith(this.#digestOf).digest;
+  }
+
   /** Whether both are digests of the same value. Undefined if their keys differ. */
   isSame({ digest }: SecretDigest): boolean | undefined {
     const [own, other] = [this.digest, digest].map((each) => each.split(":")[0]);

@@ -4,6 +4,7 @@ import type { FindFiles, FoundFile } from "../../src/compiler/link/includes.ts";
 import { readPem } from "../../src/support/pem.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
+import { noSettings, type Settings } from "../../src/compiler/settings/settings.ts";
 import type { Targets } from "../../src/compiler/targets/target.ts";
 import { analyze, type Analysis } from "../../src/compiler/analysis.ts";
 import { definitionValues, linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
@@ -20,7 +21,11 @@ export interface Given extends ExampleContext {
   readonly date?: string;
   /** Treats all secrets as missing and optional. By default they are required, as in a compile. */
   readonly withoutSecrets?: boolean;
+  /** By default, `runs-as-root` is off: tests select many ZooKeeper versions, and most exist only as tarballs. */
+  readonly settings?: Settings;
 }
+
+const defaultSettings: Settings = { ...noSettings, severities: new Map([["runs-as-root", "off"]]) };
 
 /** A single string is `cluster.mesos`. With several files, the first is the main file. */
 export type Files = string | Readonly<Record<string, string>>;
@@ -45,11 +50,16 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
     host: {
       secret: (kind, name) => (kind === "env" ? secrets.environment : secrets.otherFiles)?.[name],
       file: (path) => given.otherFiles?.[path],
+      filesBelow: (directory) =>
+        Object.keys(given.otherFiles ?? {})
+          .filter((path) => path.startsWith(`${directory}/`))
+          .map((path) => path.slice(directory.length + 1)),
       definitions: definitionValues(new Map(Object.entries(given.definitions ?? {}))),
       pem: { now: Date.parse(given.date ?? "2026-01-01"), read: readPem },
     },
     targets: given.targets ?? linkedBuiltinTargets(),
     targetDiagnostics: [],
+    settings: given.settings ?? defaultSettings,
     needsSecrets: given.withoutSecrets !== true,
     previous: given.previous === undefined ? given.previousRecord : recordIn(given.previous),
   });

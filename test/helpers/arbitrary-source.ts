@@ -13,10 +13,28 @@ const word = fc.constantFrom(
   "31000..32000",
   "slave*",
 );
-const name = fc.constantFrom("a", "node1", "main", "group", "let", "cluster", "x-y", "a.b", "rack[a,b]");
-const key = fc.constantFrom("os", "work_dir", "tickTime", "jute.maxbuffer", "masters", "include", "a", "observers");
+const name = fc.constantFrom("a", "node1", "main", "group", "let", "cluster", "client", "x-y", "a.b", "rack[a,b]");
+const key = fc.constantFrom(
+  "os",
+  "work_dir",
+  "tickTime",
+  "jute.maxbuffer",
+  "masters",
+  "include",
+  "client",
+  "a",
+  "observers",
+);
 const url = fc.constantFrom("zk://a:2181,b:2181/mesos", "zk://h:1", "http://x.example.com/y");
-const address = fc.constantFrom("10.0.0.1", "10.0.0.[1..3]", "2001:db8::1", '"x.example.com"', "::1");
+const address = fc.constantFrom(
+  "10.0.0.1",
+  "10.0.0.[1..3]",
+  "2001:db8::1",
+  "10.0.0.0/8",
+  "2001:db8::/64",
+  '"x.example.com"',
+  "::1",
+);
 const string = fc.constantFrom(
   '""',
   '"a b"',
@@ -95,6 +113,7 @@ const declaration = fc.oneof(
   joined("masters on", selector, maybe(block)),
   joined("agents", maybe(name), "on", selector, maybe(block)),
   joined("framework", name, maybe(joined("as", name)), "on", selector, maybe(block)),
+  joined("client", name, maybe(joined("as", name)), maybe(joined("at", address)), maybe(block)),
 );
 
 /** A cluster file with one declaration per line. It may contain errors. */

@@ -36,7 +36,7 @@ export const goodExamples: LabeledSources = examples.flatMap(({ code, kind, text
 /** The files that `mesosc init` writes. */
 export const starterFiles: LabeledSources = [
   ...[...linkedBuiltinTargets().clients.values()].map(
-    (client) => [`init --for ${client.name}`, starterEnsemble(client)] as const,
+    (client) => [`init --for ${client.name}`, starterEnsemble([client])] as const,
   ),
   ...[
     ["10.0.0.1"],

@@ -2,6 +2,7 @@
 import { codes } from "../../src/compiler/codes.generated.ts";
 import type { Code } from "../../src/compiler/diagnostics/code.ts";
 import { examplesOf, withoutCarets } from "../../src/compiler/diagnostics/examples.ts";
+import { noSettings } from "../../src/compiler/settings/settings.ts";
 import type { Given } from "./analyze.ts";
 
 /** Layers whose codes aren't caused by the content of a cluster file. */
@@ -27,7 +28,11 @@ export const examples: readonly CodeExample[] = (
       return Object.entries(examplesOf(code)).map(([kind, { whole }]): CodeExample => {
         const { before, ...marked } = whole;
         const texts = Object.fromEntries(Object.entries(marked).map(([file, text]) => [file, withoutCarets(text)]));
-        const given = { ...code.context, ...(before === undefined ? {} : { previous: before }) };
+        const given = {
+          ...code.context,
+          ...(before === undefined ? {} : { previous: before }),
+          ...(code.code === "runs-as-root" && { settings: noSettings }),
+        };
         return { code, kind: kind as "bad" | "good", marked, texts, given, checked: !elsewhere.includes(layer) };
       });
     }),

@@ -28,6 +28,8 @@ export function outline(syntax: Syntax | undefined): string {
       return head("agents", syntax.name, "on", syntax.selector, syntax.block);
     case "framework":
       return head("framework", syntax.target, "as", syntax.name, "on", syntax.selector, syntax.block);
+    case "client":
+      return head("client", syntax.target, "as", syntax.name, `at <${all(syntax.addresses)}>`, syntax.block);
     case "unknown-declaration":
       return head("unknown", syntax.keyword);
     case "selector":
@@ -38,6 +40,8 @@ export function outline(syntax: Syntax | undefined): string {
       return head(syntax.key, "=", syntax.value);
     case "section":
       return head(syntax.key, syntax.block);
+    case "removal":
+      return `drop ${outline(syntax.key ?? syntax.selector)}`;
     case "narrowing":
       return head("on", syntax.selector, syntax.block);
     case "word":

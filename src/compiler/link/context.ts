@@ -1,17 +1,31 @@
 // The context that all steps of linking share.
 import type { Version } from "../catalog/version.ts";
+import type { Role } from "../model/cluster.ts";
 import type { Targets } from "../targets/target.ts";
 import type { Span } from "../text/source.ts";
+import type { Declarations } from "./names/declarations.ts";
 import type { Findings } from "./names/findings.ts";
+import type { Nodes } from "./nodes/nodes.ts";
 import type { Selectors } from "./nodes/selectors.ts";
 import type { Block } from "./values/blocks.ts";
+import type { CertificateReader } from "./values/certificate-files.ts";
 import type { Resolver } from "./values/resolve.ts";
+import type { KnownEnsemble } from "./values/zk.ts";
 
 export interface LinkContext extends Pick<Findings, "report" | "note"> {
   readonly targets: Targets;
   readonly resolver: Resolver;
+  readonly certificates: CertificateReader;
   readonly selectors: Selectors;
   readonly cluster: { readonly name: string; readonly span: Span; readonly block: Block };
   /** `--as mesos=1.11.0`: versions that override the cluster file, by product name. */
   readonly versions: ReadonlyMap<string, Version>;
+}
+
+/** Clients are linked last, and can refer to any node or role. */
+export interface ClientContext extends LinkContext {
+  readonly declarations: Declarations;
+  readonly nodes: Nodes;
+  readonly roles: readonly Role[];
+  readonly ensembles: ReadonlyMap<string, KnownEnsemble>;
 }

@@ -24,10 +24,11 @@ const followOnErrors: Readonly<Record<string, readonly string[]>> = {
   cluster: ["missing-cluster", ...versionErrors],
   group: ["unknown-name node or group", "unused-declaration"],
   node: ["unknown-name node or group", "empty-selector"],
-  ensemble: ["unknown-name ensemble", "ensemble-missing", "unused-declaration"],
-  masters: ["masters-missing", "unused-declaration"],
-  agents: ["unused-declaration"],
-  framework: ["unused-declaration"],
+  ensemble: ["unknown-name ensemble", "unknown-name role", "ensemble-missing", "unused-declaration"],
+  masters: ["masters-missing", "unknown-name role", "unused-declaration"],
+  agents: ["unknown-name role", "unused-declaration"],
+  framework: ["unknown-name role", "unused-declaration"],
+  client: ["unused-declaration"],
 };
 const allFollowOnErrors = Object.values(followOnErrors).flat();
 
@@ -60,6 +61,7 @@ export function withoutFollowOnErrors(
   const suppressed = new Set([
     ...(isIncludedFile ? allFollowOnErrors.filter((code) => code !== "missing-cluster") : []),
     ...files.flatMap(followOnErrorsIn),
+    ...(diagnostics.some(({ code }) => code.code === "amend-invalid") ? allFollowOnErrors : []),
     ...unknown.flatMap((what) => unusedAfterUnknown[what] ?? []),
     ...(diagnostics.some(isInCluster) ? versionErrors : []),
   ]);
@@ -87,7 +89,7 @@ function subjectOf({ data }: Diagnostic): string {
 }
 
 const followOnErrorsIn = memoize(({ isIncomplete, hasError, declarations }: FileSyntax): readonly string[] => {
-  if (isIncomplete === true) return allFollowOnErrors;
+  if (isIncomplete === true) return [...allFollowOnErrors, "amend-invalid"];
   // References to a declaration may not be typed yet, or may contain the syntax error.
   const unused = hasError === true ? ["unused-declaration"] : [];
   return [...unused, ...declarations.flatMap(followOnErrorsOf)];
@@ -105,7 +107,10 @@ function followOnErrorsOf(declaration: DeclarationSyntax): readonly string[] {
   }
   // An ensemble without a selector or block may have a half-typed name.
   const isHalfTyped =
-    declaration.kind === "ensemble" && declaration.selector === undefined && declaration.block === undefined;
+    declaration.kind === "ensemble" &&
+    declaration.modifier === undefined &&
+    declaration.selector === undefined &&
+    declaration.block === undefined;
   return declaration.hasError === true || isHalfTyped ? (followOnErrors[declaration.kind] ?? []) : [];
 }
 

@@ -19,6 +19,19 @@ export interface FoundFile {
 /** Returns the sorted files that a path or glob in `from` matches, or the reason why it matches none. */
 export type FindFiles = (pattern: string, from: FoundFile) => readonly FoundFile[] | { readonly reason: string };
 
+/** The files that each file includes directly, without cycles. A file comes after all the files that it includes. */
+export type Includes = ReadonlyMap<Source, readonly FoundFile[]>;
+
+/** Returns a function for the files that a file includes, directly or through others. */
+export const includedBy = memoize((includes: Includes) =>
+  memoize((source: Source): ReadonlySet<Source> => {
+    const reached = new Set([source]);
+    for (const each of reached) for (const file of includes.get(each) ?? []) reached.add(file.source);
+    reached.delete(source);
+    return reached;
+  }),
+);
+
 /**
  * Parses the main file, which comes first in the result, and all included files. `areErrorsLocal` is false if a syntax
  * error, such as an unterminated comment, may affect more than the declaration that contains it.
@@ -26,13 +39,15 @@ export type FindFiles = (pattern: string, from: FoundFile) => readonly FoundFile
 export function parseFiles(main: FoundFile, find: FindFiles) {
   const files: FileSyntax[] = [];
   const diagnostics: Diagnostic[] = [];
-  const visited = new Set<string>();
+  const visited = new Map<string, FoundFile>();
+  const includes = new Map<Source, readonly FoundFile[]>();
   let areErrorsLocal = true;
   let missing = 0;
   let isOverLimit = false;
 
   const visitFile = (file: FoundFile, chain: readonly FoundFile[]): void => {
-    visited.add(file.identity);
+    visited.set(file.identity, file);
+    const children: FoundFile[] = [];
     const parsed = parseOnce(file.source);
     const index = files.push(parsed.file) - 1;
     areErrorsLocal &&= parsed.isContained;
@@ -56,6 +71,8 @@ export function parseFiles(main: FoundFile, find: FindFiles) {
           if (inside.length <= maxIncludeDepth) visitFile(found, inside);
           else stopAt(path, index, `includes are nested more than ${maxIncludeDepth} levels deep`);
         }
+        const child = visited.get(found.identity);
+        if (start < 0 && child !== undefined) children.push(child);
       }
       const limit =
         visited.size > maxFiles
@@ -65,8 +82,9 @@ export function parseFiles(main: FoundFile, find: FindFiles) {
             : undefined;
       if (limit !== undefined && !isOverLimit) stopAt(path, index, limit);
       isOverLimit = limit !== undefined;
-      if (isOverLimit) return;
+      if (isOverLimit) break;
     }
+    includes.set(file.source, children);
   };
 
   /** Marks the file as incomplete, because the skipped includes could declare any name. */
@@ -95,7 +113,7 @@ export function parseFiles(main: FoundFile, find: FindFiles) {
   };
 
   visitFile(main, []);
-  return { files, diagnostics, areErrorsLocal };
+  return { files, includes, diagnostics, areErrorsLocal };
 }
 
 /** Cached, so that the editor doesn't parse unchanged files again after each edit. */

@@ -4,28 +4,40 @@ import type { Cluster } from "../model/cluster.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";
 import type { Targets } from "../targets/target.ts";
 import type { Source, Span } from "../text/source.ts";
+import { linkClients } from "./clients/clients.ts";
 import duplicateName from "./codes/duplicate-name.ts";
 import missingCluster from "./codes/missing-cluster.ts";
 import type { LinkContext } from "./context.ts";
 import { withoutFollowOnErrors } from "./follow-on-errors.ts";
 import { groupDeclarations, type Declarations } from "./names/declarations.ts";
 import { collectFindings, type Findings, type Reference } from "./names/findings.ts";
+import { readCertificateNames, readCertificateSettings } from "./nodes/certificates.ts";
 import { checkVersions, platformOf, readClusterBlock } from "./nodes/cluster-block.ts";
+import { createFirewallReader } from "./nodes/firewall.ts";
 import { checkLabels } from "./nodes/labels.ts";
 import { makeNodes, type Nodes } from "./nodes/nodes.ts";
 import { createSelectors, type Selectors } from "./nodes/selectors.ts";
+import { deriveConsumerOptions } from "./roles/consumer-options.ts";
 import { checkUnusedDeploymentSettings } from "./roles/deployment.ts";
+import { deriveFeatureVariables } from "./roles/feature-variables.ts";
 import { linkRoles } from "./roles/link-roles.ts";
 import { collectUses, reportUnused } from "./unused.ts";
-import type { MissingSecret } from "./values/functions.ts";
+import { createCertificateReader } from "./values/certificate-files.ts";
+import type { MissingSecret, SecretUse } from "./values/functions.ts";
 import type { CompilerHost } from "./values/compiler-host.ts";
 import { createResolver, type Resolver } from "./values/resolve.ts";
 import { checkStrings } from "./values/pasted-text.ts";
+import { applyAmendments, findAmendments, type Amendments } from "./amend/amendments.ts";
+import { inheritanceOf, type Inheritance } from "./amend/inheritance.ts";
+import { suggestAmend } from "./amend/suggest.ts";
+import type { Includes } from "./includes.ts";
 
 /** The main file and its included files, in include order. */
 export interface ClusterFileSyntax {
   readonly files: readonly FileSyntax[];
   readonly mainSource: Source;
+  /** Only `amend` and `drop` depend on it. */
+  readonly includes?: Includes;
 }
 
 export interface Linked {
@@ -42,14 +54,25 @@ export interface Linked {
   readonly lets: readonly string[];
   /** Reported separately from `diagnostics`. */
   readonly missingSecrets: readonly MissingSecret[];
+  readonly secretUses: readonly SecretUse[];
+  readonly includes: Includes;
+  readonly amendments: Amendments;
+  /** Undefined without amendments. */
+  readonly inheritance: Inheritance | undefined;
 }
 
 /** Invalid input produces diagnostics, never an exception. */
-export function link({ files, mainSource }: ClusterFileSyntax, targets: Targets, host: CompilerHost): Linked {
+export function link(
+  { files, mainSource, includes = new Map() }: ClusterFileSyntax,
+  targets: Targets,
+  host: CompilerHost,
+): Linked {
   const findings = collectFindings();
   const { report, note, diagnostics, references } = findings;
 
-  const declarations = groupDeclarations(files, targets, report);
+  const amendments = findAmendments(files, includes, report);
+  const merged = applyAmendments(files, includes, amendments);
+  const declarations = groupDeclarations(merged, targets, report);
   const { lets, groups } = declarations;
   const { name: clusterName, span: clusterSpan } = nameCluster(declarations, files, mainSource, findings);
   const uses = collectUses(files);
@@ -57,24 +80,43 @@ export function link({ files, mainSource }: ClusterFileSyntax, targets: Targets,
 
   const resolver = createResolver(clusterName, declarations, host, findings);
   const clusterBlock = readClusterBlock(declarations.cluster?.block, targets, report);
-  const nodes = makeNodes(files, {
+  const hasClients = declarations.clients.length > 0;
+  const nodes = makeNodes(merged, {
     resolver,
     report,
     platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, resolver, report),
+    firewallOf: createFirewallReader(clusterBlock, { resolver, report, hasClients, uses }),
   });
   const selectors = createSelectors(nodes, groups, findings);
+  const declared = { name: clusterName, span: clusterSpan, block: clusterBlock };
+  const certificateSettings = readCertificateSettings(mainSource, { cluster: declared, resolver, report });
+  const certificates = createCertificateReader(certificateSettings, host, report);
   const context: LinkContext = {
     targets,
     report,
     note,
     resolver,
     selectors,
-    cluster: { name: clusterName, span: clusterSpan, block: clusterBlock },
+    certificates,
+    cluster: declared,
     versions: host.versions ?? new Map(),
   };
-  const { selected, ...roles } = linkRoles(declarations, context);
+  const { selected, knownEnsembles, ...roles } = linkRoles(declarations, context);
+  const { clients, hosts } = linkClients({
+    ...context,
+    declarations,
+    nodes,
+    roles: roles.roles,
+    ensembles: knownEnsembles,
+  });
 
-  reportUnused(declarations, nodes, { ...roles, selected }, findings, selectors.selections);
+  reportUnused(
+    declarations,
+    nodes,
+    { ...roles, selected: new Set([...selected, ...hosts]) },
+    findings,
+    selectors.selections,
+  );
   // Validate settings and declarations even if they are unused.
   const nodeBlocks = new Set([...nodes.drafts.values()].map(({ block }) => block));
   for (const block of [clusterBlock, ...nodeBlocks]) {
@@ -91,15 +133,24 @@ export function link({ files, mainSource }: ClusterFileSyntax, targets: Targets,
     span: clusterSpan,
     nodes: [...nodes.drafts.values()].map(({ node }) => node),
     ...roles,
+    clients,
+    certificates: { ...certificateSettings, names: readCertificateNames(nodes, roles.roles, context) },
   };
+  // Queries cache their results for each cluster object, so steps that replace members get a copy.
+  deriveFeatureVariables({ ...cluster }, context);
+  deriveConsumerOptions({ ...cluster });
   return {
     cluster: declarations.cluster === undefined ? undefined : cluster,
-    diagnostics: withoutFollowOnErrors(diagnostics, files),
+    diagnostics: withoutFollowOnErrors(diagnostics, files).map((each) => suggestAmend(each, files, includes)),
     errors: diagnostics.filter(({ code }) => code.severity === "error"),
     references,
     selections: selectors.selections,
     lets: [...lets.keys()],
-    missingSecrets: resolver.missingSecrets(),
+    missingSecrets: [...resolver.missingSecrets(), ...certificates.missingSecrets()],
+    secretUses: [...resolver.secretUses(), ...certificates.secretUses()],
+    includes,
+    amendments,
+    inheritance: inheritanceOf(files, includes, amendments),
   };
 }
 

@@ -48,7 +48,7 @@ function add(uses: Map<string, Span[]>, name: string, spans: readonly Span[]): v
 export function reportUnused(
   declarations: Declarations,
   { drafts }: Nodes,
-  { ensembles, roles, selected }: LinkedRoles,
+  { ensembles, roles, selected }: Omit<LinkedRoles, "knownEnsembles">,
   { references, report }: Findings,
   selections: Selectors["selections"],
 ): void {

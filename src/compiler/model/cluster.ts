@@ -5,10 +5,11 @@ import type { Value } from "../catalog/value.ts";
 import type { Cgroups, InitTarget, DaemonTarget } from "../targets/target.ts";
 import type { AgentsSyntax, EnsembleSyntax, FrameworkSyntax, MastersSyntax } from "../syntax/syntax.ts";
 import type { Secret, Text } from "../../support/secret.ts";
-import type { Span } from "../text/source.ts";
+import type { Source, Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { NamedPlatform } from "../targets/newer-platform.ts";
+import type { Client } from "./client.ts";
 
 export interface Cluster {
   readonly name: string;
@@ -22,6 +23,24 @@ export interface Cluster {
   readonly frameworks: readonly Framework[];
   /** All roles in start order: ensembles, masters, agents, frameworks. */
   readonly roles: readonly Role[];
+  /** In the order of the file. */
+  readonly clients: readonly Client[];
+  readonly certificates: CertificateSettings;
+}
+
+/** The cluster's `certificates { … }`, with the defaults applied. */
+export interface CertificateSettings {
+  /** Without a trailing slash. Unless it is absolute, it is relative to the directory of `from`. */
+  readonly directory: string;
+  /** The file that sets `directory`, or else the main cluster file. */
+  readonly from: Source;
+  readonly validitySeconds: number;
+  readonly renewBeforeSeconds: number;
+  readonly issuer: "mesosc" | "external";
+  /** Additional DNS names and IP addresses, by node name. */
+  readonly names: ReadonlyMap<string, readonly string[]>;
+  /** The keyword `certificates`, or else the cluster's name. */
+  readonly span: Span;
 }
 
 /** The declaration of a host. */
@@ -34,6 +53,10 @@ export interface Node {
   readonly platform: NamedPlatform;
   /** The cgroups version that the host boots with; undefined if it is unknown. */
   readonly cgroups: Cgroups | undefined;
+  /** Undefined for `firewall = none`, the default. The span is the setting's value. */
+  readonly firewall?: { readonly kind: "nftables"; readonly span: Span } | undefined;
+  /** `source_addresses`: additional addresses and networks that the node connects from. */
+  readonly sourceAddresses?: readonly Address[] | undefined;
   /** Custom settings in the node's block (`rack`, `zone`), for `${node.rack}`. */
   readonly settings: ReadonlyMap<string, NodeSetting>;
 }
@@ -138,6 +161,8 @@ export interface Member extends Deployment {
   readonly span: Span;
   /** Keyed by option name. */
   readonly settings: ReadonlyMap<string, Setting>;
+  /** The enabled features. Their options are in `settings`. */
+  readonly features: readonly Feature[];
   /** Options whose value was rejected with an error: they count as set, with an unknown value. */
   readonly invalidOptions: ReadonlySet<string>;
   /** The options that the cluster file sets to `unset`, so that mesosc doesn't derive them. */
@@ -147,11 +172,38 @@ export interface Member extends Deployment {
   /** `service { … }`, `jvm { … }`: mesosc's own settings (src/compiler/link/values/language-settings.ts). */
   readonly service: ReadonlyMap<string, Setting>;
   readonly jvm: ReadonlyMap<string, Setting>;
+  /** `backup { … }` of an ensemble's member. For a master, use `backupOf`. */
+  readonly backup?: BackupSettings | undefined;
+  /** `kerberos { … }` as written. For the values in effect, use `kerberosLogin`. */
+  readonly kerberos?: ReadonlyMap<string, Setting> | undefined;
   /** `environment { … }`, in the order written. */
   readonly environment: readonly EnvironmentVariable[];
   /** The server ID of an ensemble member. */
   readonly id: number | undefined;
   readonly observer: boolean;
+}
+
+/** An ensemble's `backup { … }` on one server, with the defaults applied. */
+export interface BackupSettings {
+  /** The directory for the archives. Absolute, without repeated or trailing slashes. */
+  readonly to: string;
+  /** One of `backupIntervals`. */
+  readonly everySeconds: number;
+  /** The number of scheduled archives to keep; at least 1. */
+  readonly keep: number;
+  /** A shell command. It never contains a secret. */
+  readonly after?: string | undefined;
+  /** The keyword `backup`. */
+  readonly span: Span;
+  /** The settings that the cluster file sets, by key, with their spans and origins. */
+  readonly written: ReadonlyMap<string, Setting>;
+}
+
+/** A setting such as `metrics = true`, which expands to options. */
+export interface Feature {
+  readonly name: string;
+  /** The key in the cluster file. */
+  readonly span: Span;
 }
 
 /** `OPTION = unset` */
@@ -203,6 +255,11 @@ export function membersOf(roles: readonly Role[]): readonly Member[] {
   const members: Member[] = [];
   for (const role of roles) for (const member of role.members) members.push(member);
   return members;
+}
+
+/** Undefined unless the feature is enabled. */
+export function featureOf({ features }: Member, name: string): Feature | undefined {
+  return features.find((feature) => feature.name === name);
 }
 
 /** The member's setting of an option. */

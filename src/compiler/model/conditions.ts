@@ -3,6 +3,7 @@ import { listOf, type Condition, type Conditional } from "../catalog/condition.t
 import type { Option } from "../catalog/option.ts";
 import { inVersionRange } from "../catalog/version.ts";
 import { ifKnown, matches } from "../../support/secret.ts";
+import type { FeatureLimit } from "../targets/target.ts";
 import { settingOf, type Member, type Setting } from "./cluster.ts";
 import { hasValue, isNameSet, isSet, wordOf } from "./option-values.ts";
 import { passedText } from "./secret-settings.ts";
@@ -19,6 +20,17 @@ export function applies(fact: Conditional, member: Member, own?: Setting): boole
 /** Whether the member doesn't work without the option. */
 export function isRequired({ required, facts }: Option, member: Member): boolean {
   return required || facts.requiredIf?.some((condition) => applies(condition, member)) === true;
+}
+
+/** Why the member can't have a feature such as `metrics`; undefined if it can. */
+export function featureLimit(member: Member, name: string): FeatureLimit | undefined {
+  const facts = member.role.target.features[name];
+  const own = name === "tls" ? member.role.target.contracts.tls : undefined;
+  if (facts === undefined && own !== undefined)
+    return { why: "it has its own TLS options", help: `set \`${own} = true\` to connect to masters that use TLS` };
+  if (facts === undefined)
+    return { why: `its target has no \`features.${name}\``, help: "set the daemon's own options" };
+  return facts.unavailable?.find((limit) => applies(limit, member));
 }
 
 /** Undefined if the result is unknown, for example because the value is invalid. */

@@ -1,80 +1,134 @@
-// The TCP connections that the services of a cluster open to each other.
-import { inVersionRange } from "../catalog/version.ts";
-import { settingOf, type Cluster, type Member, type Role } from "./cluster.ts";
-import { healthOf } from "./health.ts";
-import { isWildcard } from "./loopback.ts";
-import { effectiveText } from "./member-settings.ts";
-import { portsOf } from "./ports.ts";
-import { zkUses } from "./zk-uses.ts";
+// The connection table: which roles and clients connect to which ports. `ports`, the firewall and preflight all read it.
+// A row connects two groups, so the table doesn't grow with the square of the number of nodes.
+import { firstOfEach, groupBy } from "../../support/group-by.ts";
+import { memoize } from "../../support/memoize.ts";
+import type { NumberRange } from "../catalog/types/ranges.ts";
+import type { Client, ClientUse } from "./client.ts";
+import type { Cluster, Node, Role } from "./cluster.ts";
+import { sourcesOf, type ConnectionSource } from "./connection-sources.ts";
+import { destinationsOf, type Destination } from "./destinations.ts";
+import { sessionDestinations } from "./session-destinations.ts";
 
 export interface Connection {
-  readonly from: Member;
-  /** The role that listens. Undefined for the servers in a ZooKeeper URL, which may be outside the cluster. */
-  readonly to: Role | undefined;
-  /** An address or a name, as the source uses it. */
-  readonly host: string;
-  readonly port: number;
-  /** The purpose of the port: `elections`. */
-  readonly purpose: string;
+  readonly source: ConnectionSource;
+  readonly destination: Destination;
 }
 
-/** Omits ports that are chosen at runtime, such as the one on which a framework listens for the masters. */
-export function connectionsFrom(cluster: Cluster, from: Member): readonly Connection[] {
-  const direct = peerRoles(cluster, from.role).flatMap((role) => connectionsToRole(from, role));
-  return [...connectionsToServers(from), ...connectionsToZooKeeper(from), ...direct];
+/** Every destination with its sources, which can be none. In the order of the roles, with undeclared servers last. */
+export const sourcesByDestination = memoize(
+  (cluster: Cluster): ReadonlyMap<Destination, readonly ConnectionSource[]> => {
+    const declared = cluster.roles.flatMap(destinationsOf);
+    const table = new Map<Destination, ConnectionSource[]>(declared.map((destination) => [destination, []]));
+    for (const source of sourcesOf(cluster)) {
+      const direct = declared.filter((destination) => connects(source, destination, cluster));
+      for (const destination of new Set([...sessionDestinations(cluster, source), ...direct])) {
+        if (destination.serves === "local") continue;
+        if (!table.has(destination)) table.set(destination, []);
+        table.get(destination)?.push(source);
+      }
+    }
+    return table;
+  },
+);
+
+export const connectionsOf = memoize((cluster: Cluster): readonly Connection[] =>
+  [...sourcesByDestination(cluster)].flatMap(([destination, sources]) =>
+    sources.map((source) => ({ source, destination })),
+  ),
+);
+
+function connects({ role, client }: ConnectionSource, destination: Destination, cluster: Cluster): boolean {
+  if (role !== undefined) return roleConnects(role, destination);
+  return client !== undefined && clientConnects(client, destination, cluster);
 }
 
-/** Masters replicate their log and call their agents. A standby framework forwards requests to its leader. */
-function peerRoles({ masters, agents }: Cluster, role: Role): readonly Role[] {
-  if (role.kind === "ensemble") return [];
-  if (role.kind === "masters") return [role, ...agents];
-  const forwards = role.target.rollout.health?.forwarding !== undefined;
-  return [...(masters === undefined ? [] : [masters]), ...(role.kind === "framework" && forwards ? [role] : [])];
+function roleConnects(from: Role, { role: to, serves }: Destination): boolean {
+  switch (serves) {
+    case "peers":
+      // Observers are included, because a reconfiguration can promote them.
+      return from === to;
+    case "observers":
+      return from === to && from.members.some(({ observer }) => observer);
+    case "nodes":
+      return true;
+    case "mesos":
+      // Agents deliver their executors' messages directly.
+      return from.kind === "masters" || from.kind === "agents";
+    case "tasks":
+      // Tasks call each other, and frameworks run health checks.
+      return from.kind === "agents" || launchesTasks(from);
+    case "api":
+      return to !== undefined && callsApi(from, to);
+    case "sessions":
+    case "monitoring":
+    case "local":
+      return false;
+  }
 }
 
-function connectionsToRole(from: Member, to: Role): readonly Connection[] {
-  return to.members.flatMap((peer) => {
-    const [main] = portsOf(peer);
-    if (peer === from || main === undefined) return [];
-    const host = listenAddress(peer) ?? peer.node.address?.text ?? peer.node.name;
-    return { from, to, host, port: main.port, purpose: main.purpose };
+function callsApi(from: Role, to: Role): boolean {
+  // Masters replicate their log, and the playbook queries the leader from any master.
+  if (to.kind === "masters") return from.kind !== "ensemble";
+  if (to.kind === "agents") return from.kind === "masters" || launchesTasks(from);
+  // A standby forwards requests to its leader.
+  return to.kind === "framework" && from === to && to.members.length > 1;
+}
+
+/** A name service only reads the state of the masters. */
+function launchesTasks({ kind, target }: Role): boolean {
+  const isNameService =
+    target.status.registersAs === undefined && target.ports.some(({ serves }) => serves === "nodes");
+  return kind === "framework" && !isNameService;
+}
+
+function clientConnects({ uses }: Client, destination: Destination, { ensembles }: Cluster): boolean {
+  const { role: to } = destination;
+  return uses.some(({ role: { kind, name }, access }) => {
+    if (to?.kind !== kind || !grants(access, destination)) return false;
+    return (
+      to.name === name || (kind === "ensemble" && ensembles.find((each) => each.name === name)?.aliasOf === to.name)
+    );
   });
 }
 
-/** Any voter can become the leader. Observers take part in elections too, but only with voters. */
-function connectionsToServers(from: Member): readonly Connection[] {
-  const { role: to } = from;
-  if (to.kind !== "ensemble") return [];
-  return to.servers.flatMap(({ member, host, observer, peerPort, electionPort }) => {
-    if (member === from || (observer && from.observer)) return [];
-    const election = { from, to, host, port: electionPort, purpose: "elections" };
-    return observer ? [election] : [election, { from, to, host, port: peerPort, purpose: "peers" }];
-  });
+function grants(access: ClientUse["access"], { serves, hasMetrics }: Destination): boolean {
+  if (access === "metrics") return serves === "monitoring" || hasMetrics === true;
+  if (access === "tasks") return serves === "tasks";
+  return serves === "api" || serves === "sessions" || serves === "nodes";
 }
 
-function connectionsToZooKeeper(from: Member): readonly Connection[] {
-  const own = zkUses(from.role).filter(({ key, setting }) => settingOf(from, key)?.text === setting.text);
-  const servers = own.flatMap((use) => use.servers ?? []);
-  return servers.map(({ host, port }) => ({ from, to: undefined, host, port, purpose: "ZooKeeper" }));
+/** A port or range of the cluster, and the sources that may connect to it. Nodes with the same port share the object. */
+export interface OwnPort extends Destination {
+  readonly role: Role;
+  readonly ports: NumberRange;
+  readonly sources: readonly ConnectionSource[];
 }
 
-/** The address of the member's main port, unless it listens on all addresses. */
-export function listenAddress(member: Member): string | undefined {
-  const text = settingOf(member, healthOf(member)?.address ?? "")?.text;
-  return text === undefined || isWildcard(text) ? undefined : text;
+/** Sorted by port. Omits dynamic ports. */
+export function ownPortsOn(cluster: Cluster, node: Node): readonly OwnPort[] {
+  const ports = (ownPortsByNode(cluster).get(node) ?? []).map(({ port }) => port);
+  return ports.sort((left, right) => left.ports.first - right.ports.first);
 }
 
-/** The address of a server in its ensemble, if it has to resolve to the server's own host: the server binds it, or sends it to its peers. */
-export function ownPeerHost(member: Member): string | undefined {
-  const { role, version } = member;
-  const peers = healthOf(member)?.peers;
-  if (peers === undefined || role.kind !== "ensemble" || role.servers.length < 2) return undefined;
-  const sendsAddress = peers.sendsAddress !== undefined && inVersionRange(peers.sendsAddress, version);
-  if (listensOnAllAddresses(member) && !sendsAddress) return undefined;
-  return role.servers.find((server) => server.member === member)?.host;
-}
+/** The ports that the firewall of at least one node restricts. */
+export const restrictedPorts = memoize((cluster: Cluster): readonly OwnPort[] => {
+  // Checks call this for every cluster, and most have no firewall.
+  if (cluster.nodes.every(({ firewall }) => firewall === undefined)) return [];
+  return ownPorts(cluster).filter(({ endpoints }) =>
+    endpoints.some(({ member }) => member?.node.firewall !== undefined),
+  );
+});
 
-/** Whether a server listens for its peers on all addresses. */
-export function listensOnAllAddresses(member: Member): boolean {
-  return effectiveText(member, healthOf(member)?.peers?.anyAddress ?? "") === "true";
-}
+const ownPorts = memoize((cluster: Cluster): readonly OwnPort[] =>
+  [...sourcesByDestination(cluster)].flatMap(([destination, sources]) => {
+    const { role, ports } = destination;
+    return role === undefined || ports === undefined ? [] : { ...destination, role, ports, sources };
+  }),
+);
+
+const ownPortsByNode = memoize((cluster: Cluster) => {
+  const entries = ownPorts(cluster).flatMap((port) =>
+    firstOfEach(port.endpoints, ({ member }) => member).map(({ member }) => ({ node: member?.node, port })),
+  );
+  return groupBy(entries, ({ node }) => node);
+});

@@ -29,10 +29,15 @@ export const stateDirectoriesOf = memoize((member: Member): readonly StateDirect
     const text = effectiveText(member, option) ?? effectiveText(member, fallback ?? option);
     if (text === undefined) return [];
     const start = text.startsWith("/") ? "" : (layoutOf(member)?.service.workingDirectory ?? "");
-    const base = normalize(`${start}/${text}`) || "/";
+    const base = normalizePath(`${start}/${text}`);
     return [{ option, fallback, setting: settingOf(member, option), base, below: normalize(directory), files }];
   });
 });
+
+/** Maps `/data`, `/data/` and `//data/.` to the same string. */
+export function normalizePath(path: string): string {
+  return normalize(path) || "/";
+}
 
 /** Puts one slash before each name. `..` stays, because the name before it can be a symbolic link. */
 function normalize(path: string): string {
@@ -47,5 +52,5 @@ export function guardPath(service: string): string {
 
 /** Whether a command runs a guard script. */
 export function runsGuard(words: readonly string[]): boolean {
-  return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-guard\.sh$/.test(words.join(" "));
+  return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh$/.test(words.join(" "));
 }

@@ -65,7 +65,7 @@ export function groupVotes(options: Iterable<readonly [name: string, text: strin
   };
   /** The IDs of the servers without which there is no majority. */
   const needed = groups.flat().filter((id) => !hasMajorityWithout(id));
-  return { groups, needed };
+  return { groups, needed, weightOf };
 }
 
 /** The smallest number of voters that is more than half of them. */

@@ -49,6 +49,13 @@ export const zkUses = memoize((role: Role): readonly ZkUse[] => {
   return uses;
 });
 
+/** Whether a ZooKeeper URL of the role is in a missing secret. */
+export function hasUnknownZkUrl(role: Role): boolean {
+  return Object.keys(role.target.derived)
+    .filter((key) => (derivationOf(role, key) ?? "") in purposes)
+    .some((key) => settingGroups(role.members, key, "all").some(({ setting }) => isUnknown(setting.value)));
+}
+
 function pathOf({ value, text }: Setting, derivation: DerivedValue): string | undefined {
   if (derivation === "own-zk-path") return text.replace(/\/$/, "");
   return derivation === "own-zk-hosts" || value.kind !== "zk" ? undefined : value.path.replace(/\/$/, "");

@@ -96,17 +96,35 @@ export function linkedBuiltinTargets(): Targets {
 
 function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
   const { disk, original } = request;
-  const read = (path: string, from: Source): string | undefined =>
-    readReference(disk, path, from.name, main) ??
-    (original === undefined ? undefined : readReference(disk, path, from.name, { ...main, identity: original }));
+  const read = (path: string, from: Source): string | undefined => {
+    const own = (file: string): string | undefined => readReference(disk, file, from.name, main);
+    const text = own(path);
+    if (text !== undefined || original === undefined) return text;
+    const current = (file: string): string | undefined =>
+      readReference(disk, file, from.name, { ...main, identity: original });
+    // Git has a node's certificate but not its key. If the certificate was replaced since, it stands in for both.
+    const chain = path.replace(/(\/nodes\/[^/]+)\.pem$/, "$1.crt");
+    const committed = own(chain);
+    return committed !== undefined && committed !== current(chain) ? committed : current(path);
+  };
   return {
     secret: (kind, name, from) => (kind === "env" ? request.environment[name] : read(name, from)),
     file: read,
+    filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
     whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),
     definitions: definitionValues(request.definitions),
     versions: request.versions,
     pem: disk.pem,
   };
+}
+
+/** `depth` ends a cycle of symbolic links. */
+function filesBelow(disk: Disk, directory: string, depth = 4): readonly string[] {
+  return disk.entries(directory).flatMap(({ name, kind }) => {
+    if (kind === "file") return name;
+    const below = depth === 0 || name.startsWith(".") ? [] : filesBelow(disk, resolve(directory, name), depth - 1);
+    return below.map((each) => `${name}/${each}`);
+  });
 }
 
 /** Parses `-D` values. Input that isn't a valid value is treated as a string. */

@@ -6,6 +6,8 @@ export default declareError<{
   readonly keyword: string;
   readonly nearest: string | undefined;
   readonly known: readonly string[];
+  /** Where the keyword belongs, if it is that of a section. */
+  readonly advice?: string | undefined;
 }>({
   code: "unknown-declaration",
   title: "unknown declaration",
@@ -16,5 +18,5 @@ master on m[1..3]
   good: ["master", "masters"],
   message: ({ keyword }) => `unknown declaration \`${keyword}\``,
   label: ({ nearest }) => didYouMean(nearest, "unknown declaration"),
-  help: ({ known }) => `available declarations: ${known.join(", ")}`,
+  help: ({ known, advice }) => advice ?? `available declarations: ${known.join(", ")}`,
 });

@@ -9,6 +9,8 @@ export default declareError<{
   readonly nearest: string | undefined;
   /** The fix, if there is a better one than the most similar name. */
   readonly advice?: string | undefined;
+  /** Set if the key is known, but was written as a section. */
+  readonly isSetting?: boolean;
 }>({
   code: "unknown-setting",
   title: "unknown setting",
@@ -17,7 +19,8 @@ export default declareError<{
 cluster c { packging = mesosphere }
             ^^^^^^^^ did you mean \`packaging\`?`,
   good: ["packging", "packaging"],
-  message: ({ key, place }) => `unknown setting \`${key}\` in ${place}`,
-  label: ({ nearest }) => didYouMean(nearest, "unknown setting"),
+  message: ({ key, place, isSetting = false }) =>
+    isSetting ? `\`${key}\` is a setting, not a section` : `unknown setting \`${key}\` in ${place}`,
+  label: ({ nearest, isSetting = false }) => (isSetting ? "takes a value" : didYouMean(nearest, "unknown setting")),
   help: ({ advice }) => advice,
 });

@@ -5,7 +5,9 @@ import { diagnose, type Words } from "../../diagnostics/code.ts";
 import {
   declarationWords,
   isRole,
+  modifierWords,
   type AgentsSyntax,
+  type ClientSyntax,
   type ClusterSyntax,
   type DeclarationSyntax,
   type EnsembleSyntax,
@@ -20,10 +22,12 @@ import {
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Targets } from "../../targets/target.ts";
 import { partOf, type Span } from "../../text/source.ts";
+import amendInvalid from "../codes/amend-invalid.ts";
 import duplicateName from "../codes/duplicate-name.ts";
 import nameMalformed from "../codes/name-malformed.ts";
 import unknownDeclaration from "../codes/unknown-declaration.ts";
 import { nameFault } from "./legal-name.ts";
+import { misplacedSections } from "../values/blocks.ts";
 
 export interface Declarations {
   readonly cluster: ClusterSyntax | undefined;
@@ -35,6 +39,7 @@ export interface Declarations {
   readonly masters: MastersSyntax | undefined;
   readonly agents: readonly AgentsSyntax[];
   readonly frameworks: readonly FrameworkSyntax[];
+  readonly clients: readonly ClientSyntax[];
   /** Roles with a duplicate name. They are omitted from the model, but the nodes that they select count as used. */
   readonly dropped: readonly RoleSyntax[];
 }
@@ -49,8 +54,15 @@ export function groupDeclarations(files: readonly FileSyntax[], targets: Targets
     if (kind === "include" || kind === "node") continue;
     if (kind === "unknown-declaration") {
       const { text: keyword, span } = declaration.keyword;
-      const near = nearestDeclaration(keyword) ?? declarationOfDaemon(keyword, targets);
-      const data = { keyword, nearest: near, known: declarationWords };
+      if (modifierWords.some((word) => word === keyword)) {
+        const help = `repeat the keyword of the included declaration, as in \`${keyword} ensemble main\``;
+        report(diagnose(amendInvalid, span, { message: `expected a declaration after \`${keyword}\``, help }));
+        continue;
+      }
+      const near =
+        nearestDeclaration(keyword) ?? nearest(keyword, modifierWords) ?? declarationOfDaemon(keyword, targets);
+      const advice = keyword === "versions" ? undefined : misplacedSections.get(keyword);
+      const data = { keyword, nearest: near, known: declarationWords, advice };
       report(diagnose(unknownDeclaration, span, data));
       continue;
     }
@@ -84,6 +96,7 @@ export function groupDeclarations(files: readonly FileSyntax[], targets: Targets
     masters: ofKind("masters")[0],
     agents: ofKind("agents"),
     frameworks: ofKind("framework"),
+    clients: ofKind("client"),
     dropped,
   };
 }
@@ -104,6 +117,10 @@ function duplicate(kind: DeclarationSyntax["kind"], name: string): Words {
     case "masters": {
       const help = "list all masters in one selector, and use `on` in the block for settings that differ";
       return { message: "a cluster can have only one `masters` declaration", help };
+    }
+    case "client": {
+      const help = "list all its addresses after one `at`, or give them different names: `client PRODUCT as NAME at …`";
+      return { message: `client \`${name}\` is declared twice`, help };
     }
     default: {
       const help = kind === "framework" ? "give them different names: `framework KIND as NAME on …`" : undefined;
@@ -126,17 +143,18 @@ export function nearestDeclaration(keyword: string): string | undefined {
   return synonyms.get(keyword) ?? nearest(keyword, declarationWords);
 }
 
-/** If the keyword resembles a daemon's name, the declaration of the role that runs that daemon. */
-function declarationOfDaemon(keyword: string, { daemons }: Targets): string | undefined {
+/** If the keyword resembles a daemon's name, the declaration of the role that runs it. Likewise for a client. */
+function declarationOfDaemon(keyword: string, { daemons, clients }: Targets): string | undefined {
+  if (clients.has(keyword)) return `client ${keyword}`;
   const name = nearest(keyword, daemons.keys());
   const target = name === undefined ? undefined : daemons.get(name);
   return target?.role === "framework" ? `framework ${target.name}` : target?.role;
 }
 
-/** A framework's name defaults to its kind. */
-function nameOf(declaration: DeclarationSyntax): WordSyntax | undefined {
+/** A framework's name defaults to its kind, and a client's to its product. */
+export function nameOf(declaration: DeclarationSyntax): WordSyntax | undefined {
   const name = "name" in declaration ? declaration.name : undefined;
-  return declaration.kind === "framework" ? (name ?? declaration.target) : name;
+  return "target" in declaration ? (name ?? declaration.target) : name;
 }
 
 function nameSpan(declaration: DeclarationSyntax): Span {
@@ -144,13 +162,13 @@ function nameSpan(declaration: DeclarationSyntax): Span {
 }
 
 /** The keyword at the start of a declaration. */
-export function keywordSpan(declaration: RoleSyntax): Span {
+export function keywordSpan(declaration: RoleSyntax | ClientSyntax): Span {
   const { start, end } = declaration.span;
   return partOf(declaration.span, 0, Math.min(declaration.kind.length, end - start));
 }
 
-/** The span of the keyword and the name, for diagnostics about a whole role. */
-export function roleSpan(declaration: RoleSyntax): Span {
+/** The span of the keyword and the name, for diagnostics about a whole role or client. */
+export function roleSpan(declaration: RoleSyntax | ClientSyntax): Span {
   const name = nameOf(declaration);
   return name === undefined
     ? keywordSpan(declaration)

@@ -42,7 +42,7 @@ export function collectFindings(): Findings {
 }
 
 /** `setting` is a custom node setting, as in `${node.rack}`. */
-export type ReferenceKind = "node" | "group" | "let" | "ensemble" | "cluster" | "setting";
+export type ReferenceKind = "node" | "group" | "let" | "ensemble" | "agents" | "framework" | "cluster" | "setting";
 
 export interface Reference {
   readonly kind: ReferenceKind;

@@ -10,7 +10,7 @@ import type { Node } from "../../model/cluster.ts";
 import type { BlockSyntax } from "../../syntax/syntax.ts";
 import type { Cgroups, Targets } from "../../targets/target.ts";
 import { defaultPlatform } from "../../targets/defaults.ts";
-import { readBlock, type Block, type Entry } from "../values/blocks.ts";
+import { misplacedSettings, readBlock, type Block, type Entry } from "../values/blocks.ts";
 import osUnknown from "../codes/os-unknown.ts";
 import unknownSetting from "../codes/unknown-setting.ts";
 import { languageNames, languageOption, languageSetting, sectionsIn } from "../values/language-settings.ts";
@@ -35,7 +35,7 @@ export function readClusterBlock(syntax: BlockSyntax | undefined, targets: Targe
   const block = readBlock(syntax, place, report);
   for (const { key, keySpan } of block.settings.values()) {
     if (settings.has(key)) continue;
-    const advice = clusterAdvice(key, targets);
+    const advice = clusterAdvice(key, targets) ?? misplacedSettings.get(key);
     const near = advice === undefined ? nearest(key, [...languageNames("cluster"), ...sectionsIn.cluster]) : undefined;
     report(diagnose(unknownSetting, keySpan, { key, place: place.title, nearest: near, advice }));
   }

@@ -15,6 +15,7 @@ import unknownSetting from "../codes/unknown-setting.ts";
 import { findOption, optionNamesIn } from "../roles/option-lookup.ts";
 import type { Block } from "../values/blocks.ts";
 import { languageNames, languageSetting, sectionOptions } from "../values/language-settings.ts";
+import { firewallSettings } from "./firewall.ts";
 import type { Nodes } from "./nodes.ts";
 
 /** Short names are often similar by chance: `unit` isn't a misspelled `init`. */
@@ -44,7 +45,11 @@ export function checkLabels(
     // One warning for each name, because thousands of nodes can have the same label.
     for (const [index, { keySpan, block }] of entries.entries()) {
       const members = firstOfEach(membersByBlock.get(block) ?? [], ({ role }) => role);
-      const words = describeOption(key, members) ?? describeSectionSetting(key) ?? describeDomain(key, block);
+      const words =
+        describeOption(key, members) ??
+        describeSectionSetting(key) ??
+        describeDomain(key, block) ??
+        describeFirewall(key, block);
       if (words === undefined) continue;
       const others = entries.slice(index + 1, index + 4);
       const related = others.map((other) => ({ span: other.keySpan, message: "also set here" }));
@@ -60,7 +65,8 @@ function misspelledSetting(key: string) {
   if (key === "name" || key === "address")
     return { ...data, advice: "write the name and address before the block: `node NAME at ADDRESS { … }`" };
   const near = key.length < minLength ? undefined : nearest(key, languageNames("node"));
-  return near === undefined ? undefined : { ...data, nearest: near };
+  // Labels such as `firewalld` are valid.
+  return near === undefined || firewallSettings.includes(near) ? undefined : { ...data, nearest: near };
 }
 
 /** Names for a server's ID in Ansible inventories and similar tools. */
@@ -97,13 +103,22 @@ const similarOption = memoizeByText((target: DaemonTarget, version: Version) => 
 });
 
 function describeSectionSetting(key: string): Words | undefined {
-  const [section] = Object.entries(sectionOptions).find(([, options]) => options.has(key)) ?? [];
+  // The keys of `backup`, such as `keep`, are too common as labels.
+  const section = (["service", "jvm"] as const).find((area) => sectionOptions[area].has(key));
   if (section === undefined) return undefined;
   return {
     message: `\`${key}\` has no effect in a node block`,
     label: `a setting of \`${section}\``,
     help: `write \`${section} { ${key} = … }\` in a role`,
   };
+}
+
+function describeFirewall(key: string, { settings }: Block): Words | undefined {
+  const value = settings.get(key)?.value;
+  const near = nearest(key, firewallSettings);
+  const isFirewallValue = value?.kind === "word" && (value.text === "nftables" || value.text === "none");
+  if (near === undefined || (near === "firewall" && !isFirewallValue)) return undefined;
+  return { message: `\`${key}\` has no effect in a node block`, label: didYouMean(near, undefined), nearest: near };
 }
 
 function describeDomain(key: string, { settings }: Block): Words | undefined {

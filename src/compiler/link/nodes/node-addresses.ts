@@ -17,7 +17,7 @@ import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
 /** Returns the address of the node at an index in its declaration; `invalid` if an error was reported. */
 export type AddressOf = (index: number, node: NodeView) => Address | typeof invalid | undefined;
 
-type AddressText = Pick<Address, "text" | "span">;
+export type AddressText = Pick<Address, "text" | "span">;
 
 const hints: Partial<Readonly<Record<AddressFault, string>>> = {
   port: "remove the port: ports are set by the options of each daemon",
@@ -31,7 +31,7 @@ export function assignAddresses(syntax: NodeSyntax, count: number, resolver: Res
   if (only === undefined) return () => undefined;
   if (syntax.addresses.length === 1 && resolver.dependsOnNode(only)) {
     return (_index, node) => {
-      const texts = expand(resolver.datum(only, node), report);
+      const texts = expandAddresses(resolver.datum(only, node), report);
       const [first] = texts ?? [];
       if (texts === undefined || first === undefined) return invalid;
       return texts.length === 1 ? readAddress(first, report) : reportCount(syntax, 1, texts.length, report);
@@ -39,7 +39,7 @@ export function assignAddresses(syntax: NodeSyntax, count: number, resolver: Res
   }
   const texts: AddressText[] = [];
   for (const address of syntax.addresses) {
-    const expanded = expand(resolver.datum(address, undefined), report);
+    const expanded = expandAddresses(resolver.datum(address, undefined), report);
     if (expanded === undefined) return () => invalid;
     for (const text of expanded) texts.push(text);
   }
@@ -64,7 +64,8 @@ function reportCount(syntax: NodeSyntax, nodes: number, addresses: number, repor
   return invalid;
 }
 
-function expand(datum: Datum | undefined, report: Report): readonly AddressText[] | undefined {
+/** Undefined if an error was reported. */
+export function expandAddresses(datum: Datum | undefined, report: Report): readonly AddressText[] | undefined {
   if (datum === undefined) return undefined;
   const text = plainText(datum);
   if (text === undefined) return rejectValue(datum, { name: "at" }, "addresses", report);
@@ -74,7 +75,7 @@ function expand(datum: Datum | undefined, report: Report): readonly AddressText[
   return report(diagnose(patternMalformed, partSpan(datum, start, end), { pattern: text, fault }));
 }
 
-function readAddress({ text, span }: AddressText, report: Report): Address | typeof invalid {
+export function readAddress({ text, span }: AddressText, report: Report): Address | typeof invalid {
   const reading = classifyAddress(text);
   if ("kind" in reading) return { text, kind: reading.kind, span };
   const hint = hints[reading.fault];

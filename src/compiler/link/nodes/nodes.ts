@@ -20,6 +20,7 @@ import { languageSetting, sectionsIn } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
 import type { NodePlatform } from "./cluster-block.ts";
+import type { NodeFirewall } from "./firewall.ts";
 import { assignAddresses } from "./node-addresses.ts";
 
 /** A node with the declaration that it comes from. */
@@ -46,6 +47,7 @@ export interface NodesContext {
   readonly report: Report;
   /** The platform that the node's block or the cluster block sets. */
   readonly platformOf: (block: Block, view: NodeView) => NodePlatform;
+  readonly firewallOf: (block: Block, view: NodeView) => NodeFirewall;
 }
 
 /** Creates the nodes of all files. Nodes with an invalid or duplicate name are reported and omitted. */
@@ -138,11 +140,13 @@ function makeNode(
 ): NodeDraft {
   const head = viewOfHead(name, address === invalid ? invalid : address?.text);
   const { settings, invalidKeys } = readSettings(head);
-  const { platform, isAssumed, cgroups } = context.platformOf(block, {
+  const view: NodeView = {
     ...head,
     keys: () => [...head.keys(), ...settings.keys()],
     lookUp: (key) => head.lookUp(key) ?? settings.get(key)?.text,
-  });
+  };
+  const { platform, isAssumed, cgroups } = context.platformOf(block, view);
+  const { firewall, sourceAddresses } = context.firewallOf(block, view);
   const others = [...(address === invalid ? ["address"] : []), ...(isAssumed ? ["os"] : [])];
   return {
     node: {
@@ -151,6 +155,8 @@ function makeNode(
       address: address === invalid ? undefined : address,
       platform,
       cgroups,
+      firewall,
+      sourceAddresses,
       settings,
     },
     block,
@@ -172,7 +178,8 @@ type CustomSettings = Pick<Node, "settings"> & Pick<NodeDraft, "invalidKeys">;
 
 /** Reads the custom settings of a block once for all its nodes, unless a value depends on the node. */
 function createSettingsReader(block: Block, context: NodesContext): (view: NodeView) => CustomSettings {
-  const entries = [...block.settings.values()].filter(({ key }) => languageSetting(key, "node") === undefined);
+  const isLabel = ({ key }: Entry): boolean => key === "firewall" || languageSetting(key, "node") === undefined;
+  const entries = [...block.settings.values()].filter(isLabel);
   const isPerNode = entries.some(({ value }) => context.resolver.dependsOnNode(value));
   let shared: CustomSettings | undefined;
   return (view) =>

@@ -14,7 +14,7 @@ import optionUnknown from "../codes/option-unknown.ts";
 import versionNewer from "../codes/version-newer.ts";
 import { viewOf } from "../nodes/nodes.ts";
 import { optionAreas, type Entry } from "../values/blocks.ts";
-import { languageSetting } from "../values/language-settings.ts";
+import { isOwnOption, languageSetting } from "../values/language-settings.ts";
 import { makeSetting, readSetting, reportLiteralSecrets, type Interpret } from "../values/read-setting.ts";
 import { unsetsOption } from "../values/unset.ts";
 import { isEnsemblePath, readEnsemblePath, readZk, zkPart } from "../values/zk.ts";
@@ -32,7 +32,7 @@ export interface AssignedOption extends SettingSource {
   readonly unset?: UnsetOption;
 }
 
-export type InstalledVersion = Pick<Deployment, "release" | "version">;
+type InstalledVersion = Pick<Deployment, "release" | "version">;
 
 /** The assigned options by name. Reports unknown keys, and options that are set under two names. */
 export function assignOptions(
@@ -85,7 +85,7 @@ function optionsOf(entry: Entry, installed: InstalledVersion, context: RoleConte
   const { version } = installed;
   const { target, report } = context;
   const key = withoutPrefix(entry.key, target);
-  const language = key === entry.key ? languageSetting(key, target.role) : undefined;
+  const language = key === entry.key && !isOwnOption(key, target) ? languageSetting(key, target.role) : undefined;
   if (language !== undefined) {
     const derived = key === "zk" || key === "master" ? derivationsIn(version, context) : [];
     const assignments = derived.flatMap(({ option, from }): readonly Assignment[] => {
@@ -181,7 +181,7 @@ function assignEntry(
 }
 
 /** Converts a section such as `resources { … }` to a map. Its entries may come from blocks at several depths. */
-function assignSection(section: EffectiveSection, option: Option, context: RoleContext): AssignedOption {
+export function assignSection(section: EffectiveSection, option: Option, context: RoleContext): AssignedOption {
   const { resolver, report } = context;
   const { keySpan, span, depth } = section;
   const entries = [...section.entries.values()].map(({ entry }) => entry);

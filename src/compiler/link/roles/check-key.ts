@@ -12,7 +12,7 @@ import optionRemoved from "../codes/option-removed.ts";
 import optionTooNew from "../codes/option-too-new.ts";
 import optionUnknown from "../codes/option-unknown.ts";
 import unknownSetting from "../codes/unknown-setting.ts";
-import type { Entry } from "../values/blocks.ts";
+import { misplacedSections, misplacedSettings, type Entry } from "../values/blocks.ts";
 import { languageNames, sectionOptions, sectionsOf } from "../values/language-settings.ts";
 import type { RoleContext } from "./context.ts";
 import { findOption, optionNamesIn } from "./option-lookup.ts";
@@ -39,7 +39,7 @@ export function diagnoseUnknown(entry: WrittenKey, version: Version, context: Ro
   if (absence !== undefined) return diagnoseAbsent(entry, absence, daemon, version, context);
   const documented = [...target.options.values()].find(({ documentedAs }) => documentedAs === key)?.name;
   if (documented !== undefined && has(documented)) return unknown(documented, undefined, renameFix(entry, documented));
-  const elsewhere = adviceOfOtherRole(key, context);
+  const elsewhere = adviceOfOtherRole(key, context) ?? misplacedSettings.get(key);
   const builtIn = languageNames(target.role).filter((name) => name !== key);
   const near =
     elsewhere === undefined
@@ -128,11 +128,13 @@ function availabilityAdvice(name: string, target: DaemonTarget): string | undefi
 /** Advice for keys that belong to another tool, another role or another block. */
 function misplacedAdvice(target: DaemonTarget, key: string): string | undefined {
   const { role, packagings } = target;
-  if (key === "versions") return "use `version = …`: a role runs only one daemon";
-  const section = (["service", "jvm"] as const).find((area) => sectionOptions[area].has(key));
+  if (key === "backup" && role === "ensemble") return '`backup` is a section: write `backup { to = "…" }`';
+  if (misplacedSections.has(key)) return misplacedSections.get(key);
+  const section = (["service", "jvm", "backup", "kerberos"] as const).find((area) => sectionOptions[area].has(key));
   if (section !== undefined && sectionsOf(target).includes(section)) return `write \`${section} { ${key} = … }\``;
   const image = Object.keys(packagings).find((name) => packagings[name]?.some(({ isImage }) => isImage));
   if (image !== undefined && /^(?:docker|container|image)$/.test(key)) return `write \`packaging = ${image}\``;
+  if (key === "ssl" && Object.hasOwn(target.features, "tls")) return "write `tls = true`";
   if (role === "agents" && key === "zk") return "use `master = …` to set where agents find the masters";
   return role === "ensemble" && key === "myid"
     ? "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: 3 }`"

@@ -5,7 +5,7 @@ import { readText } from "../../catalog/types.ts";
 import type { Value } from "../../catalog/value.ts";
 import { pluralize } from "../../diagnostics/wording.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
-import type { Setting, Origin } from "../../model/cluster.ts";
+import type { EnvironmentVariable, Setting, Origin } from "../../model/cluster.ts";
 import { instanceSuffix } from "../../model/layout-of.ts";
 import { findEnabled, tlsVariablesIn } from "../../model/libprocess-tls.ts";
 import { majority } from "../../model/voters.ts";
@@ -34,7 +34,10 @@ interface Derivation {
 type Assigned = ReadonlyMap<string, { readonly keySpan: Span }>;
 
 /** The target's derivations for the options that a version supports. */
-export function derivationsIn(version: Version, { target, instance }: RoleContext): readonly Derivation[] {
+export function derivationsIn(
+  version: Version,
+  { target, instance }: Pick<RoleContext, "target" | "instance">,
+): readonly Derivation[] {
   const { first, further } = derivationsByInstance(target, version);
   return instance === undefined ? first : further;
 }
@@ -111,20 +114,30 @@ function passTlsVariables(
   return {
     option,
     isPerNode,
-    read(node, tick) {
+    read(node) {
       if (entries.length === 0) return undefined;
       const variables = readEnvironment(entries, isPerNode ? viewOf(node, resolver) : undefined, context);
-      const known = tlsVariablesIn(target, version);
-      const enabled = findEnabled(variables, known);
-      if (enabled === undefined || findEnabled(variables, known, "unless") !== undefined) return undefined;
-      // LIBPROCESS_SSL_ENABLED, LIBPROCESS_SSL_KEY_FILE and related variables share a prefix.
-      const prefixes = known.map((facts) => facts.if?.replace(/[^_]+$/, "") ?? "");
-      const own = variables.filter(({ name }) => prefixes.some((prefix) => name.startsWith(prefix)));
-      const json = Object.fromEntries(own.map(({ name, text }) => [name, text]));
-      const how = "the TLS variables in `environment`, which executors don't inherit";
-      return makeSetting(option, { kind: "json", json }, { kind: "derived", how, from: [enabled.keySpan] }, tick);
+      return tlsVariablesSetting(option, variables, target, version);
     },
   };
+}
+
+/** Undefined if the agent accepts unencrypted connections. */
+export function tlsVariablesSetting(
+  option: Option,
+  variables: readonly EnvironmentVariable[],
+  target: DaemonTarget,
+  version: Version,
+): Setting | undefined {
+  const known = tlsVariablesIn(target, version);
+  const enabled = findEnabled(variables, known);
+  if (enabled === undefined || findEnabled(variables, known, "unless") !== undefined) return undefined;
+  // LIBPROCESS_SSL_ENABLED, LIBPROCESS_SSL_KEY_FILE and related variables share a prefix.
+  const prefixes = known.map((facts) => facts.if?.replace(/[^_]+$/, "") ?? "");
+  const own = variables.filter(({ name }) => prefixes.some((prefix) => name.startsWith(prefix)));
+  const json = Object.fromEntries(own.map(({ name, text }) => [name, text]));
+  const how = "the TLS variables in `environment`, which executors don't inherit";
+  return makeSetting(option, { kind: "json", json }, { kind: "derived", how, from: [enabled.keySpan] });
 }
 
 type Derived = Pick<Setting, "value" | "origin">;
@@ -136,10 +149,9 @@ function deriveShared(
   effective: EffectiveSettings,
   context: RoleContext,
 ): Derived | "invalid" {
-  const { target, masters, cluster, instance } = context;
+  const { target, masters, cluster } = context;
   if (typeof from === "object") {
-    const text = String(from.value).replaceAll("{instance}", instanceSuffix(instance));
-    const value = valueFor(option, text);
+    const value = literalFor(option, from.value, context);
     return { value, origin: { kind: "default", how: `set by mesosc for ${target.title}` } };
   }
   switch (from) {
@@ -212,8 +224,13 @@ const cgroupsOrigin = memoize(({ title }: Platform): Origin => ({
 const addressOrigin = memoize((span: Span): Origin => ({ kind: "derived", how: "the node's address", from: [span] }));
 const nameOrigin = memoize((span: Span): Origin => ({ kind: "derived", how: "the node's name", from: [span] }));
 
+/** Parses a literal in the target data as the option's type. */
+export function literalFor(option: Option, literal: string | number | boolean, { instance }: RoleContext): Value {
+  return valueFor(option, String(literal).replaceAll("{instance}", instanceSuffix(instance)));
+}
+
 /** Parses a computed string as the option's type. */
-function valueFor(option: Option, text: string): Value {
+export function valueFor(option: Option, text: string): Value {
   return readText(text, option) ?? { kind: "text", text };
 }
 

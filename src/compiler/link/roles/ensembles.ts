@@ -2,14 +2,14 @@
 import { reportWithoutText } from "../../catalog/types/zk.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
-import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
+import { isIPv6 } from "../../catalog/ip-address.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Ensemble, EnsembleServer, Member, Setting } from "../../model/cluster.ts";
-import { isLoopback, isWildcard } from "../../model/loopback.ts";
+import { otherNetwork } from "../../model/client-access.ts";
 import { wordsOf } from "../../model/member-settings.ts";
 import type { EnsembleSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
@@ -23,6 +23,7 @@ import { readBlock, type Block, type Entry } from "../values/blocks.ts";
 import { languageOption } from "../values/language-settings.ts";
 import { readSetting } from "../values/read-setting.ts";
 import type { KnownEnsemble } from "../values/zk.ts";
+import { checkArchiveName } from "./backup.ts";
 import type { RoleContext } from "./context.ts";
 import { assignIds, type MemberId } from "./ids.ts";
 import { addMembers } from "./members.ts";
@@ -87,6 +88,7 @@ export function linkEnsemble(
     id: ids.get(node)?.id,
     observer: observers.has(node),
   }));
+  checkArchiveName(ensemble, report);
   for (const [index, node] of role.nodes.entries()) {
     const member = members[index];
     if (member !== undefined) list.push(serverOf(node, member, ids.get(node.draft), role, context));
@@ -146,16 +148,6 @@ function serverOf(
     member,
     span,
   };
-}
-
-/**
- * The client address in `option`, if the server doesn't accept clients at `host`. Without `quorumListenOnAllIPs`, the
- * server binds to `host` for quorum traffic, so `host` can't be a NAT address that forwards to the client address.
- */
-export function otherNetwork({ settings }: Member, host: string, option: string): string | undefined {
-  const address = settings.get(option)?.text ?? host;
-  const isOther = address !== host && isIPv4(address) && isIPv4(host) && !isWildcard(address) && !isLoopback(address);
-  return isOther && settings.get("quorumListenOnAllIPs")?.text !== "true" ? address : undefined;
 }
 
 /** One of mesosc's settings for the node's `server.N` line. */

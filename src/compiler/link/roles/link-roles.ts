@@ -13,6 +13,7 @@ import type { KnownEnsemble } from "../values/zk.ts";
 import type { RoleContext, ZkOrigin } from "./context.ts";
 import { derivationsIn } from "./derive.ts";
 import { isAlias, linkEnsemble, type Originals } from "./ensembles.ts";
+import { assignFixedPorts } from "./fixed-ports.ts";
 import { addMembers } from "./members.ts";
 import { draftRole, targetOf, type Occupancy, type RoleDraft } from "./roles.ts";
 import { createZkDefaults } from "./zk-defaults.ts";
@@ -20,6 +21,7 @@ import { createZkDefaults } from "./zk-defaults.ts";
 export interface LinkedRoles extends Pick<Cluster, "ensembles" | "masters" | "agents" | "frameworks" | "roles"> {
   /** Nodes that any role selects, including roles with errors. */
   readonly selected: ReadonlySet<NodeDraft>;
+  readonly knownEnsembles: ReadonlyMap<string, KnownEnsemble>;
 }
 
 const defaultMastersPath = "/mesos";
@@ -97,6 +99,11 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const frameworks = frameworkDrafts.map(([syntax, role]) =>
     withMembers(syntax, role, contextOf(role, `/${role.name}`)),
   );
+  const roles = [...ensembles, ...(masters === undefined ? [] : [masters]), ...agents, ...frameworks];
+  assignFixedPorts(
+    frameworks.map(({ members }) => members),
+    roles,
+  );
 
   const rejected = [...declarations.dropped, ...unknownFrameworks].flatMap(({ selector }) =>
     selector === undefined ? [] : context.selectors.select(selector).nodes.map((selected) => selected.draft),
@@ -106,8 +113,9 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
     masters,
     agents,
     frameworks,
-    roles: [...ensembles, ...(masters === undefined ? [] : [masters]), ...agents, ...frameworks],
+    roles,
     selected: new Set([...occupancy.keys(), ...rejected]),
+    knownEnsembles: known,
   };
 }
 

@@ -1,9 +1,11 @@
 // Creates the members of a role. A member is one service on one node, with all of its settings.
 import type { Member, Role } from "../../model/cluster.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
+import { withAuthentication } from "./authentication.ts";
 import type { EffectiveSettings } from "./cascade.ts";
 import type { RoleContext } from "./context.ts";
 import { createDeploymentReader } from "./deployment.ts";
+import { createFeaturesReader, withFeatureOptions } from "./features.ts";
 import type { RoleDraft } from "./roles.ts";
 import { createSectionsReader } from "./sections.ts";
 import { createSettingsReader, type OptionSettings } from "./read-options.ts";
@@ -21,9 +23,19 @@ export function addMembers(
     const effective = cascade.settingsOf(draft);
     const read = readers.get(effective) ?? createMemberReader(effective, context);
     readers.set(effective, read);
-    const { deployment, settings, sections } = read(draft);
+    const { deployment, features, settings, sections } = read(draft);
     // Spreads at the end of a literal are about 20 times as fast as nested spreads.
-    members.push({ role, node: draft.node, span, ...deployment, ...settings, ...sections, ...membershipOf(draft) });
+    const member: Member = {
+      role,
+      node: draft.node,
+      span,
+      features,
+      ...deployment,
+      ...settings,
+      ...sections,
+      ...membershipOf(draft),
+    };
+    members.push(withAuthentication(withFeatureOptions(member, context), effective, draft, context));
   }
 }
 
@@ -31,12 +43,13 @@ export function addMembers(
 function createMemberReader(effective: EffectiveSettings, context: RoleContext) {
   const deploymentOf = createDeploymentReader(context.target, effective, context);
   const sectionsOf = createSectionsReader(effective, context);
-  const byRelease = new Map<string, (node: NodeDraft) => OptionSettings>();
+  const featuresOf = createFeaturesReader(effective, context);
+  const readers = new Map<string, (node: NodeDraft) => OptionSettings>();
   return (node: NodeDraft) => {
     const deployment = deploymentOf(node);
-    const { release } = deployment;
-    const settingsOf = byRelease.get(release) ?? createSettingsReader(effective, deployment, context);
-    byRelease.set(release, settingsOf);
-    return { deployment, settings: settingsOf(node), sections: sectionsOf(node) };
+    const features = featuresOf(node);
+    const settingsOf = readers.get(deployment.release) ?? createSettingsReader(effective, deployment, context);
+    readers.set(deployment.release, settingsOf);
+    return { deployment, features, settings: settingsOf(node), sections: sectionsOf(node) };
   };
 }

@@ -1,8 +1,9 @@
 // Reads the options of a role's members, both explicit and derived.
+import { firstOfEach } from "../../../support/group-by.ts";
 import type { Version } from "../../catalog/version.ts";
-import type { Member, Setting, UnsetOption } from "../../model/cluster.ts";
+import type { Deployment, Member, Setting, UnsetOption } from "../../model/cluster.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
-import { assignOptions, type InstalledVersion } from "./assign-options.ts";
+import { assignOptions } from "./assign-options.ts";
 import type { EffectiveSettings } from "./cascade.ts";
 import type { RoleContext, SettingSource } from "./context.ts";
 import { deriveOptions } from "./derive.ts";
@@ -10,15 +11,16 @@ import { findOption } from "./option-lookup.ts";
 
 export type OptionSettings = Pick<Member, "settings" | "invalidOptions" | "unsetOptions">;
 
-/** Creates a reader for members with the same blocks and version. Settings that they share are read once. */
+/** Creates a reader for members with the same blocks and version. Shared settings are read once. */
 export function createSettingsReader(
   effective: EffectiveSettings,
-  installed: InstalledVersion,
+  installed: Deployment,
   context: RoleContext,
 ): (node: NodeDraft) => OptionSettings {
   const { version } = installed;
   const assigned = assignOptions(effective, installed, context);
-  const sources = [...assigned.values(), ...deriveOptions(effective, version, assigned, context)];
+  const byPrecedence = [...assigned.values(), ...deriveOptions(effective, version, assigned, context)];
+  const sources = firstOfEach(byPrecedence, ({ option }) => option.name);
   const shared = sources.filter(({ isPerNode }) => !isPerNode);
   const perNode = sources.filter(({ isPerNode }) => isPerNode).map(sharingEqualSettings);
   const tickTime = sources.find(({ option }) => option.name === "tickTime");

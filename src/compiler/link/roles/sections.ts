@@ -1,4 +1,4 @@
-// Reads the sections `service`, `jvm` and `environment` of a role.
+// Reads the sections `service`, `jvm`, `backup`, `kerberos` and `environment` of a role.
 import wrongType from "../../catalog/codes/wrong-type.ts";
 import { isPrintable, printableText, rejectValue } from "../../catalog/types/text.ts";
 import { revealOutline } from "../../../support/secret.ts";
@@ -10,16 +10,17 @@ import { isLaunchName } from "../../model/launch.ts";
 import { variableFile } from "../../model/layout-of.ts";
 import nameMalformed from "../codes/name-malformed.ts";
 import unknownSetting from "../codes/unknown-setting.ts";
-import { sectionOptions } from "../values/language-settings.ts";
+import { sectionOptions, type BuiltInSection } from "../values/language-settings.ts";
 import { isVariableName } from "../names/legal-name.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
 import { readSetting } from "../values/read-setting.ts";
 import { unsetsVariable } from "../values/unset.ts";
+import { linkBackup } from "./backup.ts";
 import type { EffectiveSettings } from "./cascade.ts";
 import type { RoleContext } from "./context.ts";
 import type { NodeView } from "../values/node-view.ts";
 
-type Sections = Pick<Member, "service" | "jvm" | "environment" | "unsetVariables">;
+type Sections = Pick<Member, "service" | "jvm" | "backup" | "kerberos" | "environment" | "unsetVariables">;
 
 /** Reads the sections of a role's blocks: once, or for each node if a value depends on it. */
 export function createSectionsReader(
@@ -30,25 +31,31 @@ export function createSectionsReader(
   const entriesOf = (area: SectionArea): readonly Entry[] =>
     Array.from(sections.get(area)?.entries.values() ?? [], ({ entry }) => entry);
   const [service, jvm, environment] = [entriesOf("service"), entriesOf("jvm"), entriesOf("environment")];
-  const unsetVariables = new Set(environment.filter((entry) => unsetsVariable(entry, target)).map(({ key }) => key));
+  const [backupSection, backup] = [sections.get("backup"), entriesOf("backup")];
+  const unsetVariables = new Set(
+    environment.filter((entry) => unsetsVariable(entry, target, context.targets)).map(({ key }) => key),
+  );
+  const kerberos = entriesOf("kerberos");
   const read = (view: NodeView | undefined): Sections => ({
     service: readOptions("service", service, view, context),
     jvm: readOptions("jvm", jvm, view, context),
+    backup: backupSection && linkBackup(backupSection, readOptions("backup", backup, view, context), context.report),
+    kerberos: sections.has("kerberos") ? readOptions("kerberos", kerberos, view, context) : undefined,
     environment: readEnvironment(environment, view, context),
     unsetVariables,
   });
-  if ([...service, ...jvm, ...environment].some(({ value }) => resolver.dependsOnNode(value))) {
+  if ([...service, ...jvm, ...backup, ...kerberos, ...environment].some(({ value }) => resolver.dependsOnNode(value))) {
     return (node) => read(viewOf(node, resolver));
   }
   const shared = read(undefined);
   return () => shared;
 }
 
-function readOptions(
-  area: "service" | "jvm",
+export function readOptions(
+  area: BuiltInSection,
   entries: readonly Entry[],
   view: NodeView | undefined,
-  context: RoleContext,
+  context: Pick<RoleContext, "resolver" | "report">,
 ): ReadonlyMap<string, Setting> {
   const settings = new Map<string, Setting>();
   const known = sectionOptions[area];
@@ -63,7 +70,7 @@ function readOptions(
     const setting = readSetting(entry, option, view, context);
     if (setting === undefined) continue;
     // These values appear in messages and records.
-    if (isLaunchName(option.name) && setting.secret !== undefined)
+    if ((isLaunchName(option.name) || area === "kerberos") && setting.secret !== undefined)
       context.report(
         diagnose(wrongType, entry.value.span, { key: entry.key, expected: "a plain string", found: "a secret" }),
       );
@@ -81,7 +88,7 @@ export function readEnvironment(
   const variables: EnvironmentVariable[] = [];
   for (const entry of entries) {
     const { key: name, keySpan, value } = entry;
-    if (unsetsVariable(entry, context.target)) continue;
+    if (unsetsVariable(entry, context.target, context.targets)) continue;
     if (!isVariableName(name)) {
       const message = `invalid environment variable name \`${name}\``;
       const label = "allowed: letters, digits and `_`, not starting with a digit";

@@ -6,9 +6,22 @@ import type { BlockSyntax, NarrowingSyntax, SectionSyntax, SettingSyntax, ValueS
 import { partOf, type Span } from "../../text/source.ts";
 import duplicateSetting from "../codes/duplicate-setting.ts";
 import unknownSetting from "../codes/unknown-setting.ts";
+import amendInvalid from "../codes/amend-invalid.ts";
 
 /** The location of a key: the block itself, or one of its sections. */
-export type Area = "settings" | "versions" | "service" | "environment" | "jvm" | "resources" | "attributes" | "users";
+export type Area =
+  | "settings"
+  | "versions"
+  | "service"
+  | "environment"
+  | "jvm"
+  | "backup"
+  | "certificates"
+  | "resources"
+  | "attributes"
+  | "kerberos"
+  | "peer_users"
+  | "users";
 export type SectionArea = Exclude<Area, "settings">;
 
 /** Sections whose entries form the value of a single option, which can also be written as a setting. */
@@ -70,6 +83,8 @@ export function readBlock(block: BlockSyntax | undefined, place: BlockPlace, rep
       const first = settings.get(area)?.keySpan ?? sections.get(area)?.keySpan;
       if (first === undefined) sections.set(area, readSection(area, item, report));
       else reportTwice(area, item.key.span, first, report);
+    } else if (item.kind === "removal") {
+      reportRemoval(item.span, report);
     } else if (place.narrowings === "allowed") {
       narrowings.push(item);
     } else {
@@ -82,7 +97,9 @@ export function readBlock(block: BlockSyntax | undefined, place: BlockPlace, rep
 function readSection(area: SectionArea, section: SectionSyntax, report: Report): Section {
   const entries = new Map<string, Entry>();
   for (const item of section.block?.items ?? []) {
-    if (item.kind === "narrowing") {
+    if (item.kind === "removal") {
+      reportRemoval(item.span, report);
+    } else if (item.kind === "narrowing") {
       reportNarrowing(item, `\`${area}\``, report);
     } else if (item.kind === "section") {
       const data = { key: item.key.text, place: `\`${area}\``, nearest: undefined };
@@ -123,16 +140,35 @@ export function reportTwice(key: string, second: Span, first: Span, report: Repo
   report(diagnose(duplicateSetting, second, { label: "duplicate", ...words }, { related }));
 }
 
+/** Advice for sections that are often written in a block that doesn't allow them. */
+export const misplacedSections: ReadonlyMap<string, string> = new Map([
+  ["versions", "use `version = …`: a role runs only one daemon"],
+  ["certificates", "write `certificates { … }` in the cluster block, and `tls = true` in each role that uses TLS"],
+  ["kerberos", 'write `kerberos { principal = "zookeeper/_HOST@REALM"  keytab = "…" }` in an ensemble'],
+  ["peer_users", 'write `peer_users { quorum = secret("env:QUORUM_PASSWORD") }` in an ensemble'],
+  ["backup", 'write `backup { to = "…" }` in an ensemble; it also applies to the masters that use the ensemble'],
+]);
+
+/** The same for settings. */
+export const misplacedSettings: ReadonlyMap<string, string> = new Map([
+  ["firewall", "write `firewall = nftables` in the cluster block, or in a node's block"],
+  ["source_addresses", "set `source_addresses` in a node's block, or in the cluster block"],
+  ["metrics", "write `metrics = true` in an ensemble; for other services, see `mesosc explain prometheus`"],
+]);
+
 function reportSection(section: SectionSyntax, place: BlockPlace, report: Report): void {
   const key = section.key.text;
   const near = nearest(key, place.sections);
   const isSetting = near === undefined && place.settings.has(key);
-  const advice = isSetting
-    ? `\`${key}\` is a setting: write \`${key} = …\``
-    : key === "versions"
-      ? "use `version = …`: a role runs only one daemon"
-      : undefined;
-  report(diagnose(unknownSetting, section.key.span, { key, place: place.title, nearest: near, advice }));
+  const advice = isSetting ? `write \`${key} = …\`` : misplacedSections.get(key);
+  report(diagnose(unknownSetting, section.key.span, { key, place: place.title, nearest: near, advice, isSetting }));
+}
+
+/** Merging an amendment consumes its removals, so this one is in an ordinary declaration. */
+function reportRemoval(span: Span, report: Report): void {
+  const message = "`drop` in a block requires `amend` before the declaration";
+  const help = "to omit an option that mesosc sets by default, write `KEY = unset`";
+  report(diagnose(amendInvalid, span, { message, label: "nothing is inherited here", help }));
 }
 
 function reportNarrowing(narrowing: NarrowingSyntax, place: string, report: Report): void {

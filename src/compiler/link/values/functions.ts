@@ -22,11 +22,20 @@ export interface MissingSecret {
   readonly diagnostic: Diagnostic;
 }
 
+/** A call of `secret(…)`, or a call of `file(…)` that reads a private key. */
+export interface SecretUse {
+  /** `env:NAME` or `file:PATH`. */
+  readonly name: string;
+  readonly span: Span;
+}
+
 export interface CallContext {
   readonly host: CompilerHost;
   readonly report: Report;
   /** Filled by `secret(…)`: one entry for each call and name. */
   readonly missingSecrets: Map<string, MissingSecret>;
+  /** One entry for each call and name. */
+  readonly secretUses: Map<string, SecretUse>;
 }
 
 /** `span` covers the whole call. Returns undefined if an error was reported. */
@@ -58,7 +67,7 @@ function unreadable(reason: string | undefined): { readonly why: string; readonl
   return { why: `: ${reason}`, help: "you can also copy the file to the nodes yourself, and use its path on the node" };
 }
 
-function readFile(argument: Datum, span: Span, { host, report }: CallContext): Datum | undefined {
+function readFile(argument: Datum, span: Span, { host, report, secretUses }: CallContext): Datum | undefined {
   if (argument.kind !== "string" || argument.text === "") {
     return rejectValue(argument, { name: "file" }, "a file path in quotes", report);
   }
@@ -72,16 +81,22 @@ function readFile(argument: Datum, span: Span, { host, report }: CallContext): D
   checkContents(text, path, span, report);
   // A private key is a secret, even if it is read with `file(…)`.
   const hasPrivateKey = /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m.test(text);
+  if (hasPrivateKey) secretUses.set(`${spanKey(span)} ${path}`, { name: `file:${path}`, span });
   return hasPrivateKey
     ? { kind: "secret", text: new Secret(text), span, file: path }
     : { kind: "file", text, span, file: path };
 }
 
-function readSecret(argument: Datum, span: Span, { host, report, missingSecrets }: CallContext): Datum | undefined {
+function readSecret(
+  argument: Datum,
+  span: Span,
+  { host, report, missingSecrets, secretUses }: CallContext,
+): Datum | undefined {
   const written = argument.kind === "string" ? argument.text : "";
   const [, prefix, name] = /^(env|file):(.+)$/s.exec(written) ?? [];
   if (name === undefined) return rejectValue(argument, { name: "secret" }, '"env:NAME" or "file:PATH"', report);
   const kind = prefix === "env" ? "env" : "file";
+  secretUses.set(`${spanKey(span)} ${written}`, { name: written, span });
   // Editors end a file with a newline, which daemons would read as part of the secret.
   const text = host.secret(kind, name, argument.span.source)?.replace(/\r?\n$/, "");
   if (text === undefined || text === "") {

@@ -5,7 +5,7 @@ import type { RoleKind } from "../../catalog/data-types.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
 import type { SectionArea } from "./blocks.ts";
 import { memoize } from "../../../support/memoize.ts";
-import type { declarationWords } from "../../syntax/syntax.ts";
+import type { declarationWords, modifierWords } from "../../syntax/syntax.ts";
 
 /** The kinds of blocks. */
 export type Place = "cluster" | "node" | RoleKind;
@@ -17,6 +17,8 @@ export interface LanguageSetting {
   readonly places: readonly Place[];
   /** Set if the setting isn't allowed in an `on` block. */
   readonly narrowing?: "refused";
+  /** The setting is a boolean that expands to the options in the target's `features`. */
+  readonly feature?: true;
 }
 
 const settings = language.settings as readonly LanguageSetting[];
@@ -48,6 +50,20 @@ export function languageNames(place: Place): readonly string[] {
   return settings.filter(({ places }) => places.includes(place)).map(({ facts }) => facts.name);
 }
 
+/** The names of the settings that enable a feature in a kind of block. */
+export function featureNames(place: Place): readonly string[] {
+  return languageNames(place).filter(isFeature);
+}
+
+/** Whether a custom target has an option with the name of a feature, such as `tls`. The option takes precedence. */
+export function isOwnOption(name: string, target: DaemonTarget): boolean {
+  return isFeature(name) && target.options.has(name) && !Object.hasOwn(target.features, name);
+}
+
+export function isFeature(name: string): boolean {
+  return byName.get(name)?.feature === true;
+}
+
 /** Settings that are allowed in the cluster, a node and every role. The innermost value takes precedence. */
 export const levelNames: readonly string[] = settings
   .filter(({ places }) => places.includes("cluster") && places.includes("masters"))
@@ -60,17 +76,29 @@ export function languageOption(name: string): Option {
   return option;
 }
 
-/** Keys of `service { … }` and `jvm { … }`. */
-export const sectionOptions: Readonly<Record<"service" | "jvm", ReadonlyMap<string, Option>>> = {
+/** The sections whose keys mesosc defines. */
+export type BuiltInSection = "service" | "jvm" | "kerberos" | "backup" | "certificates";
+
+export const sectionOptions: Readonly<Record<BuiltInSection, ReadonlyMap<string, Option>>> = {
   service: asOptions(language.service as readonly OptionFacts[]),
+  kerberos: asOptions(language.kerberos as readonly OptionFacts[]),
   jvm: asOptions(language.jvm as readonly OptionFacts[]),
+  certificates: asOptions(language.certificates as readonly OptionFacts[]),
+  backup: asOptions(language.backup as readonly OptionFacts[]),
 };
+
+/** The settings of a `client` block. */
+export const clientOptions: ReadonlyMap<string, Option> = asOptions(language.client as readonly OptionFacts[]);
+
+export function isBuiltInSection(name: string | undefined): name is BuiltInSection {
+  return name !== undefined && Object.hasOwn(sectionOptions, name);
+}
 
 /** The sections of each kind of block. */
 export const sectionsIn: Readonly<Record<Place, readonly SectionArea[]>> = {
-  cluster: ["versions"],
+  cluster: ["versions", "certificates"],
   node: ["versions"],
-  ensemble: ["service", "environment", "jvm", "users"],
+  ensemble: ["service", "environment", "jvm", "users", "peer_users", "kerberos", "backup"],
   masters: ["service", "environment"],
   agents: ["service", "environment", "resources", "attributes"],
   framework: ["service", "environment", "jvm"],
@@ -91,7 +119,7 @@ export interface KeywordDoc {
   readonly snippet: string;
 }
 
-type DeclarationWord = (typeof declarationWords)[number];
+type DeclarationWord = (typeof declarationWords | typeof modifierWords)[number];
 export const declarationDocs: Readonly<Record<DeclarationWord, KeywordDoc>> = language.declarations;
 export const sectionDocs: Readonly<Record<SectionArea, string>> = language.sections;
 /** The predefined Mesos resources. Users can define others. */

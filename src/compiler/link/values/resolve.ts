@@ -22,7 +22,7 @@ import referenceCycle from "../codes/reference-cycle.ts";
 import unknownName from "../codes/unknown-name.ts";
 import type { Findings } from "../names/findings.ts";
 import { reportTwice } from "./blocks.ts";
-import { functionNamed, type CallContext, type MissingSecret } from "./functions.ts";
+import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import { missingInterpolation, unknownVariable, type Names } from "./suggestions.ts";
 import { createDependence } from "./node-dependence.ts";
@@ -38,6 +38,8 @@ export interface Resolver {
   origin(value: ValueSyntax): Origin;
   /** The missing secrets in the values that have been resolved so far. */
   missingSecrets(): readonly MissingSecret[];
+  /** All secrets in those values. */
+  secretUses(): readonly SecretUse[];
 }
 
 type ResolvedLets = Map<string, Datum | undefined>;
@@ -75,6 +77,7 @@ export function createResolver(
     note,
     sharedLets: new Map(),
     missingSecrets: new Map(),
+    secretUses: new Map(),
     dependsOnNode: createDependence((name) => definitionOf(name, context)),
     limitSize: createSizeLimiter(report),
   };
@@ -83,6 +86,7 @@ export function createResolver(
     dependsOnNode: context.dependsOnNode,
     origin: (value) => originOf(value, context),
     missingSecrets: () => [...context.missingSecrets.values()],
+    secretUses: () => [...context.secretUses.values()],
   };
 }
 

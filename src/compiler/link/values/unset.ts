@@ -2,16 +2,21 @@
 import { memoize } from "../../../support/memoize.ts";
 import { optionsVariable } from "../../model/java-environment.ts";
 import { isUnset } from "../../syntax/write-value.ts";
-import type { DaemonTarget } from "../../targets/target.ts";
+import { featureVariables } from "../../targets/feature-variables.ts";
+import type { DaemonTarget, Targets } from "../../targets/target.ts";
 import type { Entry } from "./blocks.ts";
 
 /** For any other option, `unset` is an ordinary word. */
-export function unsetsOption({ value }: Entry, option: string, { derived }: DaemonTarget): boolean {
-  return isUnset(value) && Object.hasOwn(derived, option);
+export function unsetsOption({ value }: Entry, option: string, { derived, features }: DaemonTarget): boolean {
+  if (!isUnset(value)) return false;
+  const ofFeatures = Object.values(features).flatMap(({ sets = [] }) => sets);
+  return Object.hasOwn(derived, option) || ofFeatures.some((each) => each.option === option);
 }
 
-export function unsetsVariable({ key, value }: Entry, target: DaemonTarget): boolean {
-  return isUnset(value) && generatedVariables(target).has(key);
+export function unsetsVariable({ key, value }: Entry, target: DaemonTarget, targets: Targets): boolean {
+  if (!isUnset(value)) return false;
+  const ofFeatures = Object.keys(target.features).flatMap((name) => featureVariables(target, name, targets));
+  return generatedVariables(target).has(key) || ofFeatures.some(({ name }) => name === key);
 }
 
 /** Excludes reserved variables, which the generated files depend on. */

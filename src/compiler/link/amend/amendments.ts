@@ -1,0 +1,230 @@
+// Applies `amend` and `drop` to the declarations of included files, so that linking sees only ordinary declarations.
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose, type Words } from "../../diagnostics/code.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
+import type { DeclarationSyntax, FileSyntax } from "../../syntax/syntax.ts";
+import { childrenOf } from "../../syntax/walk.ts";
+import type { Source } from "../../text/source.ts";
+import amendInvalid from "../codes/amend-invalid.ts";
+import { includedBy, type Includes } from "../includes.ts";
+import { compileGlob, isGlob } from "../names/glob.ts";
+import { expandPattern } from "../names/patterns.ts";
+import { headOf, subjectOf, titleOf } from "./heads.ts";
+import { mergeDeclarations, selectorText } from "./merge.ts";
+
+/** A declaration and the changes to it. */
+export interface History {
+  /** The declaration, followed by each `amend` and `drop` in the order in which they apply. */
+  readonly written: [DeclarationSyntax, ...DeclarationSyntax[]];
+  /** Undefined if it was dropped. */
+  result: DeclarationSyntax | undefined;
+}
+
+/** Has an entry for each declaration that was changed, and for each valid `amend` and `drop`. */
+export type Amendments = ReadonlyMap<DeclarationSyntax, Readonly<History>>;
+
+/** By kind and name. A `node` declaration is listed under each of its names. */
+type Index = Map<DeclarationSyntax["kind"], Map<string, Set<History>>>;
+
+/** Applies the changes of a file after those of the files that it includes. */
+export function findAmendments(files: readonly FileSyntax[], includes: Includes, report: Report): Amendments {
+  const amendments = new Map<DeclarationSyntax, History>();
+  if (!files.some(hasChanges)) return amendments;
+  const declarationsIn = new Map(files.map(({ span, declarations }) => [span.source, declarations]));
+  const index: Index = new Map();
+  for (const source of includes.keys()) {
+    const declarations = declarationsIn.get(source) ?? [];
+    for (const declaration of declarations) {
+      if (declaration.modifier === undefined) addTo(index, { written: [declaration], result: declaration });
+    }
+    for (const change of declarations.filter(({ modifier }) => modifier !== undefined)) {
+      for (const history of findTargets(change, index, includedBy(includes)(source), report)) {
+        history.result = isDrop(change) ? undefined : mergeDeclarations(latest(history), change, report);
+        history.written.push(change);
+        addTo(index, history);
+        for (const declaration of history.written) amendments.set(declaration, history);
+      }
+    }
+  }
+  return amendments;
+}
+
+/**
+ * The order of declarations decides server IDs, and which instance of a daemon is the first. So an amended declaration
+ * keeps its place, and the declarations that an amending file adds follow the inherited ones.
+ */
+export function applyAmendments(
+  files: readonly FileSyntax[],
+  includes: Includes,
+  amendments: Amendments,
+): readonly FileSyntax[] {
+  if (!files.some(hasChanges)) return files;
+  const resultOf = (declaration: DeclarationSyntax): DeclarationSyntax | undefined => {
+    if (declaration.modifier !== undefined) return undefined;
+    return amendments.has(declaration) ? amendments.get(declaration)?.result : declaration;
+  };
+  const amending = new Map(files.filter(hasChanges).map((file) => [file.span.source, file]));
+  const ordered = [
+    ...files.filter(({ span }) => !amending.has(span.source)),
+    ...[...includes.keys()].flatMap((source) => amending.get(source) ?? []),
+  ];
+  return ordered.map((file) => ({ ...file, declarations: file.declarations.flatMap((each) => resultOf(each) ?? []) }));
+}
+
+/** The declaration that the model refers to, for a declaration in the source. */
+export function amended(declaration: DeclarationSyntax, amendments: Amendments): DeclarationSyntax {
+  return amendments.get(declaration)?.result ?? declaration;
+}
+
+function hasChanges({ declarations }: FileSyntax): boolean {
+  return declarations.some(({ modifier }) => modifier !== undefined);
+}
+
+function isDrop({ modifier }: DeclarationSyntax): boolean {
+  return modifier?.text === "drop";
+}
+
+/** The current declaration, or the `drop` that removed it. */
+function latest({ result, written }: History): DeclarationSyntax {
+  return result ?? written.at(-1) ?? written[0];
+}
+
+function addTo(index: Index, history: History): void {
+  if (history.result === undefined) return;
+  const byName = index.get(history.result.kind) ?? new Map<string, Set<History>>();
+  index.set(history.result.kind, byName);
+  for (const name of namesOf(history.result)) byName.set(name, (byName.get(name) ?? new Set<History>()).add(history));
+}
+
+/** The name is empty for `masters`, for unnamed agents, and for the cluster, whose amendment has a new name. */
+function namesOf(declaration: DeclarationSyntax): readonly string[] {
+  const name = declaration.kind === "cluster" ? "" : (subjectOf(declaration)?.text ?? "");
+  const expansion = declaration.kind === "node" ? expandPattern(name) : undefined;
+  return expansion !== undefined && "names" in expansion ? expansion.names : [name];
+}
+
+/** The declarations that a change applies to. Empty if an error was reported. */
+function findTargets(
+  change: DeclarationSyntax,
+  index: Index,
+  included: ReadonlySet<Source>,
+  report: Report,
+): readonly History[] {
+  const byName = index.get(change.kind) ?? new Map<string, Set<History>>();
+  const names = new Set(
+    namesOf(change).flatMap((name) => (isGlob(name) ? [...byName.keys()].filter(compileGlob(name)) : name)),
+  );
+  const named = [...new Set([...names].flatMap((name) => [...(byName.get(name) ?? [])]))];
+  const isInherited = ({ result }: History): boolean => result !== undefined && included.has(result.span.source);
+  const inherited = named.filter(isInherited);
+  // Only their selectors distinguish several unnamed `agents` declarations.
+  const selected = inherited.filter(
+    ({ result }) =>
+      result?.kind === "agents" &&
+      change.kind === "agents" &&
+      selectorText(result.selector) === selectorText(change.selector),
+  );
+  const targets = selected.length > 0 ? selected : inherited;
+
+  const problem =
+    malformed(change, selected.length > 0) ??
+    (targets.length > 0
+      ? mismatch(change, targets.map(latest), names)
+      : notFound(
+          change,
+          named,
+          [...new Set([...byName.values()].flatMap((all) => [...all]))].filter(isInherited).map(latest),
+        ));
+  if (problem === undefined) return targets;
+  const related = named.slice(0, 3).map((history) => ({
+    span: headOf(latest(history)),
+    message: history.written.length > 1 ? "changed here" : "declared here",
+  }));
+  const span = subjectOf(change)?.span ?? headOf(change);
+  if (change.hasError !== true) report(diagnose(amendInvalid, span, problem, { related }));
+  return [];
+}
+
+function malformed(change: DeclarationSyntax, isNamedBySelector: boolean): Words | undefined {
+  if (change.kind === "include") {
+    return { message: "an `include` can't be amended or dropped", help: "amend or drop the declarations in that file" };
+  }
+  if (!isDrop(change)) {
+    if (!namesOf(change).some(isGlob)) return undefined;
+    return {
+      message: "`amend` doesn't accept wildcards",
+      help: "write a name or, for nodes, a pattern such as `zk[1..3]`",
+    };
+  }
+  if (change.kind === "cluster") {
+    return { message: "the cluster can't be dropped", help: "rename it with `amend cluster NAME`" };
+  }
+  const last = childrenOf(change).at(-1);
+  if (last === change.modifier || last === subjectOf(change) || (isNamedBySelector && last?.kind === "selector"))
+    return undefined;
+  return {
+    message: "`drop` removes a whole declaration, and takes only its keyword and name",
+    help: `write \`drop ${titleOf(change)}\`, or change a part of it with \`amend\``,
+  };
+}
+
+/** `others` have the right name, but can't be changed from this file. */
+function notFound(
+  change: DeclarationSyntax,
+  others: readonly History[],
+  inherited: readonly DeclarationSyntax[],
+): Words {
+  const title = change.kind === "cluster" ? "cluster" : titleOf(change);
+  if (others.some(({ written }) => written.length > 1)) {
+    const help =
+      "combine the changes: a declaration can be changed again only by a file that includes the first change";
+    return { message: `the declaration of \`${title}\` is already amended or dropped`, label: "second change", help };
+  }
+  const message = `no file that this file includes declares \`${title}\``;
+  if (others.length > 0) {
+    return { message, label: "not inherited", help: "edit the declaration itself, or include its file from this one" };
+  }
+  const name = subjectOf(change)?.text;
+  // `client kafka as events` is named `events`.
+  const renamed = inherited.find((each) => "target" in each && each.target?.text === name);
+  if (renamed !== undefined) {
+    const help = `use the name after \`as\`: \`${isDrop(change) ? "drop" : "amend"} ${titleOf(renamed)}\``;
+    return { message, label: "declared under a different name", help };
+  }
+  const near = name === undefined || change.kind === "node" ? undefined : nearest(name, inherited.flatMap(namesOf));
+  const help = isDrop(change) ? undefined : "to add a declaration, remove `amend`";
+  return { message, label: didYouMean(near, "not inherited"), help, nearest: near };
+}
+
+function mismatch(
+  change: DeclarationSyntax,
+  targets: readonly DeclarationSyntax[],
+  names: ReadonlySet<string>,
+): Words | undefined {
+  const title = titleOf(change);
+  if (!isDrop(change) && targets.length > 1) {
+    const help =
+      change.kind === "agents"
+        ? "repeat the selector of one of them after `on`"
+        : `amend each of them, or write \`drop ${title}\` and a new declaration`;
+    return { message: `\`${title}\` matches ${targets.length} declarations`, label: "ambiguous", help };
+  }
+  for (const target of targets) {
+    if (
+      "target" in change &&
+      "target" in target &&
+      change.name !== undefined &&
+      change.target?.text !== target.target?.text
+    ) {
+      const message = `\`${title}\` is declared as \`${target.target?.text ?? ""}\`, not \`${change.target?.text ?? ""}\``;
+      return { message, help: `to replace it, write \`drop ${title}\` and a new declaration` };
+    }
+    if (change.kind !== "node" || namesOf(target).every((name) => names.has(name))) continue;
+    // Without addresses, a partial pattern is probably meant to change some of the nodes, not to remove the others.
+    if (change.addresses.length > 0) continue;
+    const help = `list the remaining nodes with \`amend node PATTERN at ADDRESSES\`, or write \`drop ${titleOf(target)}\` and new declarations`;
+    return { message: `\`${title}\` is only a part of \`${titleOf(target)}\``, label: "part of a declaration", help };
+  }
+  return undefined;
+}

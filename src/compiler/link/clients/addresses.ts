@@ -1,0 +1,113 @@
+// Reads a client's addresses: IP addresses, networks, DNS names, and the cluster's own nodes.
+import { maxClientAddresses } from "../../../support/limits.ts";
+import { isIPv4, networkAddress } from "../../catalog/ip-address.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose, replaceText, type Fix } from "../../diagnostics/code.ts";
+import type { ClientAddress } from "../../model/client.ts";
+import { isWildcard } from "../../model/loopback.ts";
+import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
+import { spanText } from "../../text/source.ts";
+import limitExceeded from "../codes/limit-exceeded.ts";
+import networkMalformed from "../codes/network-malformed.ts";
+import type { ClientContext } from "../context.ts";
+import { bracketRange } from "../names/patterns.ts";
+import { classifyAddress, expandAddresses, readAddress, type AddressText } from "../nodes/node-addresses.ts";
+import type { NodeDraft } from "../nodes/nodes.ts";
+import { invalid } from "../values/node-view.ts";
+
+/** What the clients that have been read so far have in total. */
+export interface AddressTotals {
+  count: number;
+  /** The nodes that clients run on. */
+  readonly hosts: Set<NodeDraft>;
+}
+
+/** Omits duplicates, and addresses with errors. */
+export function readAddresses(
+  syntax: ClientSyntax,
+  totals: AddressTotals,
+  context: ClientContext,
+): readonly ClientAddress[] {
+  const { resolver, selectors, report } = context;
+  const addresses = new Map<string, ClientAddress>();
+  for (const term of syntax.addresses) {
+    if (totals.count > maxClientAddresses) break;
+    let texts = expandAddresses(resolver.datum(term, undefined), report) ?? [];
+    if (term.kind === "word" && selectsNodes(term, texts, context)) {
+      const drafts = selectors.selectTerms([term]).nodes.map(({ draft }) => draft);
+      for (const draft of drafts) totals.hosts.add(draft);
+      texts = drafts.map(({ node }) => ({ text: node.address?.text ?? node.name, span: term.span }));
+    }
+    totals.count += texts.length;
+    if (totals.count > maxClientAddresses) {
+      const message = `the clients have more than ${maxClientAddresses} addresses`;
+      const help = "use networks, such as 10.30.0.0/16, instead of large patterns";
+      report(diagnose(limitExceeded, term.span, { message, label: "exceeds the limit", help }));
+      break;
+    }
+    for (const text of texts) {
+      const address = text.text.includes("/") ? readNetwork(text, report) : readHost(text, report);
+      if (address === undefined) break;
+      if (!addresses.has(address.text)) addresses.set(address.text, address);
+    }
+  }
+  return [...addresses.values()];
+}
+
+function selectsNodes(
+  { text }: WordSyntax,
+  expanded: readonly AddressText[],
+  { nodes, declarations }: ClientContext,
+): boolean {
+  const isGlob = /[*?]/.test(text) && /[a-z]/i.test(text) && !text.includes(":");
+  return isGlob || declarations.groups.has(text) || expanded.some((name) => nodes.drafts.has(name.text));
+}
+
+/** Other tools' notations for several hosts are rejected, because some of them are valid as a single address or name. */
+function readHost(address: AddressText, report: Report): ClientAddress | undefined {
+  const intended = intendedHosts(address.text);
+  if (intended !== undefined) {
+    const message = `\`${address.text}\` is not a host or a network`;
+    return report(diagnose(networkMalformed, address.span, { message, label: `write \`${intended}\`` }));
+  }
+  const host = readAddress(address, report);
+  return host === invalid ? undefined : host;
+}
+
+function intendedHosts(text: string): string | undefined {
+  if (["*", "any", "all", "anywhere"].includes(text)) return "0.0.0.0/0, ::/0";
+  if (isWildcard(text)) return `${text}/0`;
+  if (/^(?:\d+\.){1,3}\*(?:\.\*)*$/.test(text)) {
+    const fixed = text.split(".").filter((part) => part !== "*");
+    return `${[...fixed, 0, 0, 0].slice(0, 4).join(".")}/${8 * fixed.length}`;
+  }
+  return /^(?:\d+\.){3}\d+(?:-|\.\.)[\d.]+$/.test(text) ? bracketRange(text) : undefined;
+}
+
+function readNetwork({ text, span }: AddressText, report: Report): ClientAddress | undefined {
+  const slash = text.indexOf("/");
+  const [address, suffix] = [text.slice(0, slash), text.slice(slash + 1)];
+  const reject = (label: string): undefined => {
+    const help = "write a network as 10.30.0.0/24 or 2001:db8::/64";
+    return report(diagnose(networkMalformed, span, { message: `invalid network \`${text}\``, label, help }));
+  };
+  const reading = classifyAddress(address);
+  if (!("kind" in reading) || reading.kind === "name") return reject("expected an IP address before `/`");
+  const width = reading.kind === "ipv4" ? 32 : 128;
+  if (isIPv4(suffix)) return reject("expected a prefix length instead of a netmask");
+  if (!/^(?:0|[1-9]\d*)$/.test(suffix) || Number(suffix) > width)
+    return reject(`expected a prefix length from 0 to ${width}`);
+
+  const first = networkAddress(address, Number(suffix));
+  if (first === networkAddress(address, width)) return { text, kind: reading.kind, span };
+  const network = `${first}/${suffix}`;
+  const words = {
+    message: `the network \`${text}\` has host bits set`,
+    label: "not the network's first address",
+    help: `write \`${network}\` for the whole network, or \`${address}\` for one host`,
+  };
+  // Neither fix is automatic, because they admit different hosts.
+  const offer = (replacement: string): Fix => ({ ...replaceText(span, replacement), likely: true });
+  const fixes = spanText(span) === text ? { fix: offer(network), otherFix: offer(address) } : {};
+  return report(diagnose(networkMalformed, span, words, fixes));
+}

@@ -1,0 +1,137 @@
+// Links the `client` declarations, after the roles that they refer to.
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose } from "../../diagnostics/code.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
+import type { Client, ClientUse } from "../../model/client.ts";
+import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
+import type { ClientFacts, Targets } from "../../targets/target.ts";
+import clientIncomplete from "../codes/client-incomplete.ts";
+import productUnknown from "../codes/product-unknown.ts";
+import unknownSetting from "../codes/unknown-setting.ts";
+import type { ClientContext } from "../context.ts";
+import { roleSpan } from "../names/declarations.ts";
+import type { NodeDraft } from "../nodes/nodes.ts";
+import { readBlock, type Block } from "../values/blocks.ts";
+import { clientOptions } from "../values/language-settings.ts";
+import { readAddresses, type AddressTotals } from "./addresses.ts";
+import { readSession, readText, sessionKeys } from "./session.ts";
+import { readUses, usesOf } from "./uses.ts";
+
+/** The product that scrapes metrics instead of opening a session. */
+export const scraper = "prometheus";
+
+export interface LinkedClients {
+  readonly clients: readonly Client[];
+  /** The nodes that clients run on. */
+  readonly hosts: ReadonlySet<NodeDraft>;
+}
+
+export function linkClients(context: ClientContext): LinkedClients {
+  const totals: AddressTotals = { count: 0, hosts: new Set() };
+  const clients = context.declarations.clients.flatMap((syntax) => linkClient(syntax, totals, context) ?? []);
+  return { clients, hosts: totals.hosts };
+}
+
+/** Looks up a product by its name or an alias. */
+export function findProduct(name: string, { clients }: Pick<Targets, "clients">): ClientFacts | undefined {
+  return clients.get(name) ?? [...clients.values()].find(({ aliases }) => aliases?.includes(name));
+}
+
+function linkClient(syntax: ClientSyntax, totals: AddressTotals, context: ClientContext): Client | undefined {
+  const { target } = syntax;
+  if (target === undefined) return undefined;
+  const product = findProduct(target.text, context.targets);
+  const header = { name: (syntax.name ?? target).text, span: roleSpan(syntax), product };
+  const block = readClientBlock(syntax, header.name, context.report);
+  const isScraper = target.text === scraper;
+  const hasSession = block.settings.has("zk") || (product !== undefined && !isScraper);
+  if (syntax.hasError !== true) {
+    const near = product === undefined && !isScraper ? intendedProduct(syntax, target, context.targets) : undefined;
+    if (!hasSession) checkWithoutSession(syntax, target, block, near, context);
+    else if (near !== undefined) {
+      const message = `unknown product \`${target.text}\`, so its requirements aren't checked`;
+      const help = `if it is a different product, write \`client plain as ${header.name}\``;
+      context.report(
+        diagnose(productUnknown, target.span, { message, label: didYouMean(near, ""), help, nearest: near }),
+      );
+    }
+  }
+  const implied = isScraper ? usesOf(context.roles, "metrics", header.span) : [];
+  return {
+    ...header,
+    version: readText("version", block, context),
+    addresses: readAddresses(syntax, totals, context),
+    zk: hasSession ? readSession(header, block, context) : undefined,
+    uses: writtenUses(block, context) ?? implied,
+  };
+}
+
+function writtenUses({ settings }: Block, context: ClientContext): readonly ClientUse[] | undefined {
+  const entry = settings.get("uses");
+  const datum = entry && context.resolver.datum(entry.value, undefined);
+  return datum && readUses(datum, context);
+}
+
+/** Advice for the keys that users expect a client to have. */
+const otherKeys: readonly (readonly [pattern: RegExp, advice: string])[] = [
+  [/^(?:path|chroot|ensemble|zookeeper)$/, "write `zk = ENSEMBLE/PATH`"],
+  [/^(?:at|address(?:es)?|hosts?|networks?)$/, "write addresses before the block: `client NAME at 10.30.0.0/24 { … }`"],
+  [/^password$/, "passwords belong in the ensemble's `users`; select one with `user = NAME`"],
+];
+
+function readClientBlock(syntax: ClientSyntax, name: string, report: Report): Block {
+  const title = `client ${name}`;
+  const place = { title, sections: [], settings: clientOptions, narrowings: "refused", wholeRole: new Set() } as const;
+  const block = readBlock(syntax.block, place, report);
+  const known = [...clientOptions.keys()];
+  for (const { key, keySpan } of block.settings.values()) {
+    if (clientOptions.has(key)) continue;
+    const advice = otherKeys.find(([pattern]) => pattern.test(key))?.[1] ?? `available settings: ${known.join(", ")}`;
+    report(diagnose(unknownSetting, keySpan, { key, place: title, nearest: nearest(key, known), advice }));
+  }
+  return block;
+}
+
+/** The replacement for a name that resembles a product: `kafka` for `kafak`, and `kafka as kafka2` for `kafka2`. */
+function intendedProduct({ name }: ClientSyntax, { text }: WordSyntax, { clients }: Targets): string | undefined {
+  const stem = /^([a-z]+)[-_]?\d+$/.exec(text)?.[1];
+  if (stem !== undefined && clients.has(stem)) return name === undefined ? `${stem} as ${text}` : stem;
+  return nearest(text, [...clients.keys(), scraper]);
+}
+
+/** Reports a client that connects to nothing, or that has the settings of a session. */
+function checkWithoutSession(
+  syntax: ClientSyntax,
+  target: WordSyntax,
+  { settings }: Block,
+  near: string | undefined,
+  context: ClientContext,
+): void {
+  const { ensembles, roles, report } = context;
+  // An unknown key is already reported, and may be meant as `zk` or `uses`.
+  if ([...settings.keys()].some((key) => !clientOptions.has(key))) return;
+  const name = (syntax.name ?? target).text;
+  const [ensemble = "main"] = ensembles.keys();
+  const addSession = `add \`zk = ${ensemble}/${name}\``;
+  if (settings.has("uses") || target.text === scraper) {
+    for (const { key, keySpan } of sessionKeys.flatMap((each) => settings.get(each) ?? [])) {
+      const message = `\`${key}\` applies to a ZooKeeper session, but client ${name} has none`;
+      report(
+        diagnose(clientIncomplete, keySpan, {
+          message,
+          label: "requires `zk`",
+          help: `${addSession}, or remove \`${key}\``,
+        }),
+      );
+    }
+    return;
+  }
+  const words = {
+    message: `client ${name} connects to nothing, because \`${target.text}\` is not a known product`,
+    label: didYouMean(near, "requires `zk` or `uses`"),
+    help: `${addSession} for a ZooKeeper session, or \`uses = [${roles.at(-1)?.name ?? ensemble}]\` for access to a role's ports`,
+    nearest: near,
+  };
+  report(diagnose(clientIncomplete, near === undefined ? roleSpan(syntax) : target.span, words));
+}

@@ -1,0 +1,87 @@
+// Reads `firewall` and `source_addresses`. In a node's block, both names can also be labels.
+import { plainText, type Datum } from "../../catalog/datum.ts";
+import { networkAddress } from "../../catalog/ip-address.ts";
+import { rejectValue } from "../../catalog/types/text.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose } from "../../diagnostics/code.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
+import { memoize } from "../../../support/memoize.ts";
+import type { Address, Node } from "../../model/cluster.ts";
+import { addressKind } from "../../model/connection-sources.ts";
+import labelUnused from "../codes/label-unused.ts";
+import type { Block, Entry } from "../values/blocks.ts";
+import { languageOption } from "../values/language-settings.ts";
+import type { NodeView } from "../values/node-view.ts";
+import { readSetting } from "../values/read-setting.ts";
+import type { Resolver } from "../values/resolve.ts";
+
+export type NodeFirewall = Pick<Node, "firewall" | "sourceAddresses">;
+
+interface FirewallContext {
+  readonly resolver: Resolver;
+  readonly report: Report;
+  readonly hasClients: boolean;
+  /** The paths of all interpolations. */
+  readonly uses: { has(path: string): boolean };
+}
+
+export const firewallSettings: readonly string[] = ["firewall", "source_addresses"];
+
+/** A node's entries are labels unless the cluster block has one of these settings, or the file declares a client. */
+export function createFirewallReader(
+  cluster: Block,
+  context: FirewallContext,
+): (block: Block, view: NodeView) => NodeFirewall {
+  const { resolver, report, hasClients, uses } = context;
+  const isEnabled = hasClients || firewallSettings.some((key) => cluster.settings.has(key));
+  const isLabel = (entry: Entry, view: NodeView): boolean => {
+    const datum = resolver.datum(entry.value, view);
+    const text = (datum && plainText(datum)) ?? "";
+    if (isEnabled && (text === "nftables" || text === "none")) return false;
+    if (uses.has("node.firewall")) return true;
+    if (cluster.settings.has("firewall")) return false;
+    if (text === "nftables") report(diagnose(labelUnused, entry.keySpan, onlyLabel));
+    return !isEnabled || nearest(text, ["nftables"]) === undefined;
+  };
+  const read = (block: Block, view: NodeView): NodeFirewall => {
+    const own = block.settings.get("firewall");
+    const entry = own === undefined || isLabel(own, view) ? cluster.settings.get("firewall") : own;
+    if (!isEnabled) return {};
+    const kind = entry && readSetting(entry, languageOption("firewall"), view, context)?.text;
+    const sources = block.settings.get("source_addresses") ?? cluster.settings.get("source_addresses");
+    const datum = sources && resolver.datum(sources.value, view);
+    return {
+      firewall: entry !== undefined && kind === "nftables" ? { kind, span: entry.value.span } : undefined,
+      sourceAddresses:
+        datum && (datum.kind === "list" ? datum.items : [datum]).flatMap((item) => readSource(item, report) ?? []),
+    };
+  };
+  const readerOf = memoize((block: Block) => {
+    const entries = [block, cluster].flatMap(({ settings }) =>
+      firewallSettings.flatMap((key) => settings.get(key) ?? []),
+    );
+    const isPerNode = entries.some(({ value }) => resolver.dependsOnNode(value));
+    let shared: NodeFirewall | undefined;
+    return (view: NodeView): NodeFirewall => (isPerNode ? read(block, view) : (shared ??= read(block, view)));
+  });
+  return (block, view) => readerOf(block)(view);
+}
+
+const onlyLabel = {
+  message: "`firewall` has no effect in a node block while the file declares no client",
+  label: "only a label",
+  help: "to enable the firewall, declare who may connect: `client NAME at ADDRESSES`",
+};
+
+function readSource(datum: Datum, report: Report): Address | undefined {
+  const text = plainText(datum) ?? "";
+  const [, host = "", length] = /^([^/]*)(?:\/(0|[1-9]\d*))?$/.exec(text) ?? [];
+  const kind = addressKind(host);
+  if (kind !== "name" && Number(length ?? 0) <= (kind === "ipv4" ? 32 : 128))
+    return {
+      text: length === undefined ? host : `${networkAddress(host, Number(length))}/${length}`,
+      kind,
+      span: datum.span,
+    };
+  return rejectValue(datum, { name: "source_addresses" }, "an IP address, or a network such as 10.0.0.0/24", report);
+}

@@ -1,0 +1,81 @@
+// Reads the files that `mesosc certs` has issued. A file that can't be read is a missing secret.
+import { Secret } from "../../../support/secret.ts";
+import type { Datum } from "../../catalog/datum.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { certificateFiles } from "../../model/certificates.ts";
+import type { CertificateSettings } from "../../model/cluster.ts";
+import { isText } from "../../text/decode.ts";
+import type { Span } from "../../text/source.ts";
+import certificatesInvalid from "../codes/certificates-invalid.ts";
+import secretMissing from "../codes/secret-missing.ts";
+import type { CompilerHost } from "./compiler-host.ts";
+import type { MissingSecret, SecretUse } from "./functions.ts";
+
+type FileDatum = Extract<Datum, { readonly kind: "file" | "secret" }>;
+
+export interface CertificateReader {
+  /** `file` is a path in the certificate directory, and `span` is the setting that requires it. */
+  read(file: string, span: Span): FileDatum;
+  /** All missing files share one diagnostic. */
+  missingSecrets(): readonly MissingSecret[];
+  secretUses(): readonly SecretUse[];
+}
+
+export function createCertificateReader(
+  { directory, from, span: section }: Omit<CertificateSettings, "names">,
+  host: CompilerHost,
+  report: Report,
+): CertificateReader {
+  const files = new Map<string, FileDatum>();
+  const missing = new Map<string, { readonly span: Span; readonly text: string | undefined }>();
+  const load = (file: string, span: Span): FileDatum => {
+    const path = `${directory}/${file}`;
+    const isPublic = file === certificateFiles.ca;
+    const text = isPublic ? host.file(path, from) : host.secret("file", path, from);
+    if (text === undefined || text === "" || !isText(text)) {
+      missing.set(file, { span, text });
+      return { kind: "secret", text: Secret.missing(`file:${path}`), span, file: path };
+    }
+    const keys = text.match(/-----BEGIN [A-Z ]*PRIVATE KEY-----/g)?.length ?? 0;
+    if (keys > (isPublic ? 0 : 1)) {
+      const words = {
+        message: `\`${path}\` has ${isPublic ? "a" : "more than one"} private key`,
+        label: "copies this file to the hosts",
+        help: `remove ${isPublic ? "the key" : "all keys except the node's own"}; if a CA's key was committed or deployed, replace that CA`,
+      };
+      report(diagnose(certificatesInvalid, span, words));
+    }
+    return isPublic && keys === 0
+      ? { kind: "file", text, span, file: path }
+      : { kind: "secret", text: new Secret(text), span, file: path };
+  };
+  return {
+    read(file, span) {
+      const datum = files.get(file) ?? load(file, span);
+      files.set(file, datum);
+      return datum;
+    },
+    missingSecrets() {
+      const [[first, found] = []] = missing;
+      if (found === undefined) return [];
+      const names = [...missing.keys()].sort();
+      const unusable = found.text === "" ? "it is empty" : "it is not UTF-8";
+      const reason = found.text === undefined ? host.whyUnreadable?.(`${directory}/${first}`, from) : unusable;
+      const diagnostic = diagnose(secretMissing, found.span, {
+        message:
+          reason === undefined
+            ? `missing certificates in \`${directory}\`: ${formatList(names)}`
+            : `cannot read \`${directory}/${first}\`: ${reason}`,
+        label: "requires certificates",
+        help:
+          reason === undefined
+            ? "run `mesosc certs` to issue them; if they were issued elsewhere, copy that directory here"
+            : "restore the file: it must be a readable PEM file",
+      });
+      return names.map((name) => ({ name: `file:${directory}/${name}`, diagnostic }));
+    },
+    secretUses: () => (files.size > 0 && section.source === from ? [{ name: `file:${directory}`, span: section }] : []),
+  };
+}
