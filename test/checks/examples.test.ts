@@ -10,6 +10,8 @@ import { drawMarked, markOf } from "../helpers/marked.ts";
 
 /** The codes whose bad example has an automatic fix. */
 const fixable: readonly string[] = [
+  "amend-invalid",
+  "backup-invalid",
   "ciphers-mismatch",
   "class-unknown",
   "default-recommended",
@@ -23,6 +25,7 @@ const fixable: readonly string[] = [
   "module-missing",
   "myid-changed",
   "myid-duplicate",
+  "network-malformed",
   "not-in-enum",
   "option-conflict",
   "option-deprecated",
@@ -31,6 +34,7 @@ const fixable: readonly string[] = [
   "option-unknown",
   "os-unknown",
   "port-clash",
+  "product-unknown",
   "quorum-unreachable",
   "quorum-wrong",
   "reconfig-enabled",

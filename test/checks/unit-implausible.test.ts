@@ -33,6 +33,7 @@ test.each([
 
 test.each([
   ensemble("tickTime = 2ms"),
+  ensemble("fsync.warningthresholdms = 10"),
   ensemble("tickTime = 200  initLimit = 300  maxSessionTimeout = 600000"),
   ensemble("preAllocSize = 1024  jute.maxbuffer = 536870912  autopurge.purgeInterval = 168"),
   ensemble("jvm { heap = 256 }  service { restart_delay = 1  stop_timeout = 600 }"),

@@ -154,7 +154,9 @@ test.each(["hadoop", "hbase", "kafka", "nifi", "pulsar", "solr", "zkcli"])(
   async (program) => {
     const settingsWith = async (settings: string): Promise<string> =>
       (await mesosc(["client-config", "-", "--for", program], { input: ensemble("3.8.4", settings) })).results;
-    expect(await settingsWith("jute.maxbuffer = 16MB")).toContain(" -Djute.maxbuffer=16777216");
+    expect(await settingsWith("jute.maxbuffer = 16MB")).toContain(
+      `${program === "nifi" ? "\nnifi.zookeeper." : " -D"}jute.maxbuffer=16777216`,
+    );
     expect(await settingsWith("")).not.toContain("jute.maxbuffer");
   },
 );

@@ -2,7 +2,7 @@
 import type { NumberRange } from "../catalog/types/ranges.ts";
 import type { RecordValue } from "../record/record.ts";
 import { isUnknownText, printRecordValue } from "../record/value.ts";
-import { rangesIn } from "./offered-ports.ts";
+import { rangesIn } from "../model/offered-ports.ts";
 
 /** Whether both values have the same entries. Values without entries are compared as strings. */
 export function isEquivalent(before: RecordValue | undefined, after: RecordValue | undefined): boolean {

@@ -2,6 +2,7 @@
 import { roleTitle } from "../model/role-title.ts";
 import { type Member, settingOf } from "../model/cluster.ts";
 import { meets } from "../model/conditions.ts";
+import { convertedKeystoreOf } from "../model/converted-keystore.ts";
 import { settingSpan } from "../model/spans.ts";
 import { declareRoleCheck } from "./check.ts";
 
@@ -43,6 +44,7 @@ framework marathon on m[1..2] {
 
 function verifiesAddress(member: Member): boolean {
   if (!member.role.target.options.has(ignoresNames.option) || meets(member, onlyHttps) !== true) return false;
+  if (convertedKeystoreOf(member) !== undefined) return false;
   const isAddress = /^[\d.]+$|:/.test(settingOf(member, "hostname")?.text ?? "");
   return isAddress && meets(member, ignoresNames) !== true;
 }

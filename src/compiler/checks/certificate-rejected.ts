@@ -65,18 +65,19 @@ function* variableProblems({ member, certificate }: VariableFiles, now: number):
   const owner = member.role.members.find((other) => isFor(own, other.node));
   if (owner === undefined) return;
   const help = 'give each node its own certificate with `file("${node.name}.crt")`';
-  yield { ...common, message: `belongs to ${owner.node.name}`, help };
+  yield { ...common, message: `belongs to ${owner.node.name}`, help, isOutdated: true };
 }
 
 function* validityProblems({ validFrom, validTo }: Certificate, now: number, of: string): Generator<Problem> {
   const left = Date.parse(validTo) - now;
   if (Date.parse(validFrom) > now) yield { of, message: `is not valid before ${formatDate(validFrom)}` };
   else if (left < 0) yield { of, message: `expired on ${formatDate(validTo)}` };
-  else if (left < 30 * day) yield { of, message: `expires on ${formatDate(validTo)}`, severity: "warning" };
+  else if (left < 30 * day)
+    yield { of, message: `expires on ${formatDate(validTo)}`, severity: "warning", isOutdated: true };
 }
 
 /** Converts `Dec 29 20:03:05 2026 GMT` to `29 Dec 2026`. */
-function formatDate(time: string): string {
+export function formatDate(time: string): string {
   return time.replace(/^(\w+) +(\d+) \S+ (\d+).*/, "$2 $1 $3");
 }
 
@@ -95,6 +96,7 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
   yield {
     of: "the certificate for",
     message: owner === undefined ? "doesn't contain the node's address" : `belongs to ${owner.node.name}`,
+    isOutdated: true,
     label: `expected ${address}, found ${formatList(names)}`,
     help: `create one with \`subjectAltName = ${isByName ? "DNS" : "IP"}:${address}\``,
     ...(mayResolve || facts.authorities === undefined ? { severity: "warning" } : {}),
@@ -150,7 +152,8 @@ function* revocationProblems(own: Certificate, { facts, member, pemOf }: Certifi
     yield {
       of,
       message: `has no OCSP responder, which the other servers require with \`${responders}\``,
-      help: "create one with `authorityInfoAccess = OCSP;URI:…`",
+      help: `create one with \`authorityInfoAccess = OCSP;URI:…\`, or remove \`${responders}\``,
+      isFromOption: true,
       // A Java security property can set a responder for all certificates.
       severity: "warning",
     };
@@ -158,7 +161,8 @@ function* revocationProblems(own: Certificate, { facts, member, pemOf }: Certifi
     yield {
       of,
       message: `has no revocation list, which the other servers require with \`${lists}\``,
-      help: "create one with `crlDistributionPoints = URI:…`",
+      help: `create one with \`crlDistributionPoints = URI:…\`, or remove \`${lists}\``,
+      isFromOption: true,
     };
 }
 

@@ -19,7 +19,7 @@ export default declareCertificateCheck({
   title: "unusable certificate or key",
   why: `When a Java daemon can't read a certificate or key, it logs a long exception such as "Failed to create KeyManager", "did not find a private key" or "algid parse error, not a sequence". Some daemons start anyway and refuse every connection. mesosc therefore validates the files that it copies to the nodes.
 
-ZooKeeper reads private keys in PKCS#8 format, which starts with BEGIN PRIVATE KEY. Mesos exits if it can't read its certificate or its key, or if the two don't match. Marathon and Chronos require a keystore. mesosc copies only text files, so copy keystores to the nodes yourself.
+ZooKeeper reads private keys in PKCS#8 format, which starts with BEGIN PRIVATE KEY. Mesos exits if it can't read its certificate or its key, or if the two don't match. Marathon and Chronos require a keystore. mesosc copies only text files, so copy keystores to the nodes yourself, or use \`tls = true\`, which builds Marathon's on the host.
 
 A private key in a truststore is a warning: the file is copied to every node, and only its certificates are needed.`,
   bad: `
@@ -76,6 +76,7 @@ export function fileProblem({ facts, member, pem }: CertificateFile): Problem | 
     return {
       message: `is a text file, but ${daemon} expects a ${format} keystore`,
       label: `expected a ${format} keystore`,
+      isFromOption: true,
       help:
         type === undefined
           ? "create one with `openssl pkcs12 -export -in FILE.pem -out FILE.p12`, copy it to the nodes, and specify its path"
@@ -109,7 +110,11 @@ export function fileProblem({ facts, member, pem }: CertificateFile): Problem | 
     };
   }
   if (!isEncrypted && byteLength(password) > 0) {
-    return { message: `has an unencrypted private key, but \`${option}\` is set`, help: "remove the password" };
+    return {
+      message: `has an unencrypted private key, but \`${option}\` is set`,
+      help: "remove the password",
+      isFromOption: true,
+    };
   }
   const key = pem.openKey(password);
   if (key === undefined)

@@ -3,7 +3,7 @@ import type { CertificateFacts } from "../catalog/option.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
-import type { EnvironmentVariable, Member, Role, Setting } from "../model/cluster.ts";
+import type { EnvironmentVariable, Member, Origin, Role, Setting } from "../model/cluster.ts";
 import { findEnabled, tlsVariablesOf } from "../model/libprocess-tls.ts";
 import { passedText } from "../model/secret-settings.ts";
 import type { Pem, PemReader } from "../../support/pem.ts";
@@ -27,8 +27,22 @@ export interface CertificateFile {
 export interface Problem extends Omit<Finding, "span" | "message" | "nodes"> {
   /** Precedes the node names: `the certificate for`. If omitted, the file names are the subject. */
   readonly of?: string;
+  /** For an issued certificate, `certificate-outdated` reports the problem instead. */
+  readonly isOutdated?: true;
+  /** An option is at fault, so issuing the certificate again doesn't help. */
+  readonly isFromOption?: true;
   /** Starts with `has` or `is`, unless it follows `of`. */
   readonly message: string;
+}
+
+export const reissueAdvice = "run `mesosc certs`";
+
+/** A file that `tls = true` selects is corrected by issuing it again. */
+function asIssued(problem: LocatedProblem, origin: Origin | undefined): readonly LocatedProblem[] {
+  if (origin?.kind !== "derived") return [problem];
+  if (problem.isOutdated) return [];
+  const located = { ...problem, span: origin.from[0] ?? problem.span };
+  return [problem.isFromOption ? located : { ...located, help: reissueAdvice }];
 }
 
 /** Runs `inspect` on each certificate file of a role. */
@@ -51,7 +65,7 @@ export function* inspectCertificates(
       const span = setting.origin.kind === "written" ? setting.origin.span : settingSpan(setting, role);
       const path = setting.value.kind === "content" ? setting.value.file : undefined;
       for (const problem of whileKnown(() => inspect({ facts, member, setting, pem, pemOf })))
-        problems.push({ ...problem, span, path, node: member.node.name });
+        problems.push(...asIssued({ ...problem, span, path, node: member.node.name }, setting.origin));
     }
   }
   yield* byNodes(problems);
@@ -92,7 +106,7 @@ export function inspectVariableFiles(
     for (const { file, ...problem } of inspect(files)) {
       const origin = variables[file]?.origin;
       const span = origin?.kind === "written" ? origin.span : role.span;
-      problems.push({ ...problem, span, path: variables[file]?.file, node: node.name });
+      problems.push(...asIssued({ ...problem, span, path: variables[file]?.file, node: node.name }, origin));
     }
   }
   return byNodes(problems);

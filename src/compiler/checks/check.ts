@@ -93,6 +93,12 @@ export function declareCertificateCheck({
   return { ...check, readsCertificates: true };
 }
 
+/** Declares a check that compares certificates with the whole cluster. */
+export function declareIssuedCheck({ run, ...rule }: Rule & { readonly run: Find<[Cluster, PemReader]> }): Check {
+  const check = makeCheck(rule, (cluster, _, pem) => (pem === undefined ? [] : run(cluster, pem)));
+  return { ...check, readsCertificates: true };
+}
+
 /** A missing secret ends the check for that role only. `whileKnown` would be slower: it allocates an array per role. */
 function inEachRole(roles: readonly Role[], find: Find<[Role]>): readonly (Finding | Diagnostic)[] {
   const found: (Finding | Diagnostic)[] = [];

@@ -13,15 +13,16 @@ import {
   type RoleSyntax,
 } from "../syntax/syntax.ts";
 import type { DaemonTarget } from "../targets/target.ts";
-import { isWithin, type Span } from "../text/source.ts";
+import { isWithin, lastBefore, type Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { amended } from "../link/amend/amendments.ts";
 
 /**
  * The cluster without the roles that have errors, or that refer to declarations with errors. Undefined if an error could affect
  * every role. Errors in options do not remove a role: its members list these options as invalid, and checks treat them as set.
  */
 export function dropRolesWithErrors(
-  { cluster, errors, references, selections }: Linked,
+  { cluster, errors, references, selections, amendments }: Linked,
   files: readonly FileSyntax[],
   syntaxErrors: readonly Diagnostic[],
 ): Cluster | undefined {
@@ -29,10 +30,14 @@ export function dropRolesWithErrors(
   const withErrors = new Set<DeclarationSyntax>();
   const declarationsIn = new Map(files.map(({ span, declarations }) => [span.source, declarations]));
   // Text between two declarations belongs to the first.
-  const declarationAt = ({ source, start }: Span) => lastBefore(start, declarationsIn.get(source) ?? []);
+  const declarationAt = ({ source, start }: Span): DeclarationSyntax | undefined => {
+    const written = lastBefore(start, declarationsIn.get(source) ?? []);
+    return written && amended(written, amendments);
+  };
   for (const error of [...syntaxErrors, ...errors]) {
     const declaration = declarationAt(error.span);
-    if (declaration === undefined) return undefined;
+    // An amendment that matches nothing may have been meant for any declaration.
+    if (declaration === undefined || declaration.modifier !== undefined) return undefined;
     // The parser recovers from a syntax error that has a fix as if the fix had been applied.
     const isRecovered = error.fix !== undefined && syntaxErrors.includes(error);
     if (isRecovered || error.code.affects === "options" || isInOption(error.span, declaration, cluster)) continue;
@@ -70,18 +75,11 @@ export function dropRolesWithErrors(
     agents: cluster.agents.filter(hasNoErrors),
     frameworks: cluster.frameworks.filter(hasNoErrors),
     roles: cluster.roles.filter(hasNoErrors),
+    clients: cluster.clients.map((client) => {
+      const declaration = declarationAt(client.span);
+      return declaration !== undefined && withErrors.has(declaration) ? { ...client, hasError: true } : client;
+    }),
   };
-}
-
-/** The last item that starts at or before `offset`. `items` must be in source order. */
-function lastBefore<Item extends { readonly span: Span }>(offset: number, items: readonly Item[]): Item | undefined {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((items[middle]?.span.start ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return items[low - 1];
 }
 
 /** Whether an error affects only a role's options, or a node's address or custom settings. */

@@ -18,3 +18,11 @@ wxm99Nfg6QkYUVdCVpefNxE1Xv+hRANCAAT9RqufCBB7P15fo7FX2711sA83Ytaw
 7EBIWepnLua26gfWI8RU9JOabLD9oTFO8YwLauiQtW+VPDb9WPPArK4i
 -----END PRIVATE KEY-----
 ${exampleCaCertificate}`;
+
+/** The certificate directory of the example cluster. */
+export const exampleIssuedFiles = {
+  "certs/c/ca.pem": exampleCaCertificate,
+  "certs/c/nodes/m1.pem": exampleKeyStore,
+  "certs/c/nodes/m2.pem": exampleKeyStore,
+  "certs/c/nodes/m3.pem": exampleKeyStore,
+};

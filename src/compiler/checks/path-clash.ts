@@ -1,24 +1,12 @@
 // path-clash: two services on a node whose state directories are the same or nested.
 import { formatList } from "../diagnostics/wording.ts";
-import { type Member, type Setting, membersOn, settingOf } from "../model/cluster.ts";
-import { effectiveText } from "../model/member-settings.ts";
+import { type Member, membersOn } from "../model/cluster.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import type { Span } from "../text/source.ts";
 import { declareCheck } from "./check.ts";
-import { normalizePath } from "./directories.ts";
+import { serviceDirectoriesOf, type ServiceDirectory } from "./directories.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isWritten, settingSpan, spanKey } from "../model/spans.ts";
-
-/** A service's directory. */
-interface StateDirectory {
-  readonly member: Member;
-  readonly key: string;
-  /** Undefined for the daemon's default. */
-  readonly setting: Setting | undefined;
-  readonly text: string;
-  /** Normalized. */
-  readonly path: string;
-}
 
 export default declareCheck({
   code: "path-clash",
@@ -60,8 +48,8 @@ masters on m[1..3] { work_dir = "/data/mesos" }`,
 });
 
 /** Pairs of overlapping directories among a node's services. An explicitly set directory comes second. */
-function clashesIn(members: readonly Member[]): readonly (readonly [StateDirectory, StateDirectory])[] {
-  const all = members.length < 2 ? [] : members.flatMap(directoriesOf);
+function clashesIn(members: readonly Member[]): readonly (readonly [ServiceDirectory, ServiceDirectory])[] {
+  const all = members.length < 2 ? [] : members.flatMap(serviceDirectoriesOf);
   return all.flatMap((directory, index) => {
     const other = all.slice(0, index).find((each) => overlap(each, directory));
     if (other === undefined) return [];
@@ -69,23 +57,13 @@ function clashesIn(members: readonly Member[]): readonly (readonly [StateDirecto
   });
 }
 
-function directoriesOf(member: Member): StateDirectory[] {
-  const { stateDirectories, runtimeDirectories } = member.role.target;
-  return [...stateDirectories, ...runtimeDirectories].flatMap((key): StateDirectory[] => {
-    const text = effectiveText(member, key) ?? "";
-    // The name of a control group is relative.
-    const path = text.startsWith("/") ? normalizePath(text) : text;
-    return text === "" ? [] : [{ member, key, setting: settingOf(member, key), text, path }];
-  });
-}
-
 /** By default, the packages use the same directory for a master and an agent, which use separate subdirectories. */
-function overlap(first: StateDirectory, second: StateDirectory): boolean {
+function overlap(first: ServiceDirectory, second: ServiceDirectory): boolean {
   const kinds = [first.member.role.kind, second.member.role.kind];
   if (first.member === second.member || (kinds.includes("masters") && kinds.includes("agents"))) return false;
   return `${first.path}/`.startsWith(`${second.path}/`) || `${second.path}/`.startsWith(`${first.path}/`);
 }
 
-function spanOf({ setting, member }: StateDirectory): Span {
+function spanOf({ setting, member }: ServiceDirectory): Span {
   return settingSpan(setting, member.role);
 }

@@ -3,9 +3,10 @@ import { inVersionRange } from "../catalog/version.ts";
 import { type Cluster, type Member, type Setting, membersOn } from "../model/cluster.ts";
 import { roleTitle } from "../model/role-title.ts";
 import { declareCheck } from "./check.ts";
-import { isSystemDirectory, isWithin, normalizePath } from "./directories.ts";
+import { isSystemDirectory, isWithin } from "./directories.ts";
 import { writtenSettings } from "../model/member-settings.ts";
 import { keysWith } from "../model/option-relations.ts";
+import { normalizePath } from "../model/state-directories.ts";
 
 export default declareCheck({
   code: "path-emptied",

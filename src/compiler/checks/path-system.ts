@@ -2,8 +2,9 @@
 import { layoutOf } from "../model/layout-of.ts";
 import { roleTitle } from "../model/role-title.ts";
 import { declareRoleCheck } from "./check.ts";
-import { isSystemDirectory, normalizePath } from "./directories.ts";
+import { isSystemDirectory } from "./directories.ts";
 import { writtenSettings } from "../model/member-settings.ts";
+import { normalizePath } from "../model/state-directories.ts";
 
 export default declareRoleCheck({
   code: "path-system",

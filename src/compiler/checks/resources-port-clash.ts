@@ -7,7 +7,7 @@ import { nodeNames, roleTitle } from "../model/role-title.ts";
 import { type Span, partOf, spanText } from "../text/source.ts";
 import { declareCheck } from "./check.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
-import { defaultOffer, offeredPorts, without } from "./offered-ports.ts";
+import { defaultOffer, offeredPorts, without } from "../model/offered-ports.ts";
 import { type Port, portsOfAll } from "../model/ports.ts";
 import { spanKey, isWritten } from "../model/spans.ts";
 

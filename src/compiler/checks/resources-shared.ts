@@ -5,7 +5,7 @@ import { type Member, membersOn, settingOf } from "../model/cluster.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import { declareCheck } from "./check.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { defaultOffer, isDetected, offeredPorts } from "./offered-ports.ts";
+import { defaultOffer, isDetected, offeredPorts } from "../model/offered-ports.ts";
 import { settingSpan } from "../model/spans.ts";
 
 export default declareCheck({

@@ -102,6 +102,8 @@ function isLeaked(setting: Setting, member: Member, { exposes }: SecretLeak): bo
 }
 
 /** Only the credentials in a ZooKeeper URL are secret. If the URL is a missing secret, it may not contain any. */
-function mayBePublic({ value, option }: Setting): boolean {
+function mayBePublic({ value, option, origin, secret }: Setting): boolean {
+  // A literal from the target data, such as the password of a keystore that mesosc builds.
+  if (origin.kind === "derived" && value.kind === "text" && secret === undefined) return true;
   return isUnknown(value) && ["zk", "zk-hosts", "zk-path", "master"].includes(option.type);
 }

@@ -19,7 +19,11 @@ export function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
     const bytes = numericValue(setting?.value);
     if (bytes === undefined) continue;
     for (const role of onJava) {
-      if (!usesEnsemble(role, ensemble, cluster) || role.members.every((member) => bufferOf(member) >= bytes)) continue;
+      if (
+        !usesEnsemble(role, ensemble, cluster) ||
+        role.members.every((member) => (bufferProperty(member) ?? largestDefault) >= bytes)
+      )
+        continue;
       yield {
         span: role.span,
         message: `${roleTitle(role)} can't read znodes as large as ${property} of ${roleTitle(ensemble)} allows (${bytes} bytes)`,
@@ -31,12 +35,12 @@ export function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
   }
 }
 
-/** In bytes. Start scripts forward variables such as `JAVA_OPTS`, and the last value wins. */
-function bufferOf(member: Member): number {
+/** `-Djute.maxbuffer` in bytes. Start scripts forward variables such as `JAVA_OPTS`, and the last value wins. */
+export function bufferProperty(member: Member): number | undefined {
   const texts = [...member.environment.map(({ text }) => text), ...jvmArguments(member)];
   const words = texts.filter((text) => typeof text === "string").flatMap((text) => text.split(/\s+/));
   const prefix = `-D${property}=`;
   const bytes = Number(words.findLast((word) => word.startsWith(prefix))?.slice(prefix.length));
   // Java uses the default if the value isn't a plain number, such as `16M`.
-  return Number.isInteger(bytes) ? bytes : largestDefault;
+  return Number.isInteger(bytes) ? bytes : undefined;
 }

@@ -1,7 +1,7 @@
 // tls-mismatch: masters that require TLS and agents or frameworks without it, or vice versa.
 import { formatList } from "../diagnostics/wording.ts";
 import { libraryOf } from "../model/libraries.ts";
-import { type Cluster, type Member, type Role, settingOf } from "../model/cluster.ts";
+import { type Cluster, type Member, type Role, featureOf, settingOf } from "../model/cluster.ts";
 import { findEnabled, tlsVariablesOf } from "../model/libprocess-tls.ts";
 import { nodeNames, roleTitle } from "../model/role-title.ts";
 import type { Span } from "../text/source.ts";
@@ -68,6 +68,8 @@ agents on a[1..2]`,
           required.optional === undefined
             ? `remove ${required.name}`
             : `${required.optional} to also allow unencrypted connections`;
+        const hasFeature = strict.members.some((member) => featureOf(member, "tls")) && "tls" in other.target.features;
+        const setting = hasFeature ? "`tls = true`" : tlsOf(lacking, cluster).name;
         yield {
           // A framework with its own TLS option may connect to a proxy in front of the masters.
           severity: required.optional === undefined ? "warning" : "error",
@@ -75,7 +77,7 @@ agents on a[1..2]`,
           nodes,
           message: `${roleTitle(strict)} ${strict.kind === "framework" ? "opens only" : "only accept"} TLS connections, but TLS is not enabled for ${roleTitle(other)}${nodes.length === 0 ? "" : ` on ${formatList(nodes)}`}`,
           label: `not set for ${roleTitle(other)}`,
-          help: `set ${tlsOf(lacking, cluster).name} for ${roleTitle(other)} too, or ${otherwise}`,
+          help: `set ${setting} for ${roleTitle(other)} too, or ${otherwise}`,
         };
       }
     }

@@ -56,7 +56,7 @@ framework marathon on m[1..2] { zk = main/mesos }
 });
 
 /** The paths where a role keeps its state, with the servers of each. */
-function claimsOf(role: Role, same: SameHost, resolve: ReturnType<typeof resolveAliases>): Claim[] {
+export function claimsOf(role: Role, same: SameHost, resolve: ReturnType<typeof resolveAliases>): Claim[] {
   const uses = zkUses(role).filter(({ purpose }) => purpose === "state");
   return uses.flatMap((use): Claim[] => {
     if (use.path === undefined || use.path === "") return [];

@@ -1,0 +1,51 @@
+// Moves a cluster's diagnostics out of the files that it inherits, so that staging's problems are fixed in staging.
+import type { Diagnostic, Fix } from "../../diagnostics/code.ts";
+import { describe, messageOf } from "../../diagnostics/describe.ts";
+import { declarationAround, headOf, titleOf } from "../../link/amend/heads.ts";
+import unusedDeclaration from "../../link/codes/unused-declaration.ts";
+import type { Linked } from "../../link/link.ts";
+import { spanKey } from "../../model/spans.ts";
+import type { FileSyntax } from "../../syntax/syntax.ts";
+import { baseCodes } from "./compare-with-base.ts";
+
+/** `shared` are the problems that the inherited files have on their own, which keep their location and their fix. */
+export function relocate(
+  diagnostics: readonly Diagnostic[],
+  shared: readonly Diagnostic[],
+  files: readonly FileSyntax[],
+  { inheritance, amendments }: Linked,
+): readonly Diagnostic[] {
+  if (inheritance === undefined) return diagnostics;
+  const { sources, anchor } = inheritance;
+  const sharedByKey = new Map(shared.map((diagnostic) => [keyOf(diagnostic), diagnostic]));
+  const ownFix = (fix: Fix | undefined): Fix | undefined =>
+    fix?.edits.some(({ span }) => sources.has(span.source)) === true ? undefined : fix;
+
+  return diagnostics.flatMap((diagnostic): Diagnostic[] => {
+    const { code, span, related } = diagnostic;
+    const own = { ...diagnostic, fix: ownFix(diagnostic.fix), otherFix: ownFix(diagnostic.otherFix) };
+    if (!sources.has(span.source)) return [own];
+    const same = sharedByKey.get(keyOf(diagnostic));
+    if (same !== undefined) return [{ ...diagnostic, fix: same.fix, otherFix: same.otherFix }];
+    const declaration = declarationAround(span, files);
+    // Other clusters may use the declaration.
+    if (code.code === unusedDeclaration.code && declaration?.kind !== "node") return [];
+    const change = declaration && amendments.get(declaration)?.written.at(-1);
+    const { label = "written here", help } = describe(diagnostic);
+    const advice = declaration && `to change it for this cluster only, use \`amend ${titleOf(declaration)}\``;
+    // Help such as "remove it" would otherwise read as advice to edit the inherited file.
+    const lines = [help, baseCodes.has(code.code) ? undefined : advice].filter((line) => line !== undefined);
+    return [
+      {
+        ...own,
+        code: { ...code, label: () => `inherited from ${span.source.name}`, help: () => lines.join("\n") || undefined },
+        span: headOf(change === undefined || sources.has(change.span.source) ? anchor : change),
+        related: [{ span, message: label }, ...related],
+      },
+    ];
+  });
+}
+
+function keyOf(diagnostic: Diagnostic): string {
+  return `${diagnostic.code.code} ${spanKey(diagnostic.span)} ${messageOf(diagnostic)}`;
+}
