@@ -177,6 +177,9 @@ add_configured() {
 }
 
 [ "$(id -u)" = 0 ] || refuse "$0 must run as root."
+! grep -qsx restore "$records/$service.paused" || refuse "a restore has stopped it, and hasn't finished." \
+  "Its data may be from before the restore, or incomplete." \
+  "Run the same \`mesosc restore\` command again."
 [ ! -e "$records/$service.paused" ] || refuse "a rollout has stopped it until it gets its new files." \
   "With its previous files, it could accept writes that the other members never see." \
   "Run the playbook again. To start it anyway, run: rm $(quoted "$records/$service.paused") && $start_command"

@@ -30,6 +30,7 @@ export function nodeTree(
     address: "10.0.0.1",
     os: "debian12",
     services: [],
+    bundles: [],
     releases: {},
     fixed: {},
     ids: {},

@@ -1,11 +1,11 @@
-// Writes an Ansible project: the playbook, and a directory for each node with a script for each of its services.
-import type { ClusterTrees, NodeTree, Service, TreeFile } from "../generate/tree.ts";
-import type { FileDigests } from "../record/record.ts";
+// Writes an Ansible project: the playbook, and a directory for each node with a script for each of its services and bundles.
+import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
+import { bundleId, type FileDigests } from "../record/record.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { secretDigests, sha256 } from "./digest.ts";
 import { nodeEntry } from "./manifest.ts";
 import { contentOf, parentOf, type ClusterOutput, type Output } from "./output.ts";
-import { fileDigests, serviceFiles, disabledServices } from "./service-files.ts";
+import { bundleFiles, fileDigests, serviceFiles, disabledServices } from "./service-files.ts";
 import { packNode } from "./tar.ts";
 import { folderOf } from "./tree.ts";
 
@@ -15,7 +15,7 @@ export interface PhaseFiles extends Pick<AnsibleParts, "scripts"> {
   readonly services: readonly string[];
 }
 
-/** The script that the playbook runs on a host for a service. */
+/** The script that the playbook runs on a host for a service or a bundle. */
 export interface ServiceScript {
   /** The archive of the service's files is appended to this text. */
   readonly text: Text;
@@ -28,7 +28,7 @@ export interface ServiceScript {
 export interface AnsibleParts {
   /** The files that belong to no node. */
   readonly playbook: readonly Output[];
-  /** The scripts by service name. `digestOf` computes digests of secrets, and `files` are stored in the records. */
+  /** The scripts by service name or `bundleId`. `digestOf` computes digests of secrets, and `files` are stored in the records. */
   readonly scripts: (
     node: string,
     digestOf: (text: string) => string,
@@ -57,10 +57,11 @@ export function ansibleOutput(
       );
       const records = [...own.values()].map(({ record }) => record);
       const changed = previous(tree.node, digestOf).filter((line) => !records.includes(line));
-      const packed = await Promise.all(tree.services.map((service) => scriptFor(service, tree, folder, own)));
-      const compared = tree.services.flatMap((service, index) => [
-        `${service.name} ${packed[index]?.digest ?? ""} ${own.get(service.name)?.words ?? ""} `,
-        ...disabledServices(tree, service).map((name) => `${name} off '' '' '' `),
+      const units = unitsOf(tree);
+      const packed = await Promise.all(units.map((unit) => scriptFor(unit, tree, folder, own)));
+      const compared = units.flatMap(({ name, disabled }, index) => [
+        `${name} ${packed[index]?.digest ?? ""} ${own.get(name)?.words ?? ""} `,
+        ...disabled.map((other) => `${other} off '' '' '' `),
       ]);
       const requirements = contentOf({ content: preflight(tree.node) });
       const more = [
@@ -83,15 +84,33 @@ export function ansibleOutput(
   };
 }
 
+/** The files that the playbook replaces together: those of a service or a bundle. */
+interface Unit {
+  readonly name: string;
+  readonly files: readonly TreeFile[];
+  readonly disabled: readonly string[];
+}
+
+function unitsOf(tree: NodeTree): readonly Unit[] {
+  return [
+    ...tree.services.map((each) => ({
+      name: each.name,
+      files: serviceFiles(tree, each),
+      disabled: disabledServices(tree, each),
+    })),
+    ...tree.bundles.map((each) => ({ name: bundleId(each.name), files: bundleFiles(tree, each), disabled: [] })),
+  ];
+}
+
 async function phaseOutputs(
   folder: string,
   { tree, services, scripts }: PhaseFiles,
   digestOf: (text: string) => string,
 ): Promise<readonly Output[]> {
-  const restarting = tree.services.filter(({ name }) => services.includes(name));
+  const restarting = unitsOf(tree).filter(({ name }) => services.includes(name));
   if (restarting.length === 0) return [];
   const own = scripts(tree.node, digestOf, fileDigests(tree));
-  const packed = await Promise.all(restarting.map((service) => scriptFor(service, tree, folder, own)));
+  const packed = await Promise.all(restarting.map((unit) => scriptFor(unit, tree, folder, own)));
   const records = restarting.flatMap(({ name }) => own.get(name)?.record ?? []);
   return [...packed.map(({ output }) => output), linesFile(`${folder}/records`, records)];
 }
@@ -100,16 +119,15 @@ function linesFile(path: string, lines: readonly string[]): Output {
   return { kind: "file", path, mode: 0o644, content: lines.map((line) => `${line}\n`).join(""), secret: false };
 }
 
-/** The script of a service, and the digest of the archive that it contains. */
+/** The script of a unit, and the digest of the archive that it contains. */
 async function scriptFor(
-  service: Service,
+  unit: Unit,
   tree: NodeTree,
   folder: string,
   scripts: ReadonlyMap<string, ServiceScript>,
 ): Promise<{ readonly output: Output; readonly digest: string }> {
-  const { name } = service;
-  const files = serviceFiles(tree, service);
-  const archive = await packService(tree, service, files);
+  const { name, files } = unit;
+  const archive = await packUnit(tree, unit);
   const script = contentOf({ content: scripts.get(name)?.text ?? "" });
   const secret = script.secret || files.some(({ content }) => content instanceof Secret);
   const content = Buffer.concat([Buffer.from(`${script.content}exit\n# The archive\n`), archive]);
@@ -118,11 +136,11 @@ async function scriptFor(
 }
 
 /** Two archives are identical if and only if their files are, so the playbook compares archives. */
-function packService(tree: NodeTree, service: Service, files: readonly TreeFile[]): Promise<Buffer> {
+function packUnit(tree: NodeTree, unit: Unit): Promise<Buffer> {
   // The digest of a secret depends on the output directory's key. In these archives, all files can have the same time.
   const timeOf = (): string => "0";
   // The playbook removes all other files from directories that have an entry, because they would be read as options.
-  return packNode({ ...tree, files: [...files, shownLines(tree, service, files)] }, timeOf, (directory) =>
+  return packNode({ ...tree, files: [...unit.files, shownLines(tree, unit)] }, timeOf, (directory) =>
     tree.optionFolders.some((options) => [directory, parentOf(directory)].includes(options.path)),
   );
 }
@@ -131,7 +149,7 @@ function packService(tree: NodeTree, service: Service, files: readonly TreeFile[
  * The version of a service, and every line of its files that have no secrets. The host stores this, so that
  * `ansible-playbook --diff` can show changes. Because it includes the version, an upgrade that changes no file still restarts the service.
  */
-function shownLines({ releases }: NodeTree, { name }: Service, files: readonly TreeFile[]) {
+function shownLines({ releases }: NodeTree, { name, files }: Unit) {
   const version = releases[name];
   const lines = files.flatMap(({ kind, path, content, mode }) => {
     const isPrivate = kind === "file" && (mode & 0o077) === 0;

@@ -5,7 +5,7 @@ import { isObject, parseJson } from "../../support/json.ts";
 import { directoryLookup } from "./compare-node.ts";
 import { sha256 } from "./digest.ts";
 import { isSafePath, parentOf } from "./output.ts";
-import { attempt, pathExists } from "./system.ts";
+import { attempt, pathExists, stopSignals } from "./system.ts";
 
 /** A file or directory. Its new version is in `stage/` of the staging directory; the old one is moved to `old/`. */
 export interface Exchange {
@@ -28,8 +28,6 @@ export function* movesOf(
     if (has.new) yield [`${staging}/stage/${name}`, `${folder}/${name}`];
   }
 }
-
-const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /** Exchanges all files. If a rename fails, rolls back and rethrows the error. */
 export function exchange(staging: string, folder: string, exchanges: readonly Exchange[]): void {

@@ -13,8 +13,10 @@ export function takeLock(lock: string): undefined | number | "gone" {
     if (failure === undefined) return undefined;
     if (failure.errno === "ENOENT") return "gone";
     const holder = holderOf(lock);
+    if (holder === undefined) continue;
     if (isAlive(holder)) return pidOf(holder);
-    removeStale(lock, holder);
+    // The owner may have released the lock just before it exited, and another process may hold it now.
+    if (holderOf(lock) === holder) removeStale(lock, holder);
   }
 }
 
@@ -26,10 +28,11 @@ function removeStale(lock: string, stale: string): void {
   else renameSync(aside, lock);
 }
 
-/** `pid:start`; "" if there is no lock. */
-function holderOf(lock: string): string {
+/** `pid:start`; "" if the lock isn't a link, and undefined if there is no lock. */
+function holderOf(lock: string): string | undefined {
   const holder = attempt(() => readlinkSync(lock), "ENOENT", "EINVAL");
-  return typeof holder === "string" ? holder : "";
+  if (typeof holder === "string") return holder;
+  return holder.errno === "ENOENT" ? undefined : "";
 }
 
 function pidOf(holder: string): number {

@@ -1,9 +1,10 @@
 // The manifest, mesosc.json: the files that mesosc wrote, with a digest of each. It is JSON with one line for each node.
 import { closeSync, lstatSync, openSync, readFileSync, readSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
+import { bundleRecord } from "../generate/bundles.ts";
 import type { NodeTree, TreeFile } from "../generate/tree.ts";
 import { memoize } from "../../support/memoize.ts";
-import { recordFormat, storedService } from "../record/stored.ts";
+import { recordFormat, storedBundle, storedService } from "../record/stored.ts";
 import { Secret } from "../../support/secret.ts";
 import { looksLikeSettings } from "../settings/settings.ts";
 import { secretDigests } from "./digest.ts";
@@ -81,19 +82,25 @@ export function nodeEntry(tree: NodeTree, digest: Digest, { archive, more }: Pac
   );
   const records = withFileDigests(record, fileDigests(tree)).services;
   const programs = records.map((service) => storedService(service, secretDigests(digest)));
-  const rest = JSON.stringify({ ids, address, os, services, releases, fixed, programs, tar, more: packed }).slice(
-    0,
-    -1,
-  );
-  return `${JSON.stringify(tree.node)}:${rest},"files":[${files.join(",")}]}`;
+  const bundles = tree.bundles.length === 0 ? undefined : bundleEntries(tree, digest);
+  const rest = JSON.stringify({ ids, address, os, services, releases, fixed, programs, bundles, tar, more: packed });
+  return `${JSON.stringify(tree.node)}:${rest.slice(0, -1)},"files":[${files.join(",")}]}`;
+}
+
+/** The commands are for operators who deploy without the playbook. */
+function bundleEntries(tree: NodeTree, digest: Digest): readonly object[] {
+  return tree.bundles.map((bundle) => ({
+    ...storedBundle(bundleRecord(bundle, fileDigests(tree)), secretDigests(digest)),
+    onChange: bundle.onChange,
+  }));
 }
 
 /** Cached, because nodes share most files. Files without secrets need no key. */
 const publicRecord = memoize((file: TreeFile) => fileRecord(file, () => contentDigest(file)));
 
 function fileRecord(file: TreeFile, digest: Digest): string {
-  const { path, kind, mode, owner, group, content, services, origins: origin } = file;
-  if (kind === "link") return JSON.stringify({ path, kind, owner, group, target: content, services, origin });
+  const { path, kind, mode, owner, group, content, services, bundle, origins: origin } = file;
+  if (kind === "link") return JSON.stringify({ path, kind, owner, group, target: content, services, bundle, origin });
   return JSON.stringify({
     path,
     mode: octalMode(mode),
@@ -101,6 +108,7 @@ function fileRecord(file: TreeFile, digest: Digest): string {
     group,
     ...digestRecord(contentOf(file), digest),
     services,
+    bundle,
     origin,
   });
 }

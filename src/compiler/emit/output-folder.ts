@@ -25,8 +25,8 @@ export function locate(directory: string): OutputFolder | OutputProblem {
   const status = statSync(root, { throwIfNoEntry: false });
   if (status?.isDirectory() === true) return { shown: directory, root, status };
   if (status !== undefined) return outputProblem(notDirectory, { directory, is: kindOf(status) });
-  if (!pathExists(resolve(directory))) return { shown: directory, root, status };
-  return outputProblem(notDirectory, { directory, is: "a broken symbolic link" });
+  if (isLink(resolve(directory))) return outputProblem(notDirectory, { directory, is: "a broken symbolic link" });
+  return { shown: directory, root, status };
 }
 
 /** Cleans up after interrupted compiles. A running compile is a problem only while it is exchanging files. */
@@ -46,6 +46,9 @@ function withoutLinks(directory: string): string {
   const path = resolve(directory);
   const real = attempt(() => realpathSync(path), "ENOENT", "ENOTDIR");
   if (typeof real === "string") return real;
-  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-  return isLink ? resolve(dirname(path), readlinkSync(path)) : path;
+  return isLink(path) ? resolve(dirname(path), readlinkSync(path)) : path;
+}
+
+function isLink(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 }

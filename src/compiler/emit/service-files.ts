@@ -1,10 +1,10 @@
-// The files of a service, and the digest by which `plan` predicts that the playbook will restart the service.
+// The files of a service or a bundle, and the digest by which `plan` predicts that the playbook will replace them.
 import { memoize } from "../../support/memoize.ts";
 import { ifKnown, Secret } from "../../support/secret.ts";
 import { generateNode, type LatestFiles } from "../generate/generate.ts";
-import type { NodeTree, Service, TreeFile } from "../generate/tree.ts";
+import type { Bundle, NodeTree, Service, TreeFile } from "../generate/tree.ts";
 import type { CheckedCluster, Node } from "../model/cluster.ts";
-import type { FileDigests, NodeRecord } from "../record/record.ts";
+import { bundleId, type FileDigests, type NodeRecord } from "../record/record.ts";
 import { sha256 } from "./digest.ts";
 
 /** The package's other services, which must be disabled on this host. */
@@ -16,6 +16,10 @@ export function disabledServices({ services }: NodeTree, service: Service): read
 export function serviceFiles(tree: NodeTree, service: Service): readonly TreeFile[] {
   const needed = [service.name, ...disabledServices(tree, service)];
   return tree.files.filter(({ services }) => services.some((each) => needed.includes(each)));
+}
+
+export function bundleFiles({ files }: NodeTree, { name }: Bundle): readonly TreeFile[] {
+  return files.filter(({ bundle }) => bundle === name);
 }
 
 /** The SHA-256 of a file, with a placeholder for each secret. Nodes share most of their files. */
@@ -55,8 +59,17 @@ function summaryOf(file: TreeFile): FileSummary {
 /** Secrets don't affect these digests, because records store separate keyed digests for secrets. */
 export const fileDigests = memoize(
   (tree: NodeTree): FileDigests =>
-    new Map(tree.services.map((service) => [service.name, digestOfFiles(serviceFiles(tree, service).map(summaryOf))])),
+    new Map([
+      ...tree.services.map((each) => [each.name, digestOfFiles(serviceFiles(tree, each).map(summaryOf))] as const),
+      ...tree.bundles.map((each) => [bundleId(each.name), digestOfBundle(tree, each)] as const),
+    ]),
 );
+
+/** Includes the commands, because the host stores them with the files. */
+function digestOfBundle(tree: NodeTree, bundle: Bundle): string {
+  const files = digestOfFiles(bundleFiles(tree, bundle).map(summaryOf));
+  return sha256(files + JSON.stringify(bundle.onChange)).slice(0, 32);
+}
 
 /** Lets the nodes of a cluster share their files, so that each is generated and hashed once. */
 const latestFilesOf = memoize((_: CheckedCluster): LatestFiles => new Map());

@@ -50,3 +50,6 @@ export function openDirectory(path: string) {
   const stable = `/proc/self/fd/${descriptor}`;
   return { path: existsSync(stable) ? stable : path, descriptor };
 }
+
+/** The signals that end the process unless it has a listener for them. */
+export const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

@@ -7,7 +7,7 @@ import { exchange, type Exchange } from "./exchange.ts";
 import { commonRecord, createManifestWriter, headerText, readManifest } from "./manifest.ts";
 import { KEY, MANIFEST, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
 import { locate, type OutputFolder } from "./output-folder.ts";
-import { notOurs, settings, unwritable } from "./output-codes.ts";
+import { busy, notOurs, settings, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { createStage, writeToStage, type Stage } from "./stage.ts";
 import { closeStaging, openStaging, type Staging } from "./staging.ts";
@@ -71,11 +71,14 @@ export async function writeOutput(
     const folder = locate(shown);
     if ("code" in folder) return failed(folder);
     const firstCreated = folder.status === undefined ? makeDirectories(folder.root) : undefined;
+    let isBusy = false;
     try {
-      return await writeLocked(output, folder, options);
+      const outcome = await writeLocked(output, folder, options);
+      isBusy = outcome.problems.some(({ code }) => code === busy.code);
+      return outcome;
     } finally {
-      // The directories are empty only if the compile failed.
-      if (firstCreated !== undefined) removeEmpty(folder.root, firstCreated);
+      // The directories are empty if this compile failed, or if the compile that took over hasn't written to them yet.
+      if (firstCreated !== undefined && !isBusy) removeEmpty(folder.root, firstCreated);
     }
   } catch (error) {
     const errno = errnoOf(error);

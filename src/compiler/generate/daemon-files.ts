@@ -35,8 +35,8 @@ type Metadata = Omit<Draft, "write" | "setting">;
 
 /** Lists the properties, because a spread is several times slower, and this runs for every file of every node. */
 export function createDraft(metadata: Metadata, write: Draft["write"], setting?: Setting, path = metadata.path): Draft {
-  const { kind, mode, owner, group, secretOwner, shared, member, services, reader } = metadata;
-  return { path, kind, mode, owner, group, secretOwner, shared, member, services, reader, setting, write };
+  const { kind, mode, owner, group, secretOwner, shared, member, services, bundle, reader } = metadata;
+  return { path, kind, mode, owner, group, secretOwner, shared, member, services, bundle, reader, setting, write };
 }
 
 /** All files of a daemon, except those of the init system. */

@@ -6,6 +6,7 @@ import type { RecordValue } from "../record/record.ts";
 import { defaultOf, isServerList, printRecordValue, settingValue } from "../record/value.ts";
 import { Secret } from "../../support/secret.ts";
 import type { DaemonTarget } from "../targets/target.ts";
+import { bundlesOn } from "./bundles.ts";
 import { summarizeOrigin } from "./describe-origin.ts";
 import { draftsOf, servicesOn, type InstalledService } from "./node-drafts.ts";
 import { optionFolders, type Draft } from "./daemon-files.ts";
@@ -38,6 +39,7 @@ export function generateNode(cluster: CheckedCluster, node: Node, latest: Latest
     address: node.address?.text,
     os: node.platform.name,
     services: installed.map(({ service }) => service),
+    bundles: bundlesOn(installed),
     releases: Object.fromEntries(installed.map(({ service, member }) => [service.name, member.release])),
     // Only the manifest and users of the library read this.
     get fixed() {
@@ -96,6 +98,7 @@ function isEqual(left: TreeFile, right: TreeFile): boolean {
     left.mode === right.mode &&
     left.owner === right.owner &&
     left.group === right.group &&
+    left.bundle === right.bundle &&
     isSameList(left.services, right.services) &&
     isSameList(left.origins, right.origins)
   );
@@ -117,11 +120,11 @@ function isSame(left: Draft, right: Draft): boolean {
 }
 
 function write(draft: Draft): TreeFile {
-  const { path, kind, mode, owner, group, secretOwner, services, reader } = draft;
+  const { path, kind, mode, owner, group, secretOwner, services, bundle, reader } = draft;
   const quoter = new Quoter(reader, "unmarked");
   const content = draft.write(quoter);
   const origins = [...new Set(quoter.origins.map(summarizeOrigin))];
-  const file = { kind, path, mode, owner, group, content, services, origins };
+  const file = { kind, path, mode, owner, group, content, services, origins, ...(bundle !== undefined && { bundle }) };
   if (!quoter.hasSecret) return file;
   // Only the daemon may read a secret: 0644 becomes 0600, and 0755 becomes 0700.
   const readers = secretOwner === undefined ? {} : { owner: secretOwner, group: secretOwner };

@@ -2,11 +2,17 @@
 import type { Cluster, Member } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import type { LayoutFacts } from "../targets/target.ts";
+import type { Service } from "./tree.ts";
 
 export interface Installation {
   readonly cluster: Cluster;
   readonly member: Member;
   readonly layout: LayoutFacts;
+}
+
+/** An installed daemon and the service that runs it. */
+export interface InstalledService extends Installation {
+  readonly service: Service;
 }
 
 /** Linking has already checked that the packaging has a layout for the version. */

@@ -1,16 +1,14 @@
 // The files of one node, before their content is generated.
 import { membersOn, type Cluster, type Node } from "../model/cluster.ts";
+import { bundleDrafts } from "./bundles.ts";
 import { guardFiles } from "./guard.ts";
 import { initFiles } from "./init-files.ts";
-import { installationOf, type Installation } from "./installation.ts";
+import { installationOf, type InstalledService } from "./installation.ts";
 import { daemonFiles, type Draft } from "./daemon-files.ts";
+import { keystoreFiles } from "./keystore.ts";
 import { serviceOf } from "./service.ts";
-import type { Service } from "./tree.ts";
 
-/** An installed daemon and the service that runs it. */
-export interface InstalledService extends Installation {
-  readonly service: Service;
-}
+export type { InstalledService };
 
 /** The daemons of a node, in start order. */
 export function servicesOn(cluster: Cluster, node: Node): InstalledService[] {
@@ -25,7 +23,7 @@ export function servicesOn(cluster: Cluster, node: Node): InstalledService[] {
   });
 }
 
-/** The files of all daemons. Several daemons can need the same file. */
+/** The files of all daemons and bundles. Several daemons can need the same file. */
 export function allDrafts(installed: readonly InstalledService[]): Draft[] {
   // Several daemons can come from one package, whose unused services must be disabled only once.
   const services = new Set(installed.map(({ service }) => service.name));
@@ -33,14 +31,19 @@ export function allDrafts(installed: readonly InstalledService[]): Draft[] {
   for (const daemon of installed) {
     const { layout, member, service } = daemon;
     const own = daemonFiles(daemon);
-    drafts.push(...own, ...guardFiles(daemon, service, own), ...initFiles(member, service, "files"));
+    drafts.push(
+      ...own,
+      ...guardFiles(daemon, service, own),
+      ...keystoreFiles(daemon),
+      ...initFiles(member, service, "files"),
+    );
     for (const name of layout.switchedOff ?? []) {
       if (services.has(name)) continue;
       services.add(name);
       drafts.push(...initFiles(member, { ...service, name, secret: false }, "switchedOff"));
     }
   }
-  return drafts;
+  return [...drafts, ...bundleDrafts(installed)];
 }
 
 /** The files of a node without duplicates, sorted by path. `fileClashes` has checked that duplicates have the same content. */

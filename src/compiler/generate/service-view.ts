@@ -1,5 +1,6 @@
 // The values that the templates of init systems can use. All conditions are precomputed, and all strings are quoted.
 import { revealOutline } from "../../support/secret.ts";
+import { keystoreScriptPath } from "../model/converted-keystore.ts";
 import { guardPath } from "../model/state-directories.ts";
 import type { View } from "../targets/render.ts";
 import type { Platform, Reader } from "../targets/target.ts";
@@ -90,6 +91,8 @@ export function serviceView(
   const command = service.command.map(revealOutline);
   const [program = "", ...rest] = command;
   const { order, stopOrder } = orderDigits(position);
+  const keystoreScript = service.buildsKeystore && keystoreScriptPath(service.name);
+  const script = service.stateDirectories === undefined ? keystoreScript : guardPath(service.name);
   const own = {
     name: service.name,
     description: quoting.description(oneLine(service.description)),
@@ -108,9 +111,9 @@ export function serviceView(
     environmentFile: service.environmentFile === undefined ? "" : quote(quoting.path, service.environmentFile),
     environment: service.environment.map(({ name, value }) => quoting.assign(name, revealOutline(value))),
     directories: joinWords(service.directories.map(argument), quoting),
-    guard: service.stateDirectories === undefined ? "" : `/bin/sh ${argument(guardPath(service.name))}`,
+    guard: script === undefined ? "" : `/bin/sh ${argument(script)}`,
     requiredMounts: [...new Set(service.stateDirectories?.flatMap(requiredMount))].join(" "),
-    preparesAsRoot: service.stateDirectories !== undefined || service.directories.length > 0,
+    preparesAsRoot: script !== undefined || service.directories.length > 0,
     after: service.after,
     needs: service.needs ?? [],
     restarts: service.restart !== "no",

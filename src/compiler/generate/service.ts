@@ -1,6 +1,7 @@
 // How a member runs as a service: the manifest's facts, overridden by the cluster file's `service` section.
 import { settingOf } from "../model/cluster.ts";
 import { applies } from "../model/conditions.ts";
+import { convertedKeystoreOf } from "../model/converted-keystore.ts";
 import { generatedEnvironmentOf } from "../model/java-environment.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { serviceUser, limitsOf } from "../model/service-settings.ts";
@@ -48,6 +49,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
       // The daemon writes new files next to the old ones.
       ...rewrittenFiles(installation).map((path) => path.replace(/\/[^/]*$/, "")),
     ],
+    ...(convertedKeystoreOf(member) && { buildsKeystore: true }),
     stateDirectories: state.length === 0 ? undefined : [...new Set(state)],
     after,
     needs: facts.needs,

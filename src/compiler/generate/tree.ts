@@ -18,6 +18,8 @@ export interface TreeFile {
   readonly redacted?: string;
   /** The services that need the file. */
   readonly services: readonly string[];
+  /** The bundle that the file belongs to, instead of a service. */
+  readonly bundle?: string | undefined;
   /** Where the values in the file came from, in order of appearance without duplicates. Each is a single line. */
   readonly origins: readonly string[];
 }
@@ -38,6 +40,8 @@ export interface Service extends ServiceLimits {
   readonly directories: readonly string[];
   /** The directories that its guard script checks before each start. Undefined if it has no state, and therefore no guard. */
   readonly stateDirectories?: readonly string[] | undefined;
+  /** Set if a script builds its Java keystore before each start. */
+  readonly buildsKeystore?: true;
   /** Services of this node that start before it. */
   readonly after: readonly string[];
   /** Services of the host that it depends on, and that mesosc doesn't manage. */
@@ -50,6 +54,34 @@ export interface Service extends ServiceLimits {
   readonly secret: boolean;
 }
 
+/** A named set of node-level files, such as a script and its timer. The files are delivered and removed together. */
+export interface Bundle {
+  /** Unique on the node: `zookeeper-backup`. */
+  readonly name: string;
+  /** The service that the files work with, if there is one. They are delivered after that service's steps. */
+  readonly service?: string | undefined;
+  /** The settings that `plan` shows, named as in the cluster file: `{ every: "1h" }`. */
+  readonly settings: Readonly<Record<string, Text>>;
+  readonly onChange: OnChange;
+}
+
+/** What a change of a bundle's files requires. A file that requires a restart belongs to its service, where the gate protects it. */
+export type OnChange = { readonly kind: "nothing" } | Reload;
+
+/** Commands run as root, in order, until one fails. They must be idempotent, because an interrupted run repeats them. */
+export interface Reload {
+  readonly kind: "reload";
+  /** Runs after the files are in place. If it fails, the previous files are restored. */
+  readonly activate: readonly Command[];
+  /** Runs before the files are removed. Must succeed even if the files are already gone, or were never activated. */
+  readonly deactivate: readonly Command[];
+  /** Read-only. Succeeds if the files are in effect; a failure is drift, which `activate` corrects. */
+  readonly verify?: readonly Command[];
+}
+
+/** The words of a command, not quoted yet. */
+export type Command = readonly string[];
+
 export interface NodeTree {
   readonly node: string;
   readonly address: string | undefined;
@@ -59,6 +91,8 @@ export interface NodeTree {
   readonly files: readonly TreeFile[];
   /** In start order. */
   readonly services: readonly Service[];
+  /** The node-level files. */
+  readonly bundles: readonly Bundle[];
   /** The version of each service's daemon, by service name. */
   readonly releases: Readonly<Record<string, string>>;
   /**

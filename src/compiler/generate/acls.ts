@@ -1,0 +1,162 @@
+// Derives the ACLs that confine each declared client of an ensemble to its path.
+import { groupBy } from "../../support/group-by.ts";
+import { formatList } from "../diagnostics/wording.ts";
+import { clientCertificate } from "../model/certificates.ts";
+import { clientAccess, type ClientAccess } from "../model/client-access.ts";
+import { certificateSubject } from "../model/client-files.ts";
+import type { Client } from "../model/client.ts";
+import type { Cluster, Ensemble } from "../model/cluster.ts";
+import { kerberosLogin, parsePrincipal } from "../model/jaas.ts";
+import { effectiveText } from "../model/member-settings.ts";
+import { roleTitle } from "../model/role-title.ts";
+import { hasUnknownZkUrl, usesEnsemble, zkUses } from "../model/zk-uses.ts";
+import { prefixesOf, presentsCertificate } from "./connection-settings.ts";
+
+export interface Acls {
+  /** For zkCli.sh. Only a superuser can run them more than once. Empty if no path can be protected. */
+  readonly commands: readonly string[];
+  /** What the commands don't achieve. */
+  readonly limits: readonly string[];
+}
+
+/** A client or a role that uses a path. */
+interface Owner {
+  readonly title: string;
+  /** Empty for the root. */
+  readonly path: string;
+  /** `sasl:kafka` or `x509:CN=kafka`. Undefined if the owner is anonymous, or if its identity is unknown. */
+  readonly identity: string | undefined;
+  readonly limit: string | undefined;
+}
+
+const readOnly = "world:anyone:r";
+
+/** `superusers` are identities. */
+export function aclsOf(ensemble: Ensemble, cluster: Cluster, superusers: readonly string[]): Acls {
+  const owners = [...clientOwners(ensemble, cluster, superusers), ...roleOwners(ensemble, cluster)];
+  const limits = owners.flatMap(({ limit }) => limit ?? []);
+  for (const [identity, sharing] of groupBy(owners, (owner) => owner.identity)) {
+    if (sharing.length > 1)
+      limits.push(`${titles(sharing)} can change each other's znodes, because they share the identity ${identity}`);
+  }
+  const subtrees = groupBySubtree(owners.filter(({ path }) => path !== ""));
+  const protect: string[] = [];
+  for (const [path, sharing] of subtrees) {
+    const entries = fullAccess(sharing);
+    if (entries !== undefined) protect.push(`setAcl -R ${quoted(path)} ${entries.join(",")}`);
+    if (sharing.length > 1 && sharing.some(({ identity }) => identity !== undefined))
+      limits.push(
+        `${titles(sharing)} share ${path}, so ${entries === undefined ? "its ACLs stay unchanged" : "they can change each other's znodes"}`,
+      );
+  }
+  if (protect.length === 0) return { commands: [], limits };
+  // The ACL of a parent controls who can create and delete its children, so all paths must exist before it becomes read-only.
+  const paths = [...new Set([...subtrees.keys()].flatMap(prefixesOf))];
+  const parents = [...paths.filter((path) => !subtrees.has(path)), "/"];
+  const atRoot = fullAccess(owners.filter(({ path }) => path === ""));
+  const commands = [
+    ...paths.map((path) => `create ${quoted(path)}`),
+    ...protect,
+    ...["/zookeeper/quota", "/zookeeper"].map((path) => `setAcl ${path} ${readOnly}`),
+    ...(atRoot === undefined ? [] : parents.map((path) => `setAcl ${quoted(path)} ${[readOnly, ...atRoot].join(",")}`)),
+  ];
+  if (atRoot === undefined)
+    limits.push("the ACL of the root stays unchanged, so any client can still create top-level znodes");
+  return { commands, limits: [...new Set(limits)] };
+}
+
+function titles(owners: readonly Owner[]): string {
+  return formatList([...new Set(owners.map(({ title }) => title))]);
+}
+
+function quoted(path: string): string {
+  return /\s/.test(path) ? `"${path}"` : path;
+}
+
+/** Undefined if an ACL would lock out one of the owners. */
+function fullAccess(owners: readonly Owner[]): readonly string[] | undefined {
+  const identities = new Set(owners.map(({ identity }) => identity));
+  return identities.has(undefined) ? undefined : [...identities].map((identity = "") => `${identity}:cdrwa`);
+}
+
+/** Groups by the outermost path, because a recursive change also reaches the paths inside it. */
+function groupBySubtree(owners: readonly Owner[]): ReadonlyMap<string, readonly Owner[]> {
+  const paths = new Set(owners.map(({ path }) => path));
+  return groupBy(owners, ({ path }) => prefixesOf(path).find((prefix) => paths.has(prefix)) ?? path);
+}
+
+function* clientOwners(ensemble: Ensemble, cluster: Cluster, superusers: readonly string[]): Iterable<Owner> {
+  for (const client of cluster.clients) {
+    const access = clientAccess(client, cluster);
+    if (client.zk === undefined || access?.original !== ensemble) continue;
+    const identity = identityOf(client, access, cluster);
+    // SASLAuthenticationProvider matches the user `super` with every SASL ACL.
+    const isSuperuser = [identity, certificateIdentity(client, access)].some(
+      (each) => each !== undefined && (each === "sasl:super" || superusers.includes(each)),
+    );
+    if (isSuperuser && client.product?.interactive === true) continue;
+    const title = `client ${client.name}`;
+    const limit = isSuperuser ? "can't be confined, because it is a superuser" : limitOf(client, access, identity);
+    yield { title, path: client.zk.path, identity, limit: limit && `${title} ${limit}` };
+  }
+}
+
+function limitOf({ zk, product }: Client, access: ClientAccess, identity: string | undefined): string | undefined {
+  if (zk?.path === "") return "can't be confined, because it uses the root; the ACLs of its znodes stay unchanged";
+  if (identity === undefined) return `isn't protected: ${whyAnonymous(access)}`;
+  const credentials = [access.login, access.digest && "digest", presentsCertificate(access) && "certificate"];
+  if (product?.setsAclsWith?.some((each) => credentials.includes(each)) === true) return undefined;
+  return "must set ACLs on the znodes that it creates later, or any client can change them: ACLs aren't inherited";
+}
+
+function whyAnonymous(access: ClientAccess): string {
+  const { login, digest } = access;
+  if (digest) return "mesosc doesn't have its digest password; as that user, run `setAcl -R PATH auth::cdrwa`";
+  if (login === "kerberos")
+    return "its name in ACLs is known only with `kerberos.removeHostFromPrincipal = true`, in the servers' realm, and without `security.auth_to_local`";
+  if (login === "unknown") return "mesosc can't read the servers' JAAS file";
+  if (presentsCertificate(access))
+    return "mesosc doesn't issue its certificate, so the subject is unknown; with that certificate, run `setAcl -R PATH auth::cdrwa`";
+  return "it has neither a user nor a client certificate";
+}
+
+function identityOf(client: Client, access: ClientAccess, cluster: Cluster): string | undefined {
+  const { login, user } = access;
+  const name = login === "password" ? user : login === "kerberos" ? kerberosName(access) : undefined;
+  if (name !== undefined && /^[\w.@-]+$/.test(name)) return `sasl:${name}`;
+  // Another CA can choose a different subject, and an ACL with the wrong subject would lock out the client.
+  const isIssued = cluster.certificates.issuer === "mesosc" && clientCertificate(client, cluster) !== undefined;
+  return isIssued ? certificateIdentity(client, access) : undefined;
+}
+
+function certificateIdentity({ name }: Client, access: ClientAccess): string | undefined {
+  return presentsCertificate(access) ? `x509:${certificateSubject(name)}` : undefined;
+}
+
+/** The name that the servers derive from the client's principal (SaslServerCallbackHandler.java). */
+function kerberosName({ user = "", original }: ClientAccess): string | undefined {
+  const names = original.members.map((member) => {
+    const serverRealm = kerberosLogin(member, "clients")?.principal?.realm;
+    const { service, realm = serverRealm } = parsePrincipal(user);
+    if (realm !== serverRealm || effectiveText(member, "security.auth_to_local") !== "DEFAULT") return undefined;
+    if (effectiveText(member, "kerberos.removeHostFromPrincipal") !== "true") return undefined;
+    if (effectiveText(member, "kerberos.removeRealmFromPrincipal") === "true") return service;
+    return realm && `${service}@${realm}`;
+  });
+  return new Set(names).size === 1 ? names[0] : undefined;
+}
+
+/** Mesos and its frameworks have neither a SASL user nor a certificate for ZooKeeper. */
+function* roleOwners(ensemble: Ensemble, cluster: Cluster): Iterable<Owner> {
+  for (const role of cluster.roles) {
+    const title = roleTitle(role);
+    if (hasUnknownZkUrl(role))
+      yield { title, path: "", identity: undefined, limit: `the ZooKeeper path of ${title} is in a missing secret` };
+    if (!usesEnsemble(role, ensemble, cluster)) continue;
+    for (const { path } of zkUses(role)) {
+      if (path === undefined) continue;
+      const limit = `the ACLs of ${path || "/"} stay unchanged: Mesos and its frameworks support only credentials in their \`zk\` URL`;
+      yield { title, path, identity: undefined, limit };
+    }
+  }
+}

@@ -1,0 +1,205 @@
+// The backup script of a service, and the timer or cron entry that runs it. Their sources are in targets/backup.
+import { memoize } from "../../support/memoize.ts";
+import { Secret, type Text } from "../../support/secret.ts";
+import { backupOf, formatInterval, type BackupSettings } from "../model/backup.ts";
+import type { Member } from "../model/cluster.ts";
+import { healthOf } from "../model/health.ts";
+import { effectiveText } from "../model/member-settings.ts";
+import { stateDirectoriesOf } from "../model/state-directories.ts";
+import { render } from "../targets/render.ts";
+import type { BackupSource, Template } from "../targets/target.ts";
+import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
+import { endpointOf } from "./endpoint.ts";
+import type { Installation } from "./installation.ts";
+import { Quoter } from "./quoter.ts";
+import type { OnChange } from "./tree.ts";
+
+/** What runs the script regularly. */
+interface Scheduler {
+  /** The first file is the one with the schedule. */
+  readonly files: readonly BundleFile[];
+  readonly onChange: OnChange;
+}
+
+export function backupScriptPath(service: string): string {
+  return `/etc/mesosc/${service}-backup.sh`;
+}
+
+/** The text of the script: a secret if it has the password of a key store. Undefined if the service has no backups. */
+export function backupScript(installation: Installation): Text | undefined {
+  const settings = backupOf(installation.member, installation.cluster);
+  if (settings === undefined) return undefined;
+  const quoter = new Quoter("shell", "unmarked");
+  const text = writeScript(installation, settings, quoter);
+  return quoter.hasSecret ? new Secret(text) : text;
+}
+
+export function backupBundles(installations: readonly Installation[]): BundleDraft[] {
+  return installations.flatMap((installation): BundleDraft[] => {
+    const settings = backupOf(installation.member, installation.cluster);
+    if (settings === undefined) return [];
+    const { member, layout } = installation;
+    const { service } = layout;
+    const { to, everySeconds, keep, after } = settings;
+    const { files, onChange } = schedulerOf(installation, settings);
+    const script: BundleFile = {
+      path: backupScriptPath(service.name),
+      mode: 0o755,
+      reader: "shell",
+      write: (quoter) => writeScript(installation, settings, quoter),
+    };
+    // The digest of the files omits secrets, so only a setting shows that this one has changed.
+    const password = endpointOf(installation)?.tls?.password;
+    const scheduled = {
+      every: formatInterval(everySeconds),
+      keep: String(keep),
+      ...(after !== undefined && { after }),
+      ...(password instanceof Secret && { "keystore password": password }),
+    };
+    return [
+      {
+        name: `${service.name}-backup`,
+        service: service.name,
+        member,
+        settings: files.length === 0 ? { to } : { to, ...scheduled },
+        files: [script, ...files],
+        onChange,
+      },
+    ];
+  });
+}
+
+function writeScript(installation: Installation, settings: BackupSettings, quoter: Quoter): string {
+  const { cluster, member, layout } = installation;
+  const { service } = layout;
+  const { role, node, init } = member;
+  const isEnsemble = role.kind === "ensemble";
+  const ensemble = isEnsemble ? role.name : "masters";
+  const endpoint = endpointOf(installation);
+  const tls = isEnsemble ? endpoint?.tls : undefined;
+  quoter.addOrigin({ kind: "written", span: settings.span });
+  const variables: Readonly<Record<string, Text | undefined>> = {
+    service: service.name,
+    daemon: role.target.name,
+    version: member.release,
+    cluster: cluster.name,
+    ensemble,
+    node: node.name,
+    prefix: `${cluster.name}-${ensemble}-${node.name}`.replaceAll(/[^\w.-]/g, "_"),
+    to: settings.to,
+    every: String(settings.everySeconds),
+    keep: String(settings.keep),
+    after: isEnsemble ? settings.after : "",
+    schedule_file: schedulerOf(installation, settings).files[0]?.path,
+    records: "/var/lib/mesosc/backup",
+    address: endpoint?.address,
+    port: String(endpoint?.port ?? ""),
+    tls: tls && "yes",
+    key_store: tls?.keyStore,
+    password: tls?.password,
+    password_file: tls?.passwordFile,
+    is_only_voter: isOnlyVoter(member) ? "yes" : "",
+    settle_seconds: String(settleSeconds(member)),
+  };
+  const directories = stateDirectoriesOf(member).map(({ base, setting }) => ({ text: base, origin: setting?.origin }));
+  const lists = { directories, followers: followersOf(member).map((text) => ({ text })) };
+  const values = render(init.backup.values, {
+    service: service.name,
+    variables: Object.entries(variables).map(([name, text]) => ({
+      name,
+      value: quoter.quote({ text, origin: settings.written.get(name)?.origin }),
+    })),
+    lists: Object.entries(lists).map(([name, items]) => ({
+      name,
+      values: items.map((item) => quoter.quote(item)).join(" "),
+    })),
+  });
+  return `${values}\n${codeOf(init.backup, role.target.name)}`;
+}
+
+/** `code` reads the files on each access. */
+const allCode = memoize(({ code }: BackupSource) => code);
+
+function codeOf(source: BackupSource, daemon: string): string {
+  const code = allCode(source)[daemon];
+  if (code === undefined) throw new Error(`no backup script for ${daemon}`);
+  return code;
+}
+
+function isOnlyVoter(member: Member): boolean {
+  const { role, observer } = member;
+  return role.kind === "ensemble" && !observer && role.servers.filter((server) => !server.observer).length === 1;
+}
+
+/**
+ * With local sessions, a new session doesn't show that a server is in step with a quorum. A leader drops a server that is
+ * behind by `syncLimit` ticks, and the server may take as long again to notice.
+ */
+function settleSeconds(member: Member): number {
+  if (effectiveText(member, "localSessionsEnabled") !== "true") return 0;
+  const milliseconds = Number(effectiveText(member, "syncLimit")) * Number(effectiveText(member, "tickTime"));
+  return Math.ceil((2 * milliseconds) / 1000);
+}
+
+/** `HOST PORT` of the other servers, if this one serves no clients while it is the leader. */
+function followersOf(member: Member): readonly string[] {
+  const { role } = member;
+  if (role.kind !== "ensemble" || healthOf(member)?.leads_port === undefined) return [];
+  const others = role.servers.filter((server) => server.member !== member);
+  return others.map(({ clientHost, clientPort }) => `${clientHost} ${clientPort}`);
+}
+
+/** A master has no schedule, because it must be stopped for a backup. */
+function schedulerOf({ member, layout: { service } }: Installation, settings: BackupSettings): Scheduler {
+  if (member.role.kind !== "ensemble") return { files: [], onChange: { kind: "nothing" } };
+  const { backup } = member.init;
+  const name = `${service.name}-backup`;
+  const { cron, calendar } = backupSchedule(settings.everySeconds, member.id ?? 0);
+  const file = (path: string, template: Template, schedule = ""): BundleFile => ({
+    path,
+    write(quoter) {
+      quoter.addOrigin(settings.written.get("every")?.origin ?? { kind: "written", span: settings.span });
+      return render(template, { service: service.name, script: backupScriptPath(service.name), schedule });
+    },
+  });
+  if (member.init.name !== "systemd") {
+    // Debian's cron ignores a file with a dot in its name.
+    const path = `/etc/cron.d/mesosc-${name.replaceAll(".", "_")}`;
+    return { files: [file(path, backup.cron, cron)], onChange: { kind: "nothing" } };
+  }
+  const timer = `${name}.timer`;
+  return {
+    files: [
+      file(`/etc/systemd/system/${timer}`, backup.timer, calendar),
+      file(`/etc/systemd/system/${name}.service`, backup.service),
+      { path: `/etc/systemd/system/timers.target.wants/${timer}`, kind: "link", write: () => `../${timer}` },
+    ],
+    onChange: {
+      kind: "reload",
+      activate: [
+        ["systemctl", "daemon-reload"],
+        ["systemctl", "restart", timer],
+      ],
+      // `stop` fails for a unit that doesn't exist.
+      deactivate: [["sh", "-c", '! systemctl is-active --quiet "$0" || systemctl stop "$0"', timer]],
+      verify: [["systemctl", "is-active", "--quiet", timer]],
+    },
+  };
+}
+
+/**
+ * The same times for cron and for systemd. Servers start at different minutes, so that backups don't slow down a majority's
+ * disks at once. Daily and weekly backups run at 4:MM, an hour that daylight saving time neither skips nor repeats.
+ */
+export function backupSchedule(seconds: number, id: number): { readonly cron: string; readonly calendar: string } {
+  const minutes = seconds / 60;
+  const hours = minutes / 60;
+  // 7 has no divisor in common with any of the intervals.
+  const minute = ((id % 60) * 7) % Math.min(minutes, 60);
+  const mm = String(minute).padStart(2, "0");
+  if (hours < 1) return { cron: `${minute}-59/${minutes} * * * *`, calendar: `*-*-* *:${mm}/${minutes}:00` };
+  if (hours === 1) return { cron: `${minute} * * * *`, calendar: `*-*-* *:${mm}:00` };
+  if (hours < 24) return { cron: `${minute} */${hours} * * *`, calendar: `*-*-* 00/${hours}:${mm}:00` };
+  if (hours === 24) return { cron: `${minute} 4 * * *`, calendar: `*-*-* 04:${mm}:00` };
+  return { cron: `${minute} 4 * * 0`, calendar: `Sun *-*-* 04:${mm}:00` };
+}

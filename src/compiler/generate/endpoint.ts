@@ -1,0 +1,88 @@
+// The health check endpoint of a service and its credentials, from the service's target and the cluster file.
+import { inVersionRange } from "../catalog/version.ts";
+import { credentialsIn } from "../catalog/types/credentials.ts";
+import { portsOf } from "../model/ports.ts";
+import { argumentOf } from "./arguments.ts";
+import type { Installation } from "./installation.ts";
+import { settingOf, type Member } from "../model/cluster.ts";
+import { healthOf } from "../model/health.ts";
+import { passedText } from "../model/secret-settings.ts";
+import { joinTexts, type Text } from "../../support/secret.ts";
+import type { TlsFacts } from "../targets/target.ts";
+
+export interface HealthEndpoint {
+  readonly address: string;
+  readonly port: number;
+  /** `user:password` for HTTP; empty if there are no credentials. */
+  readonly credentials: Text;
+  /** Undefined without TLS. */
+  readonly tls: TlsFiles | undefined;
+}
+
+/** The paths of the service's own certificate and key. Unset fields are empty. */
+export interface TlsFiles {
+  readonly keyStore: string;
+  readonly certificate: string;
+  readonly password: Text;
+  readonly passwordFile: string;
+}
+
+/** Undefined if the daemon has no health check. */
+export function endpointOf(installation: Installation): HealthEndpoint | undefined {
+  const { member } = installation;
+  const health = healthOf(member);
+  const ports = portsOf(member);
+  const port = ports.find(({ key }) => key === health?.port) ?? ports[0];
+  if (health === undefined || port === undefined) return undefined;
+  const tls = health.tls?.find(
+    (facts) => inVersionRange(facts, member.version) && usesTls(installation, facts, port.key),
+  );
+  return {
+    address: addressOf(installation, health.address),
+    port: port.port,
+    credentials: credentialsOf(member, health.login),
+    tls: tls === undefined ? undefined : tlsFiles(installation, tls),
+  };
+}
+
+/** The node's address, unless the option binds the service to a specific address. */
+function addressOf(installation: Installation, option: string | undefined): string {
+  const { node } = installation.member;
+  const own = String(valueOf(installation, option));
+  const listensEverywhere = ["", "0.0.0.0", "::"].includes(own);
+  return listensEverywhere ? (node.address?.text ?? node.name) : own;
+}
+
+/** Some daemons have a separate TLS port, and others have a flag. `portOption` names the port that is probed. */
+function usesTls(installation: Installation, facts: TlsFacts, portOption: string): boolean {
+  if (facts.port !== undefined) return facts.port === portOption;
+  const isOn = (name: string | undefined): boolean => ["true", "1"].includes(String(valueOf(installation, name)));
+  return isOn(facts.if) && !isOn(facts.unless);
+}
+
+function tlsFiles(installation: Installation, facts: TlsFacts): TlsFiles {
+  return {
+    keyStore: String(valueOf(installation, facts.key)),
+    certificate: String(valueOf(installation, facts.certificate)),
+    password: valueOf(installation, facts.password),
+    passwordFile: String(valueOf(installation, facts.passwordFile)),
+  };
+}
+
+/** The value of an option or an environment variable, as passed to the daemon; empty if it isn't set. */
+function valueOf(installation: Installation, name: string | undefined): Text {
+  if (name === undefined) return "";
+  const { member } = installation;
+  const setting = settingOf(member, name);
+  if (setting !== undefined) return argumentOf(installation, setting)?.text ?? "";
+  return member.environment.find((variable) => variable.name === name)?.text ?? "";
+}
+
+/** The first user and password that the service accepts, if the cluster file has them. */
+function credentialsOf(member: Member, option: string | undefined): Text {
+  const setting = option === undefined ? undefined : settingOf(member, option);
+  if (setting === undefined) return "";
+  if (setting.value.kind !== "content") return passedText(setting);
+  const [pair] = credentialsIn(setting.value.text);
+  return pair === undefined ? "" : joinTexts([pair.principal, pair.secret], ":");
+}

@@ -1,0 +1,167 @@
+// The nftables table of a node, and the files that load it at boot. Their sources are in targets/firewall.
+import { firstOfEach, groupBy } from "../../support/group-by.ts";
+import { memoize, memoizeByText } from "../../support/memoize.ts";
+import { mergeAddresses } from "../catalog/address-ranges.ts";
+import type { Member, Origin } from "../model/cluster.ts";
+import type { ConnectionSource } from "../model/connection-sources.ts";
+import { ownPortsOn, type OwnPort } from "../model/connections.ts";
+import { formatPorts } from "../model/destinations.ts";
+import { firewallSuffix, printRule } from "../record/firewall-rules.ts";
+import { render, type View } from "../targets/render.ts";
+import type { Template } from "../targets/target.ts";
+import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
+import type { InstalledService } from "./installation.ts";
+import type { Quoter } from "./quoter.ts";
+import type { Reload } from "./tree.ts";
+
+/** All of them contain the cluster's name, so that two clusters can share a host. */
+type Names = Readonly<
+  Record<"name" | "table" | "rulesPath" | "temporaryPath" | "scriptPath" | "digestPath" | "dropInPath", string>
+>;
+
+/** The playbook writes this file (tasks/firewall.sh). */
+export function temporaryRulesPath(bundle: string): string {
+  return `/etc/mesosc/${bundle}.rollout.nft`;
+}
+
+function namesFor(cluster: string): Names {
+  const word = cluster.replaceAll(/[^\w-]/g, "_");
+  const name = word + firewallSuffix;
+  return {
+    name,
+    table: `mesosc-${word}`,
+    rulesPath: `/etc/mesosc/${name}.nft`,
+    temporaryPath: temporaryRulesPath(name),
+    scriptPath: `/etc/mesosc/${name}.sh`,
+    digestPath: `/run/mesosc-${name}.sha256`,
+    dropInPath: `/etc/systemd/system/nftables.service.d/${name}.conf`,
+  };
+}
+
+export function firewallBundles(installed: readonly InstalledService[]): BundleDraft[] {
+  const [first] = installed;
+  const setting = first?.member.node.firewall;
+  if (first === undefined || setting === undefined) return [];
+  const { cluster, member } = first;
+  const { table, script } = member.init.firewall;
+  const names = namesFor(cluster.name);
+  const ports = ownPortsOn(cluster, member.node);
+  const services = installed.map(({ service }) => service.name);
+  const members = installed.map((each) => each.member);
+  const enable = [...new Set(members.flatMap((each) => enableCommand(each)?.replace("{service}", names.name) ?? []))];
+  const file = (path: string, template: Template, mode = 0o644): BundleFile => ({
+    path,
+    mode,
+    write(quoter) {
+      quoter.addOrigin({ kind: "written", span: setting.span });
+      const rules = template === table ? ports.map((port) => ruleView(port, quoter)) : [];
+      return render(template, { ...names, services, enable, rules });
+    },
+  });
+  const boot = firstOfEach(
+    members.flatMap((each) => bootFiles(each, names, file)),
+    ({ path }) => path,
+  );
+  const files = [file(names.rulesPath, table), file(names.scriptPath, script, 0o755), ...boot];
+  return [{ name: names.name, member, settings: settingsOf(ports), files, onChange: commandsFor(names) }];
+}
+
+/** nftables can't match a name, and `check` reports each one. */
+const addressesOf = memoize(({ addresses }: ConnectionSource): readonly string[] =>
+  mergeAddresses(addresses.filter(({ kind }) => kind !== "name").map(({ text }) => text)),
+);
+
+const setsOf = memoize((source: ConnectionSource) =>
+  Array.from(
+    groupBy(addressesOf(source), (text) => (text.includes(":") ? "ip6" : "ip")),
+    ([family, all]) => ({
+      family,
+      text: all.length === 1 ? all[0] : `{ ${all.join(", ")} }`,
+    }),
+  ),
+);
+
+function ruleView({ role, title, protocol, ports, purpose, key, sources }: OwnPort, quoter: Quoter): View {
+  const match = `${protocol} dport ${formatPorts(ports)}`;
+  const origin: Origin = { kind: "derived", how: `\`${key}\` of ${title}`, from: [role.span] };
+  return {
+    ports: quoter.quote({ text: match, origin }),
+    title: comment(`${title}: ${purpose}`),
+    sources: sources.flatMap((source) => {
+      const from = [(source.client ?? source.role ?? role).span];
+      const declared: Origin = { kind: "derived", how: `the addresses of ${source.title}`, from };
+      return setsOf(source).map(({ family, text }) => ({
+        ports: match,
+        family,
+        addresses: quoter.quote({ text, origin: declared }),
+        title: comment(source.title),
+      }));
+    }),
+  };
+}
+
+/** nft has no escapes, and limits the length of a comment. */
+function comment(text: string): string {
+  return text.replaceAll(/[^ -~]|["\\]/g, "_").slice(0, 120);
+}
+
+function settingsOf(ports: readonly OwnPort[]): Record<string, string> {
+  const groups = groupBy(ports, ({ role, purpose }) => `${role.name} ${purpose}`);
+  return Object.fromEntries(Array.from(groups, ([name, own]) => [name, ruleOf(own[0], own.map(portText).join(" "))]));
+}
+
+function portText({ ports, protocol }: OwnPort): string {
+  return `${formatPorts(ports)}/${protocol}`;
+}
+
+/** The ports with one purpose have the same sources. Thousands of agents can share a rule. */
+const ruleOf = memoizeByText(({ sources }: OwnPort, ports): string =>
+  printRule({ ports: ports.split(" "), sources: sources.flatMap(addressesOf) }),
+);
+
+/** As for services, a host whose platform has systemd gets a unit, whichever init system the cluster file selects. */
+function bootFiles(
+  member: Member,
+  { name, dropInPath }: Names,
+  file: (path: string, template: Template, mode?: number) => BundleFile,
+): readonly BundleFile[] {
+  const { init, node } = member;
+  const { unit, dropIn, job, initScript } = init.firewall;
+  const files: BundleFile[] = [];
+  if (Object.hasOwn(node.platform.inits, "systemd")) {
+    const wanted = link(`/etc/systemd/system/sysinit.target.wants/${name}.service`, `../${name}.service`);
+    files.push(file(`/etc/systemd/system/${name}.service`, unit), wanted, file(dropInPath, dropIn));
+  }
+  if (init.name === "systemd") return files;
+  if (init.name === "upstart") return [...files, file(`/etc/init/${name}.conf`, job)];
+  if (enableCommand(member) !== undefined) return [...files, file(`/etc/init.d/${name}`, initScript, 0o755)];
+  const links = [2, 3, 4, 5].map((level) => link(`/etc/rc.d/rc${level}.d/S09${name}`, `../init.d/${name}`));
+  return [...files, file(`/etc/rc.d/init.d/${name}`, initScript, 0o755), ...links];
+}
+
+function link(path: string, target: string): BundleFile {
+  return { path, kind: "link", write: () => target };
+}
+
+/** Such a command chooses the names of the links, so they aren't among the files. */
+function enableCommand({ init, initFlavor }: Member): string | undefined {
+  return init.flavours[initFlavor]?.enable;
+}
+
+function commandsFor({ name, table, scriptPath, temporaryPath, digestPath, dropInPath }: Names): Reload {
+  // The script may be gone. The code is the same for all init systems, or a change of `init` would remove the table first.
+  const remove = [
+    "PATH=$PATH:/usr/sbin:/sbin",
+    `rm -f ${temporaryPath} ${digestPath} ${dropInPath} /etc/rc?.d/S??${name}`,
+    `! command -v nft >/dev/null || nft "add table inet ${table}; delete table inet ${table}"`,
+    "[ -d /run/systemd/system ] || exit 0",
+    `! systemctl is-active --quiet ${name} || systemctl stop ${name}`,
+    "systemctl daemon-reload",
+  ];
+  return {
+    kind: "reload",
+    activate: [["sh", scriptPath, "enable"]],
+    deactivate: [["sh", "-ec", remove.join("; ")]],
+    verify: [["sh", scriptPath, "verify"]],
+  };
+}

@@ -1,0 +1,84 @@
+# Finds, lists and prunes this node's archives. Other nodes and clusters may use the same directory.
+
+# How many backups from before each kind of risky step are kept. Five cover an upgrade through every version from 3.4 to 3.9.
+step_backups=5
+
+# Calls $1 for each archive, oldest first, with `file` and `properties` set. `properties` is empty if they can't be read.
+each_archive() {
+  local file properties
+  for file in "$to/$prefix"-[0-9]???????T??????Z*.tar; do
+    [ -f "$file" ] || continue
+    properties=$(read_member "$file" backup.properties 2>/dev/null) || properties=""
+    # Names can contain dashes, so another node's archives can have the same prefix.
+    [ -z "$properties" ] || { has_property cluster "$cluster" && has_property ensemble "$ensemble" && has_property node "$node"; } || continue
+    "$1"
+  done
+}
+
+has_property() {
+  [[ $'\n'$properties$'\n' == *$'\n'"$1=$2"$'\n'* ]]
+}
+
+# Sets `archive` to the oldest intact archive with the ID $1.
+find_by_id() {
+  local wanted=$1
+  archive=""
+  each_archive choose_if_wanted
+  [ -n "$archive" ]
+}
+
+choose_if_wanted() {
+  [ -z "$archive" ] && has_property id "$wanted" || return 0
+  if is_intact "$file"; then archive=$file; else echo "mesosc: ignoring $file, which is damaged." >&2; fi
+}
+
+# Deletes the oldest archives with the same reason as the new one, so that scheduled backups never displace the one from before an
+# upgrade. Manual and unreadable archives are never deleted, nor are those of an unfinished rollout, which MESOSC_BACKUP_KEEP lists.
+#
+# A server may have stopped because its data is corrupt, so its scheduled backup only replaces others that were taken while stopped.
+prune() {
+  local limit file older=() only_stopped=""
+  case $reason in
+    manual) return ;;
+    scheduled) if [ -n "$stopped" ]; then limit=1 only_stopped=yes; else limit=$keep; fi ;;
+    *) limit=$step_backups ;;
+  esac
+  each_archive add_if_older
+  [ ${#older[@]} -ge "$limit" ] || return 0
+  for file in "${older[@]:0:${#older[@]}+1-limit}"; do
+    attempt "saved $archive, but can't delete the older backup $file: %s." rm -f -- "$file"
+    echo "Deleted ${file##*/}."
+  done
+}
+
+add_if_older() {
+  [[ $'\n'${MESOSC_BACKUP_KEEP-}$'\n' != *$'\n'"$file"$'\n'* ]] || return 0
+  [ -z "$only_stopped" ] || has_property stopped true || return 0
+  if [ "$file" != "$archive" ] && has_property reason "$reason"; then older+=("$file"); fi
+}
+
+# Prints blocks of key=value lines, with an empty line between them: the schedule and its last run, and then each archive.
+list() {
+  local since problem
+  printf '%s\n' format=1 "now=$(iso_time "$(date +%s)")" "every=$every" "keep=$keep" "to=${to//$'\n'/ }"
+  # The change time, because a copy can preserve the modification time.
+  if since=$(stat -c %Z -- "$schedule_file" 2>/dev/null); then echo "scheduled_since=$(iso_time "$since")"; fi
+  print_last_run
+  if ! problem=$(require_listable 2>&1); then
+    problem=${problem#mesosc: }
+    echo "error=${problem//$'\n'/ }"
+    exit 1
+  fi
+  each_archive print_archive
+}
+
+require_listable() {
+  local problem
+  require_mounts "$to"
+  require_destination
+  problem=$(ls -- "$to/" 2>&1 >/dev/null) || [[ $problem == *"No such file or directory" ]] || fail "can't read $to: ${problem##*: }"
+}
+
+print_archive() {
+  printf '%s\n' "" "archive=${file##*/}" "size=$(size_of "$file")" "${properties:-damaged=true}"
+}

@@ -1,0 +1,183 @@
+# Selects the files of a running ZooKeeper server: its newest complete snapshot, and its logs from there up to one transaction.
+#
+# The order matters. The snapshot is chosen first, then a request passes through the quorum, and then the server reports its zxid.
+# So that zxid is later than every write acknowledged before the backup began, and than every write in the fuzzy snapshot. It is also
+# committed, so the logs up to it never change, whatever the server appends or truncates during the copy.
+
+# A session, a `multi` that only checks that / exists, and the end of the session. Unlike `sync`, a `multi` needs a quorum, so a
+# leader that has been replaced can't answer it. See zookeeper.jute.
+barrier_request=0000002d000000000000000000000000000017700000000000000000000000100000000000000000000000000000000000
+barrier_request+=00000023000000010000000e0000000d00ffffffff000000012fffffffffffffffff01ffffffff
+barrier_request+=0000000800000002fffffff5
+barrier_response='^(00000024.{72}|00000025.{74}).{8}00000001.{16}(00000000|ffffff84)'
+
+select_files() {
+  local deadline=$((SECONDS + patience)) problem snapshots=${directories[0]}/version-2 logs=${directories[1]:-${directories[0]}}/version-2
+  local snapshot snapshot_zxid target position
+  # In an ensemble, this version swaps the two directories (ZOOKEEPER-2960).
+  if [ "$version" = 3.4.11 ] && [ -e "$logs/currentEpoch" ]; then logs=$snapshots snapshots=${directories[1]:-${directories[0]}}/version-2; fi
+  [ -d "$snapshots" ] || fail "$service has no data: $snapshots doesn't exist."
+  [ -d "$logs" ] || fail "the transaction logs of $service are missing: $logs doesn't exist. Check that its disk is mounted."
+  until try_selection; do
+    [ $SECONDS -lt $deadline ] || fail "$problem"
+    sleep 1
+  done
+  [ ${#names[@]} -gt 0 ] || fail "$service has no data: $snapshots has no snapshot, and $logs has no transactions."
+  [ -n "$snapshot" ] || require_whole_history
+  zxid=$(hex "$position")
+  add_epochs
+}
+
+# Logs that begin with a later epoch have no visible gap. Before 3.5.3, a server can have them without ever having had a snapshot.
+require_whole_history() {
+  [[ ${names[0]} =~ /log\.(1|100000001)$ || $version =~ ^3\.(4\.|5\.[0-2]$) ]] ||
+    fail "$snapshots has no snapshot, and $logs has no transactions before ${names[0]##*/}, so the data of this server is incomplete. Resync the server."
+}
+
+# If it fails, `problem` says why.
+try_selection() {
+  local chosen
+  release 0
+  names=() sources=() sizes=() snapshot_stamp=""
+  find_snapshot || return
+  if [ -n "$snapshot" ]; then
+    snapshot_stamp=$(stamps_of "$held")
+    add_member "data/version-2/$snapshot" "$held" "$(size_of "$held")"
+  fi
+  find_target && await_logs || return
+  [ $((position >> 32)) != $((snapshot_zxid >> 32)) ] || return 0
+  # Missing transactions at the end of an epoch leave no visible gap. They are only missing if a newer snapshot has replaced them.
+  chosen=$snapshot
+  find_snapshot || return
+  problem="$service takes snapshots faster than they can be selected."
+  [ "$snapshot" = "$chosen" ]
+}
+
+# Sets `snapshot`, `snapshot_zxid` and `held`. ZooKeeper 3.4 can run without any snapshot.
+find_snapshot() {
+  problem=""
+  while read -r snapshot_zxid snapshot; do
+    hold "$snapshots/$snapshot" || { problem="can't read $snapshots/$snapshot." && return 1; }
+    if is_complete_snapshot "$snapshot" "$held"; then return; fi
+    problem="no snapshot in $snapshots is complete."
+  done < <(list_by_zxid "$snapshots" snapshot | tac)
+  snapshot="" snapshot_zxid=0
+  [ -z "$problem" ]
+}
+
+# Sets `target` to the zxid that the archive must reach. If it is empty, the archive has all that the server has logged.
+find_target() {
+  local answer
+  target="" stopped=""
+  if pass_barrier; then
+    [[ ! $answer =~ version:\ ([0-9]+\.[0-9]+\.[0-9]+) ]] || version=${BASH_REMATCH[1]}
+  else
+    answer=$(ask srvr)
+    pass_barrier_at_followers || { explain_silence; return; }
+  fi
+  # The first zxid of an epoch isn't a transaction.
+  [ $((target & 0xffffffff)) != 0 ] || target=""
+}
+
+# Sets `target`, and `answer` to the output of `srvr`, which no whitelist can disable.
+pass_barrier() {
+  [[ $(send_bytes "$barrier_request") =~ $barrier_response ]] || return
+  # A server that requires authentication rejects the `multi`. Creating the session took a quorum too, unless sessions are local.
+  # Then a server that still serves after its timeouts have passed is known to have caught up.
+  [ "${BASH_REMATCH[2]}" = 00000000 ] || sleep "$settle_seconds"
+  answer=$(ask srvr)
+  [[ $answer =~ Mode:\ (leader|follower|observer|standalone) && $answer =~ Zxid:\ (0x[0-9a-f]+) ]] && target=$((BASH_REMATCH[1]))
+}
+
+# With `leaderServes = no`, the leader accepts no sessions, and reports the same as a server without a quorum.
+pass_barrier_at_followers() {
+  [[ $answer == *"not currently serving"* ]] || return
+  local peer address port answer
+  for peer in "${followers[@]}"; do
+    address=${peer% *} port=${peer##* }
+    if pass_barrier; then return; fi
+  done
+  return 1
+}
+
+# Succeeds if the files may be saved although the server doesn't answer.
+explain_silence() {
+  if [ "$(connection "$address" "$port")" = refused ]; then
+    # The only voter logs every write before it acknowledges it.
+    [ -z "$is_only_voter" ] || { stopped=true && return; }
+    problem="$service is not running (nothing listens on port $port of $address)"
+  elif [[ $answer =~ not\ currently\ serving|Mode:\ read-only ]]; then
+    problem="$service is not serving clients (it is starting, is synchronizing, or has no quorum)"
+  elif [ -n "$tls" ] && ! command -v openssl >/dev/null; then
+    problem="$service only accepts TLS connections, and openssl is not installed"
+  elif [[ $answer =~ alert\ ([a-z ]+): ]]; then
+    problem="$service rejected its own certificate ($key_store) as a client certificate (${BASH_REMATCH[1]})"
+  else
+    problem="$service didn't complete a client's request on port $port of $address"
+  fi
+  problem+=", so its data may lack recent writes. To save the data anyway, run: $command take --allow-stale manual"
+  [ -n "$allows_stale" ] && stale=true
+}
+
+# A follower or an observer can apply a transaction before it has logged it.
+await_logs() {
+  local members=${#names[@]} open=${#descriptors[@]}
+  if [ -n "$target" ] && [ "$target" -lt "$snapshot_zxid" ]; then
+    problem="$snapshots/$snapshot is newer than the last transaction of $service, $(hex "$target"). Check that the server uses that directory."
+    return 1
+  fi
+  while add_logs; do
+    [ -n "$target" ] && [ "$position" != "$target" ] || return 0
+    problem="$service has reached transaction $(hex "$target"), but the logs in $logs end at $(hex "$position")."
+    problem+=" Check that the server uses that directory, and that an observer doesn't have syncEnabled = false."
+    [ $SECONDS -lt "$deadline" ] || return
+    release "$open"
+    names=("${names[@]:0:members}") sources=("${sources[@]:0:members}") sizes=("${sizes[@]:0:members}")
+    sleep 0.2
+  done
+  return 1
+}
+
+# Adds the logs that continue the snapshot, each up to its last needed record, and sets `position` to the last zxid in them.
+add_logs() {
+  local first name index result bytes epoch counter gap needed=() paths=()
+  while read -r first name; do
+    [ "$first" -gt "$snapshot_zxid" ] || needed=()
+    needed+=("$name")
+  done < <(list_by_zxid "$logs" log)
+  for name in "${needed[@]}"; do
+    hold "$logs/$name" || { problem="can't read $logs/$name." && return 1; }
+    paths+=("$held")
+  done
+  position=$snapshot_zxid
+  for index in "${!needed[@]}"; do
+    name=${needed[index]}
+    [ "$position" != "$target" ] || break
+    result=$(scan_log "${paths[index]}" "$position" "$target") || { problem="$logs/$name is damaged, or can't be read." && return 1; }
+    read -r bytes epoch counter gap <<<"$result"
+    [ $((epoch << 32 | counter)) = "$position" ] || add_member "log/version-2/$name" "${paths[index]}" "$bytes"
+    position=$((epoch << 32 | counter))
+    if [ -n "$gap" ]; then
+      problem="transactions after $(hex "$position") are missing from $logs, so the data of this server is incomplete. Resync the server."
+      return 1
+    fi
+  done
+}
+
+# A server refuses to start if an epoch is older than its last zxid, or if it has accepted an older epoch than its current one.
+add_epochs() {
+  local name value epoch=$((position >> 32))
+  for name in currentEpoch acceptedEpoch; do
+    [ -e "$snapshots/$name" ] || continue
+    value=$(<"$snapshots/$name")
+    [[ $value =~ ^[0-9]{1,10}$ ]] || fail "$snapshots/$name doesn't contain a number."
+    [ $((10#$value)) -le "$epoch" ] || epoch=$((10#$value))
+    add_text "data/version-2/$name" "$epoch"
+  done
+}
+
+# A server that restarts can write a snapshot again under the same name.
+check_unchanged() {
+  [ -z "$snapshot_stamp" ] || [ "$(stamps_of "${snapshot_stamp%% *}")" = "$snapshot_stamp" ] ||
+    { echo "$service rewrote its snapshot during the backup" && return 1; }
+}
