@@ -1,6 +1,8 @@
 // The credentials with which ZooKeeper servers authenticate to each other, taken from the content of their JAAS file.
-import { revealOutline, Secret } from "../../support/secret.ts";
+import { isKnown, revealOutline, Secret } from "../../support/secret.ts";
 import type { Version } from "../catalog/version.ts";
+import type { Member } from "../model/cluster.ts";
+import { assignmentsIn, sectionOf, sectionsIn } from "../model/jaas.ts";
 import type { DaemonTarget } from "../targets/target.ts";
 import type { PeerCredentials, ServiceRecord } from "./record.ts";
 import { defaultOf, printRecordValue } from "./value.ts";
@@ -23,6 +25,20 @@ export function peerCredentialsIn(
   return undefined;
 }
 
+/** Takes the place of the user names with Kerberos, where all clients depend on the server's principal. */
+export const kerberosPart = "@kerberos";
+
+/** The users that a JAAS file accepts from clients, each with a secret that represents the user and the password. */
+export function clientPasswordsIn(file: Secret): readonly (readonly [user: string, credentials: Secret])[] {
+  const options = assignmentsIn(sectionsIn(revealOutline(file)).get("Server") ?? []);
+  const principal = new Map(options).get("principal");
+  // Clients derive the host from each server's name.
+  if (principal !== undefined) return [[kerberosPart, new Secret(principal.replace(/\/[^@]*/, ""))]];
+  return options
+    .filter(([name]) => name.startsWith("user_"))
+    .map(([name, password]) => [name.slice("user_".length), new Secret(`${name}\n${password}`)]);
+}
+
 /** The arguments are the tokens of the two sections. */
 function credentialsOf(learner: readonly string[], server: readonly string[]): PeerCredentials {
   const own = new Map(assignmentsIn(learner));
@@ -39,30 +55,21 @@ function credentialsOf(learner: readonly string[], server: readonly string[]): P
   };
 }
 
-/** A comment, a quoted string, a word, or punctuation. A comment or string without an end takes the rest of the file. */
-const token = /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:[^"\\]|\\[^])*"?|[^\s"{};=/]+|\S/g;
-
-/** The tokens between the braces of each section, by the section's name. */
-function sectionsIn(text: string): ReadonlyMap<string, readonly string[]> {
-  const tokens = (text.match(token) ?? []).filter((each) => !/^\/[/*]/.test(each));
-  const sections = new Map<string, string[]>();
-  let current: string[] | undefined;
-  for (const [index, each] of tokens.entries()) {
-    if (each === "{") {
-      current = [];
-      sections.set(unquoted(tokens[index - 1]), current);
-    } else if (each === "}") current = undefined;
-    else current?.push(each);
+/** A server whose password another server doesn't accept. Ignores Kerberos, and passwords that are unknown. */
+export function rejectedLearner(members: readonly Member[]): { learner: Member; server: Member } | undefined {
+  const learners = new Map<string, Member>();
+  const servers = new Map<Member, ReadonlySet<string>>();
+  for (const member of members) {
+    const [learner, server] = [sectionOf(member, "learner"), sectionOf(member, "peers")];
+    if (![learner, server].every(([module]) => module?.endsWith(".DigestLoginModule"))) continue;
+    if (![...learner, ...server].every((each) => isKnown(each) && !each.includes("${"))) continue;
+    const own = new Map(assignmentsIn(learner));
+    learners.set(`user_${own.get("username") ?? ""}\n${own.get("password") ?? ""}`, member);
+    servers.set(member, new Set(assignmentsIn(server).map((user) => user.join("\n"))));
   }
-  return sections;
-}
-
-function assignmentsIn(tokens: readonly string[]): readonly (readonly [name: string, value: string])[] {
-  return tokens.flatMap((each, index) =>
-    each === "=" ? [[unquoted(tokens[index - 1]), unquoted(tokens[index + 1])] as const] : [],
-  );
-}
-
-function unquoted(text = ""): string {
-  return text.replace(/^"([^]*)"$/, "$1");
+  for (const [server, accepted] of servers) {
+    for (const [presented, learner] of learners)
+      if (learner !== server && !accepted.has(presented)) return { learner, server };
+  }
+  return undefined;
 }

@@ -1,16 +1,18 @@
 // Builds the record of a cluster file: the configuration of each service.
-import { membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
+import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
 import { environmentOf } from "../model/java-environment.ts";
 import { launchOf } from "../model/launch.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { isPassed } from "../model/secret-settings.ts";
 import { serviceUser, jvmArguments, limitsOf } from "../model/service-settings.ts";
+import { withClients } from "./client-records.ts";
 import { peerCredentialsIn } from "./peer-credentials.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./record.ts";
 import { serverLineOf } from "./server-line.ts";
 import { contentValue, impliedValue, settingValue } from "./value.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
+import { trustedCas } from "./tls-stores.ts";
 
 /** Accepts a cluster with errors, and omits the invalid parts. */
 export function recordOf(cluster: Cluster): ClusterRecord {
@@ -23,7 +25,8 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
   const services = members
     .map((member) => {
       const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
-      return serviceRecord(member, off?.join(" "));
+      const service = serviceRecord(member, off?.join(" "));
+      return service && withClients(service, member.role, cluster);
     })
     .filter((service) => service !== undefined);
   return {
@@ -43,7 +46,7 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
     ({ name, text, content }) => [name, content === undefined ? text : contentValue(content)] as const,
   );
   const options = Object.fromEntries([...passedOptions(member), ...ensembleServers(member)]);
-  return {
+  const record: ServiceRecord = {
     name: layout.service.name,
     program: role.target.name,
     role: role.name,
@@ -64,6 +67,7 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
     peerCredentials: peerCredentialsIn(options, role.target, version),
     switchedOff,
   };
+  return featureOf(member, "tls") === undefined ? record : { ...record, ca: trustedCas(record, role.target) };
 }
 
 /** The variables that have the same value in every service of the layout. The others depend on the host. */

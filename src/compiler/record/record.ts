@@ -17,6 +17,25 @@ export interface NodeRecord {
   /** The name of its operating system: `debian12`. */
   readonly os?: string | undefined;
   readonly services: readonly ServiceRecord[];
+  /** Its node-level files. Undefined if they are unknown. */
+  readonly bundles?: readonly BundleRecord[] | undefined;
+}
+
+/** A named set of node-level files. */
+export interface BundleRecord {
+  /** `zookeeper-backup` */
+  readonly name: string;
+  /** The service that the files work with. */
+  readonly service?: string | undefined;
+  /** Named as in the cluster file. */
+  readonly settings: Readonly<Record<string, RecordText>>;
+  /** A digest of its files without their secrets and of its commands, or `driftedFiles`. Undefined if it is unknown. */
+  readonly files?: string | undefined;
+}
+
+/** The name of a bundle wherever bundles and services are listed together. No service can have this name. */
+export function bundleId(name: string): string {
+  return `bundle@${name}`;
 }
 
 /** The configuration that a daemon starts with. A missing field is unknown, and isn't compared. */
@@ -50,10 +69,39 @@ export interface ServiceRecord {
   readonly jvm: readonly RecordText[];
   /** Lets `plan` distinguish a new password between servers from other changes of the JAAS file. Earlier records lack it. */
   readonly peerCredentials?: PeerCredentials | undefined;
+  /** Only with `tls = true`: the trusted CAs, in a form that can be compared without the digest key. */
+  readonly ca?: string | undefined;
   /** A digest of its generated files without their secrets, or `driftedFiles`. Imported and earlier records lack it. */
   readonly files?: string | undefined;
   /** Only in an imported record, until the first rollout hands the daemon over to this service. */
   readonly predecessor?: Predecessor | undefined;
+  /** The sessions of the declared clients. Only ZooKeeper servers and masters store them, and they are not settings. */
+  readonly clients?: readonly ClientRecord[] | undefined;
+  /** The parts of the files that control access, by `AccessFile`. Only if clients are declared. */
+  readonly access?: Readonly<Record<string, AccessParts>> | undefined;
+  /** Only in the state file: 1 for the first server that joined a running ensemble, 2 for the next, and so on. */
+  readonly joined?: number | undefined;
+}
+
+/** Passwords by user, or CAs. Each value is a secret. */
+export type AccessParts = Readonly<Record<string, RecordText>>;
+
+/** The effective settings of a declared client's ZooKeeper session. */
+export interface ClientRecord {
+  readonly name: string;
+  readonly ensemble: string;
+  /** `10.0.0.1:2181` */
+  readonly servers: readonly string[];
+  readonly path: string;
+  readonly tls: boolean;
+  /** The versions that the servers accept. Undefined without TLS, or if they are unknown. */
+  readonly tlsVersions: readonly string[] | undefined;
+  /** Undefined without credentials; empty if the name is unknown. */
+  readonly user: string | undefined;
+  /** In milliseconds. */
+  readonly timeout: number | undefined;
+  /** In bytes. */
+  readonly maxBuffer: number | undefined;
 }
 
 export const predecessorKinds = ["process", "service", "runit", "supervisor", "container"] as const;
@@ -87,7 +135,7 @@ export const driftedFiles = "drifted";
 /** Marks collected files that differ from the generated ones. It never equals a digest. */
 export const otherFiles = "other";
 
-/** The `files` of each service of a node, by the name of the service. */
+/** The `files` of each service and bundle of a node, by the name of the service or by `bundleId`. */
 export type FileDigests = ReadonlyMap<string, string>;
 
 export type RecordText = Text | SecretDigest;

@@ -1,10 +1,10 @@
-// Parses the state file (`out.deployed`), which has one line of JSON for each service.
+// Parses the state file (`out.deployed`), which has one line of JSON for each service and bundle.
 // The playbook has its own reader; both are tested with the files in fixtures/state-files.
 import { isObject, parseJson } from "../../support/json.ts";
 import { withoutMark } from "../text/decode.ts";
-import type { ClusterRecord, NodeRecord, ServiceRecord } from "./record.ts";
+import { bundleId, type BundleRecord, type ClusterRecord, type NodeRecord, type ServiceRecord } from "./record.ts";
 import { MalformedRecord, optionalString, requiredObject, requiredString } from "./fields.ts";
-import { readService, recordFormat, type DigestOf } from "./stored.ts";
+import { bundleFormat, readBundle, readService, recordFormat, type DigestOf } from "./stored.ts";
 
 export interface StateLine {
   /** Starts at 1. */
@@ -12,12 +12,15 @@ export interface StateLine {
   /** The original line, including any fields that this version doesn't read. */
   readonly text: string;
   readonly cluster: string | undefined;
-  readonly node: Omit<NodeRecord, "services">;
+  readonly node: Omit<NodeRecord, "services" | "bundles">;
+  /** For a bundle, its `bundleId`. */
   readonly serviceName: string;
   /** Imported containers of one daemon can have the same service name. */
   readonly instance: string | undefined;
   /** Undefined if the line has `ended`, which confirms that the service was removed from its host. */
   readonly service: ServiceRecord | undefined;
+  /** Set instead of `service` if the line describes a bundle. */
+  readonly bundle?: BundleRecord | undefined;
 }
 
 /** The first line that can't be used. The reason never quotes the line. */
@@ -54,16 +57,25 @@ function stateKey({ node, serviceName, instance }: StateLine): string {
   return JSON.stringify([node.name, node.address, serviceName, instance]);
 }
 
-/** The services that are deployed. Undefined if there are no lines: an empty file is the same as no file. */
+/** The services and bundles that are deployed. Undefined if there are no lines: an empty file is the same as no file. */
 export function deployedRecord(lines: readonly StateLine[]): ClusterRecord | undefined {
   if (lines.length === 0) return undefined;
-  const nodes = new Map<string, NodeRecord & { readonly services: ServiceRecord[] }>();
-  for (const { node, service } of lines) {
-    if (service === undefined) continue;
+  const nodes = new Map<
+    string,
+    Omit<NodeRecord, "bundles"> & { readonly services: ServiceRecord[]; bundles?: BundleRecord[] }
+  >();
+  // `status --save` renames only the lines of services, so a bundle belongs to the services at its address.
+  const hosts = new Map(lines.flatMap(({ node, service }) => (service && node.address ? [[node.address, node]] : [])));
+  for (const { node: own, service, bundle } of lines) {
+    if (service === undefined && bundle === undefined) continue;
+    const node = (bundle && hosts.get(own.address ?? "")) ?? own;
     const key = JSON.stringify([node.name, node.address]);
     const known = nodes.get(key) ?? { ...node, services: [] };
     nodes.set(key, known);
-    known.services.push(service);
+    if (service !== undefined) known.services.push(service);
+    // A rollout records the bundles together with the digests of the files. `import` and `status --save` record neither.
+    if (service?.files !== undefined) known.bundles ??= [];
+    if (bundle !== undefined) (known.bundles ??= []).push(bundle);
   }
   return { cluster: lines.find(namesItsCluster)?.cluster, nodes: [...nodes.values()] };
 }
@@ -84,7 +96,7 @@ function parseLine(text: string, number: number, digestOf: DigestOf | undefined)
   const { format = recordFormat } = value;
   if (typeof format !== "number" || !Number.isInteger(format) || format < 1)
     throw new MalformedRecord("`format` must be a positive integer");
-  if (format > recordFormat) return "newer";
+  if (format > ("bundle" in value ? bundleFormat : recordFormat)) return "newer";
   const node = {
     name: requiredString(value["node"], "node"),
     address: optionalString(value["address"], "address"),
@@ -92,10 +104,15 @@ function parseLine(text: string, number: number, digestOf: DigestOf | undefined)
     unreached: optionalDate(value["unreached"], "unreached"),
   };
   const cluster = optionalString(value["cluster"], "cluster");
+  const hasEnded = optionalDate(value["ended"], "ended") !== undefined;
+  if ("bundle" in value) {
+    const bundle = readBundle(value["bundle"], digestOf);
+    const line = { number, text, cluster, node, serviceName: bundleId(bundle.name), instance: undefined };
+    return { ...line, service: undefined, bundle: hasEnded ? undefined : bundle };
+  }
   const fields = requiredObject(value["service"], "service");
   const serviceName = requiredString(fields["name"], "service.name");
   const instance = optionalString(fields["instance"], "service.instance");
-  const hasEnded = optionalDate(value["ended"], "ended") !== undefined;
   const service = hasEnded ? undefined : readService(fields, digestOf);
   return { number, text, cluster, node, serviceName, instance, service };
 }

@@ -13,6 +13,8 @@ import {
 } from "./fields.ts";
 import {
   predecessorKinds,
+  type BundleRecord,
+  type ClientRecord,
   type ClusterRecord,
   type NodeRecord,
   type PeerCredentials,
@@ -30,15 +32,55 @@ export type DigestOf = (text: string) => string;
 /** The format version of state lines and manifests. A manifest without it has no records. Adding a field doesn't change it. */
 export const recordFormat = 2;
 
-/** The record that a host stores for a service: one line of JSON that starts with `{"node":"NAME",`. */
+/** The format version of state lines with a bundle. Earlier versions of mesosc skip lines with a newer format. */
+export const bundleFormat = 3;
+
+type LineNode = Omit<NodeRecord, "services">;
+
+/** The record that a host stores for a service. */
 export function serviceLine(
   cluster: string | undefined,
-  { name, address, os, unreached }: Omit<NodeRecord, "services">,
+  node: LineNode,
   service: ServiceRecord,
   digestOf: DigestOf,
 ): string {
-  const own = storedService(service, digestOf);
-  return JSON.stringify({ node: name, address, os, unreached, cluster, format: recordFormat, service: own });
+  return stateLine(cluster, node, { format: recordFormat, service: storedService(service, digestOf) });
+}
+
+/** The same for a bundle. */
+export function bundleLine(
+  cluster: string | undefined,
+  node: LineNode,
+  bundle: BundleRecord,
+  digestOf: DigestOf,
+): string {
+  return stateLine(cluster, node, { format: bundleFormat, bundle: storedBundle(bundle, digestOf) });
+}
+
+/** One line of JSON that starts with `{"node":"NAME",`. */
+function stateLine(cluster: string | undefined, { name, address, os, unreached }: LineNode, record: object): string {
+  return JSON.stringify({ node: name, address, os, unreached, cluster, ...record });
+}
+
+export function storedBundle({ name, service, settings, files }: BundleRecord, digestOf: DigestOf): object {
+  const stored = Object.entries(settings).map(([key, text]) => [key, storedText(text, digestOf)] as const);
+  return { name, service, settings: Object.fromEntries(stored), files };
+}
+
+function storedText(text: RecordText, digestOf: DigestOf): unknown {
+  if (text instanceof Secret) return { secret: text.digestWith(digestOf).digest };
+  return text instanceof SecretDigest ? { secret: text.digest } : text;
+}
+
+/** Like `readService`. */
+export function readBundle(value: unknown, digestOf?: DigestOf): BundleRecord {
+  const { name, service, settings = {}, files } = requiredObject(value, "bundle");
+  return {
+    name: requiredString(name, "bundle.name"),
+    service: optionalString(service, "bundle.service"),
+    settings: readMap(settings, "bundle.settings", (each, field) => readText(each, field, digestOf)),
+    files: optionalString(files, "bundle.files"),
+  };
 }
 
 /** The lines of all services. */
@@ -51,8 +93,7 @@ export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: Digest
 /** The service as plain JSON. */
 export function storedService(service: ServiceRecord, digestOf: DigestOf): object {
   const stored = (value: RecordValue): unknown => {
-    if (value instanceof Secret) return { secret: value.digestWith(digestOf).digest };
-    if (value instanceof SecretDigest) return { secret: value.digest };
+    if (value instanceof Secret || value instanceof SecretDigest) return storedText(value, digestOf);
     if (isList(value)) return value.map(stored);
     if (typeof value === "string" || !("login" in value) || value.login === undefined) return value;
     return { ...value, login: stored(value.login) };
@@ -80,8 +121,13 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     launch: service.launch,
     jvm: service.jvm.map(stored),
     peerCredentials: service.peerCredentials && all({ ...service.peerCredentials }),
+    ca: service.ca,
     files: service.files,
     predecessor: service.predecessor,
+    clients: service.clients,
+    access:
+      service.access && Object.fromEntries(Object.entries(service.access).map(([file, parts]) => [file, all(parts)])),
+    joined: service.joined,
   };
 }
 
@@ -90,7 +136,7 @@ export function readService(value: unknown, digestOf?: DigestOf): ServiceRecord 
   const fields = requiredObject(value, "service");
   const optional = (name: string): string | undefined => optionalString(fields[name], `service.${name}`);
   const text = (each: unknown, field: string): RecordText => readText(each, field, digestOf);
-  const { name, program, id, limits = {}, options = {}, environment = {}, jvm = [] } = fields;
+  const { name, program, id, limits = {}, options = {}, environment = {}, jvm = [], clients, access } = fields;
   return {
     name: requiredString(name, "service.name"),
     program: requiredString(program, "service.program"),
@@ -108,8 +154,31 @@ export function readService(value: unknown, digestOf?: DigestOf): ServiceRecord 
     launch: fields["launch"] === undefined ? undefined : readMap(fields["launch"], "service.launch", readString),
     jvm: readList(jvm, "service.jvm", text),
     peerCredentials: readPeerCredentials(fields["peerCredentials"], digestOf),
+    ca: optional("ca"),
     files: optional("files"),
     predecessor: readPredecessor(fields["predecessor"]),
+    clients: clients === undefined ? undefined : readList(clients, "service.clients", readClient),
+    access:
+      access === undefined
+        ? undefined
+        : readMap(access, "service.access", (parts, field) => readMap(parts, field, text)),
+    joined: optionalInteger(fields["joined"], "service.joined"),
+  };
+}
+
+function readClient(value: unknown, field: string): ClientRecord {
+  const { name, ensemble, servers, path, tls, tlsVersions, user, timeout, maxBuffer } = requiredObject(value, field);
+  if (typeof tls !== "boolean") throw malformed(tls, `${field}.tls`, "true or false");
+  return {
+    name: requiredString(name, `${field}.name`),
+    ensemble: requiredString(ensemble, `${field}.ensemble`),
+    servers: readList(servers, `${field}.servers`, readString),
+    path: readString(path, `${field}.path`),
+    tls,
+    tlsVersions: tlsVersions === undefined ? undefined : readList(tlsVersions, `${field}.tlsVersions`, readString),
+    user: optionalString(user, `${field}.user`),
+    timeout: optionalInteger(timeout, `${field}.timeout`),
+    maxBuffer: optionalInteger(maxBuffer, `${field}.maxBuffer`),
   };
 }
 

@@ -7,7 +7,7 @@ import { isObject } from "../../support/json.ts";
 import { MalformedRecord, optionalString, readList, readMap, readString } from "../../compiler/record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { deployedRecord, type StateLine } from "../../compiler/record/state-file.ts";
-import { readService, type DigestOf } from "../../compiler/record/stored.ts";
+import { readBundle, readService, type DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
 import { digestWith, readKey, secretDigests } from "../../compiler/emit/digest.ts";
@@ -168,7 +168,8 @@ function readNode(name: string, line: string, digestOf: DigestOf | undefined): N
   const { address, os } = factsIn(entry);
   if (entry["programs"] === undefined) return undefined;
   const services = readList(entry["programs"], "programs", (each) => readService(each, digestOf));
-  return { name, address, os, services };
+  const bundles = readList(entry["bundles"] ?? [], "bundles", (each) => readBundle(each, digestOf));
+  return { name, address, os, services, bundles };
 }
 
 /** Reads the node's files as import does. */
@@ -192,6 +193,7 @@ async function readFiles(
     name,
     address,
     os,
+    bundles: [],
     services: daemons.map((daemon) => {
       const { service, instance, id } = daemon;
       // The manifest lists IDs by ensemble, and additional ensembles on a node are named after their instances.

@@ -14,7 +14,7 @@ export default declare<{
 
 \`mesosc status\` reports this only if ten samples in a row show it, with the same leader.
 
-Find out which servers have the data that you need, and back it up. On each of the other servers, stop ZooKeeper, check the \`server.N\` lines, and move \`version-2\` out of the data and log directories. When the server starts again, it copies the leader's data.`,
+Find out which servers have the data that you need, and back it up. On each of the other servers, check the \`server.N\` lines, and replace the data with a copy of the leader's: see \`mesosc explain resync\`.`,
   bad: "ensemble main on m[1..3]",
   good: "ensemble main on m[1..3]  # mesosc: allow data-diverged m3 gets a resync on Monday",
   message: ({ service, node, leader, why }) => `${service} on ${node} has different data than ${leader}: ${why}`,

@@ -12,9 +12,11 @@ export default declare<{
   code: "status-unknown",
   severity: "warning",
   title: "unknown service status",
-  why: `A request from \`mesosc status\` failed, so mesosc can't verify that the service is healthy and in sync. The message names the cause.
+  why: `A request from \`mesosc status\` failed, so mesosc can't verify that the service is healthy and in sync. The message names the cause. With \`--from\` or \`--ssh\`, node-level files such as the backup timer are unknown if they weren't collected; run the current collector as root.
 
-A timeout, a filtered port, a name that doesn't resolve and a failed TLS handshake prove nothing about the service, which may be healthy for its clients. mesosc has a client certificate only if the cluster file contains the service's key in PEM format, rather than its path on the host.
+A timeout, a filtered port, a name that doesn't resolve and a failed TLS handshake prove nothing about the service, which may be healthy for its clients. With \`tls = true\`, mesosc authenticates with \`mesosc.pem\` from \`mesosc certs\`. Otherwise, it has a client certificate only if the cluster file contains the service's key in PEM format, rather than its path on the host.
+
+With \`firewall = nftables\`, requests from an undeclared address time out. Declare it, as in \`client operators at 10.9.0.0/24 { uses = [main] }\`, or use \`--ssh\`.
 
 If the service rejects a request, usually the credentials in the cluster file differ from the deployed ones, the \`acls\` don't allow them to read the endpoint, or \`firewall_rules\` disable the endpoint for all clients. mesosc authenticates to masters and agents with the first entry in \`credentials\` and \`http_credentials\`.`,
   bad: "masters on m[1..3]",
