@@ -1,0 +1,47 @@
+// The files that only `mesosc certs` uses. The compiler's files are in `certificateFiles`.
+
+export const PREVIOUS = "previous";
+export const TRUST = "trust.pem";
+
+export interface CompanionFiles {
+  /** The certificate chain without the key, for Git and CI. */
+  readonly chain: string;
+  readonly request: string;
+  readonly requestKey: string;
+  readonly keyStore: string;
+  readonly trustStore: string;
+  /** Of both stores. A client has stores as long as this file exists. */
+  readonly password: string;
+}
+
+/** The files that belong to a certificate's PEM file. */
+export function companionsOf(file: string): CompanionFiles {
+  const stem = file.replace(/\.pem$/, "");
+  return {
+    chain: `${stem}.crt`,
+    request: `requests/${stem}.csr`,
+    // Not next to the requests, so that their directory can be sent to the CA.
+    requestKey: `${stem}.pending.key`,
+    keyStore: `${stem}.p12`,
+    trustStore: `${stem}.truststore.p12`,
+    password: `${stem}.password`,
+  };
+}
+
+/** The lines of .gitignore, which cover the files of `isPrivate` and temporary files. */
+export const ignorePatterns: readonly string[] = [
+  "/previous/**",
+  "!/previous/**/",
+  "!/previous/**/ca.pem",
+  "*.key",
+  "*.p12",
+  "*.password",
+  "mesosc.pem",
+  "**/nodes/*.pem",
+  "**/clients/*.pem",
+  ".mesosc-*",
+];
+
+export function isPrivate(file: string): boolean {
+  return /\.(?:key|p12|password)$|(?:^|\/)(?:mesosc|(?:nodes|clients)\/[^/]+)\.pem$/.test(file);
+}

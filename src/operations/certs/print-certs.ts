@@ -1,0 +1,96 @@
+// Prints the list of certificates, and the next steps.
+import type { Palette } from "../../compiler/diagnostics/palette.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
+import { alignColumns } from "../../compiler/text/columns.ts";
+import type { CertificateJson, CertsJson } from "./certs-json.ts";
+import { TRUST } from "./layout.ts";
+
+/** Whether `--check` fails because of this certificate. A CA's dates are reported as a problem instead. */
+export function needsAction({ kind, state, pkcs12 }: CertificateJson): boolean {
+  return kind !== "ca" && ((state !== "valid" && state !== "unused") || pkcs12?.state === "outdated");
+}
+
+export function printCertificates({ certificates }: CertsJson, now: number, palette: Palette): string {
+  if (certificates.length === 0) return "";
+  const rows = certificates.map((each) => {
+    const { file, expires } = each;
+    const left = expires === null ? "-" : timeLeft(Date.parse(expires) - now);
+    return [visible(file), expires?.slice(0, 10) ?? "-", left, visible(statusOf(each))];
+  });
+  const [head = "", ...lines] = alignColumns([["CERTIFICATE", "EXPIRES", "LEFT", "STATUS"], ...rows]);
+  const painted = certificates.map((each, index) =>
+    needsAction(each) ? palette.warning(lines[index] ?? "") : lines[index],
+  );
+  return `${[palette.strong(head), ...painted].join("\n")}\n`;
+}
+
+function timeLeft(milliseconds: number): string {
+  const hours = milliseconds / 3_600_000;
+  if (hours <= 0) return "-";
+  if (hours < 2) return `${Math.ceil(hours * 60)}m`;
+  return hours < 48 ? `${Math.round(hours)}h` : `${Math.round(hours / 24)}d`;
+}
+
+function statusOf({ state, action, reason, request, pkcs12 }: CertificateJson): string {
+  const done = action === "requested" ? null : action;
+  const stateText = state === "unused" ? "no longer needed" : state.replaceAll("-", " ");
+  const words = [done, done !== null && state === "valid" ? null : stateText].filter((word) => word !== null);
+  // The expiry has its own column.
+  const detail = reason === null || reason.startsWith("expire") ? "" : `: ${reason}`;
+  return [
+    words.join(", ") + detail,
+    ...(request === null ? [] : [action === "requested" ? "request written" : "request pending"]),
+    ...(pkcs12 === null ? [] : [`PKCS#12 stores ${pkcs12.state}`]),
+  ].join("; ");
+}
+
+export function printNextSteps(report: CertsJson, check: boolean): string {
+  const { directory, certificates, problems } = report;
+  const required = certificates.filter(({ kind, state }) => kind !== "ca" && state !== "unused");
+  const lines = [...caNotes(report), ...changeNotes(required, directory)];
+  const requests = required.filter(({ request }) => request !== null).length;
+  if (requests > 0)
+    lines.push(
+      `Have your CA sign the ${pluralize(requests, "request")} in ${directory}/requests, then run \`mesosc certs --accept FILE...\`.`,
+    );
+  const due = required.filter((each) => needsAction(each) && each.request === null).length;
+  if (check && due > 0 && problems.length === 0)
+    lines.push(`Run \`mesosc certs\` to update ${pluralize(due, "certificate")}.`);
+  if (report.trust === "outdated") lines.push(`Run \`mesosc certs\` to update the CAs in ${directory}/${TRUST}.`);
+  if (report.trust === "written") lines.push(`The CAs in ${directory}/${TRUST} have changed. Copy it to the clients.`);
+  if (required.length === 0) lines.push("No certificates are required, because no role has `tls = true`.");
+  if (lines.length + problems.length === 0) lines.push(`The certificates in ${directory} are up to date.`);
+  if (certificates.some(({ state }) => state === "unused"))
+    lines.push("After the next rollout, you can delete the files that are no longer needed.");
+  return lines.map((line) => `${visible(line)}\n`).join("");
+}
+
+function caNotes({ directory, certificates, archive }: CertsJson): readonly string[] {
+  const added = certificates.filter(({ kind, action }) => kind === "ca" && action !== null);
+  return [
+    ...added.flatMap(({ action, name, fingerprint }) =>
+      action === "issued"
+        ? [`Created a CA in ${directory}. Back up this directory: Git ignores its keys.`]
+        : [`The cluster will trust the root CA "${name}". Verify its SHA-256 fingerprint:`, `  ${fingerprint}`],
+    ),
+    ...(archive === null
+      ? []
+      : [`The replaced files are in ${directory}/${archive}. Keep them until the rollout is complete.`]),
+  ];
+}
+
+function changeNotes(required: readonly CertificateJson[], directory: string): readonly string[] {
+  const changed = required.filter(({ action }) => action !== null && action !== "requested");
+  const clients = changed.filter(({ kind }) => kind === "client").map(({ name }) => name);
+  const lines = required.flatMap(({ pkcs12 }) =>
+    pkcs12?.state === "written"
+      ? [`The password of ${pkcs12.keyStore} and ${pkcs12.trustStore} is in ${directory}/${pkcs12.passwordFile}.`]
+      : [],
+  );
+  if (clients.length > 0)
+    lines.push(`The playbook doesn't deliver the certificates of clients: ${formatList(clients)}.`);
+  if (changed.some(({ kind }) => kind === "node") && required.every(({ state }) => state !== "missing"))
+    lines.push("To deploy the certificates, run `mesosc compile` and roll out the result.");
+  return lines;
+}

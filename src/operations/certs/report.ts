@@ -1,0 +1,86 @@
+// Describes the certificate directory after a run.
+import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { tryTo } from "../../support/try-to.ts";
+import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates } from "./assess.ts";
+import type { CertificateJson, CertsJson } from "./certs-json.ts";
+import { issuedFiles, pathOf, readChain, type Entry, type Inventory } from "./inventory.ts";
+import { companionsOf } from "./layout.ts";
+
+export function reportOf(inventory: Inventory, check: boolean): CertsJson {
+  const { cluster, directory, policy, entries, archive = null, problems } = inventory;
+  const changed = check ? "outdated" : "written";
+  return {
+    cluster,
+    directory: directory.shown(),
+    issuer: policy.issuer,
+    certificates: [
+      ...caRows(inventory),
+      ...entries.map((entry) => entryRow(entry, inventory)),
+      ...unusedRows(inventory),
+    ],
+    trust: inventory.changesTrust === true && entries.length > 0 ? changed : "current",
+    archive: check ? null : archive,
+    problems: problems.map(({ code, message, help = null }) => ({ code, message, help })),
+  };
+}
+
+type Identity = Pick<CertificateJson, "kind" | "name" | "file" | "state" | "hasKey">;
+
+function row(identity: Identity, path: Certificates): CertificateJson {
+  const [leaf] = path;
+  return {
+    ...identity,
+    action: null,
+    reason: null,
+    expires: leaf === undefined ? null : new Date(expiryOf(path)).toISOString(),
+    fingerprint: leaf?.fingerprint256 ?? null,
+    names: leaf === undefined ? [] : namesIn(leaf),
+    request: null,
+    pkcs12: null,
+  };
+}
+
+function caRows({ trusted, added = [], policy, directory, entries }: Inventory): readonly CertificateJson[] {
+  const action = policy.issuer === "external" ? "accepted" : "issued";
+  return trusted.map((ca) => {
+    const state = entries.length === 0 ? "unused" : assessDates([ca], policy).state;
+    const isIssuer = trusted.length === 1 || entries.some(({ chain }) => chain[0]?.checkIssued(ca));
+    const hasKey = isIssuer && directory.has(certificateFiles.caKey);
+    const identity = { kind: "ca", name: shortName(ca.subject), file: certificateFiles.ca, state, hasKey } as const;
+    return { ...row(identity, [ca]), action: added.includes(ca) ? action : null };
+  });
+}
+
+function entryRow(entry: Entry, inventory: Inventory): CertificateJson {
+  const { directory, trusted, policy } = inventory;
+  const { kind, name, file } = entry.required;
+  const path = pathOf(entry, inventory);
+  const { state, reason } = assess(entry.required, path, trusted, policy);
+  const { request } = companionsOf(file);
+  return {
+    ...row({ kind, name, file, state, hasKey: entry.key !== undefined }, path),
+    action: entry.action ?? null,
+    reason: entry.reason === undefined ? (reason ?? null) : `the old certificate ${entry.reason}`,
+    request: policy.issuer === "external" && directory.has(request) ? request : null,
+    pkcs12: entry.stores ?? null,
+  };
+}
+
+function unusedRows({ directory, entries }: Inventory): readonly CertificateJson[] {
+  const requests = ["nodes", "clients"].flatMap((folder) => directory.list(`requests/${folder}`));
+  const all = [...issuedFiles(directory), ...requests.filter((file) => file.endsWith(".csr"))];
+  const files = new Set(all.map((file) => file.replace(/^requests\//, "").replace(/\.(?:crt|csr)$/, ".pem")));
+  for (const { required } of entries) files.delete(required.file);
+  return [...files].flatMap((file) => {
+    const [, kind = "mesosc", name] = /^(?:(node|client)s\/)?(.+)\.pem$/.exec(file) ?? [];
+    if (name === undefined) return [];
+    const hasKey = directory.has(file);
+    const { chain, request } = companionsOf(file);
+    const path = tryTo(() => readChain(directory, hasKey ? file : chain));
+    return {
+      ...row({ kind: kind as Identity["kind"], name, file, state: "unused", hasKey }, path ?? []),
+      reason: path === undefined ? "can't be read" : null,
+      request: directory.has(request) ? request : null,
+    };
+  });
+}

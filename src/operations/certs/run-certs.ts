@@ -1,0 +1,78 @@
+// Brings the certificate directory up to date, or checks it. The X.509 libraries are only reachable from this module.
+import { outputProblem } from "../../compiler/emit/problem.ts";
+import { certificateFiles, requiredCertificates, type RequiredCertificate } from "../../compiler/model/certificates.ts";
+import type { Cluster } from "../../compiler/model/cluster.ts";
+import { acceptCertificates, type DeliveredFile } from "./accept.ts";
+import { assessDates } from "./assess.ts";
+import type { CertsJson } from "./certs-json.ts";
+import { caDates, interrupted } from "./codes.ts";
+import { CertificateDirectory } from "./directory.ts";
+import { findExposedKeys, rejectOutputDirectory } from "./exposure.ts";
+import { chainPem, readChain, readEntry, updateClientTrust, type Inventory } from "./inventory.ts";
+import { issueCertificates, type IssueOptions } from "./issue.ts";
+import { updateStores } from "./java-stores.ts";
+import { companionsOf } from "./layout.ts";
+import { reportOf } from "./report.ts";
+import { writeRequests } from "./requests.ts";
+import type { Subject } from "./x509.ts";
+
+export interface CertsOptions extends IssueOptions {
+  /** The absolute path of the certificate directory, and its path for messages. */
+  readonly root: string;
+  readonly shown: string;
+  /** The absolute path of the default output directory. */
+  readonly output: string;
+  readonly now: number;
+  /** Changes nothing. */
+  readonly check: boolean;
+  readonly accept: readonly DeliveredFile[];
+  readonly subject: Subject | undefined;
+  readonly pkcs12: ReadonlySet<RequiredCertificate>;
+}
+
+/** Throws `OutputError` or a system error if the directory can't be used. */
+export async function runCerts(cluster: Cluster, options: CertsOptions): Promise<CertsJson> {
+  const directory = new CertificateDirectory(options.root, options.shown);
+  rejectOutputDirectory(directory, options.output);
+  const required = requiredCertificates(cluster);
+  const check = options.check || required.length === 0;
+  const run = async (): Promise<Inventory> => {
+    const inventory: Inventory = {
+      cluster: cluster.name,
+      directory,
+      policy: { ...cluster.certificates, now: options.now },
+      trusted: readChain(directory, certificateFiles.ca),
+      entries: required.map((each) => readEntry(directory, each)),
+      problems: directory.isInterrupted ? [outputProblem(interrupted, { path: directory.shown() })] : [],
+    };
+    if (!check) await updateCertificates(inventory, options);
+    const cas = updateClientTrust(inventory);
+    for (const entry of inventory.entries.filter((each) => each.required.kind === "client"))
+      await updateStores(inventory, entry, cas, { isRequested: options.pkcs12.has(entry.required), check });
+    return inventory;
+  };
+  const inventory = await (check ? run() : directory.update(run));
+  checkCaDates(inventory);
+  inventory.problems.push(...findExposedKeys(directory));
+  return reportOf(inventory, check);
+}
+
+async function updateCertificates(inventory: Inventory, options: CertsOptions): Promise<void> {
+  const { accept, newCa, subject } = options;
+  if (inventory.policy.issuer === "mesosc") await issueCertificates(inventory, options);
+  else {
+    if (accept.length > 0) await acceptCertificates(inventory, accept, newCa);
+    await writeRequests(inventory, { ...options, newCa: newCa && accept.length === 0 }, subject);
+  }
+  for (const { required, key, chain } of inventory.entries)
+    if (key !== undefined) inventory.directory.write(companionsOf(required.file).chain, chainPem(chain));
+}
+
+function checkCaDates({ directory, entries, trusted, policy, problems }: Inventory): void {
+  const path = directory.shown(certificateFiles.ca);
+  for (const ca of trusted) {
+    const { state, reason } = assessDates([ca], policy);
+    if (reason !== undefined && entries.some(({ chain }) => chain.at(-1)?.checkIssued(ca)))
+      problems.push(outputProblem(caDates, { path, reason, isEarly: state === "not-yet-valid" }));
+  }
+}
