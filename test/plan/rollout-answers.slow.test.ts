@@ -1,6 +1,7 @@
 // How the executor handles ownership, locks, variables, secrets, preflight and state files. It runs against the simulated hosts.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readState } from "../../src/compiler/emit/state-file.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
@@ -21,6 +22,7 @@ interface Event {
   /** The hosts whose ZooKeeper server is stopped before the run. */
   readonly stopped?: readonly string[];
   readonly limit?: readonly string[];
+  readonly tags?: readonly string[];
   readonly check?: boolean;
   /** The seconds since the previous run. */
   readonly after?: number;
@@ -34,7 +36,15 @@ interface Result {
   readonly output: string;
   /** The disruptive commands and their hosts. */
   readonly changed: readonly string[];
+  /** The commands that deliver or remove node-level files, and their hosts. */
+  readonly bundles: readonly string[];
+  /** The node of each bundle in the state file. */
+  readonly recordedBundles: readonly string[];
+  /** `HOST SERVICE REASON` for each archive on the hosts. */
+  readonly archives: readonly string[];
   readonly installed: readonly (readonly [host: string, command: string])[];
+  /** For each host with a firewall: the hosts that can connect to its peer port. */
+  readonly admitted: Readonly<Record<string, readonly string[]>>;
   readonly locked: readonly string[];
   readonly keptState: boolean;
 }
@@ -60,9 +70,191 @@ const matching = (pattern: RegExp): { readonly output: string } => ({
   output: expect.stringMatching(pattern) as string,
 });
 
+const backup = (every = "1h"): string => `backup { to = "/backup"  every = ${every} }`;
+const backedUp: Event = { source: cluster(backup()) };
+const rescheduled: Event = { source: cluster(backup("2h")) };
+const all = ["z1", "z2", "z3"];
+const delivered = (...hosts: string[]): Partial<Result> => ({
+  ...unchanged,
+  bundles: hosts.map((host) => `deliver ${host}`),
+});
+const removed = { ...unchanged, bundles: all.map((host) => `remove_bundle ${host}`), recordedBundles: [] };
+const fiveServers: Event = { source: cluster(backup(), "c", "z[1..5] at 10.0.0.[1..5]") };
+const moved = cluster(`${backup()}  dataDir = "/srv/zookeeper"`);
+const archives = (reason: string, hosts = "123"): readonly string[] =>
+  Array.from(hosts, (number) => `z${number} zookeeper ${reason}`);
+const withMasters = (version: string): string =>
+  `${cluster(backup()).replace("debian12", `debian12  versions { mesos = ${version} }`)}masters on z*`;
+const resyncing = (names: string): Event => ({ variables: { mesosc_resync: names } });
+
+const hostsOf = (numbers: string): string[] => Array.from(numbers, (number) => `z${number}`);
+function firewalled(numbers: string, kind = "nftables"): Event {
+  const nodes = Array.from(numbers, (number) => `z${number} at 10.0.0.${number}`).join("\nnode ");
+  const source = cluster("", "c", nodes).replace("debian12", `debian12  firewall = ${kind}`);
+  return { source: `${source}client app at 10.9.0.1 { zk = main/app }\n` };
+}
+/** Exactly these hosts have a firewall, and they admit only each other. */
+function admitting(numbers: string): Partial<Result> {
+  const expected = Object.fromEntries(hostsOf(numbers).map((host) => [host, hostsOf(numbers)]));
+  return { status: 0, admitted: expect.toSatisfy((found) => isDeepStrictEqual(found, expected)) as Result["admitted"] };
+}
+const threeRestricted = firewalled("123");
+const onlyOpened: Event = { ...firewalled("124"), tags: ["c-firewall"] };
+const withSolr = (source: string, path = "solr"): Event => ({ source: `${source}client solr { zk = main/${path} }\n` });
+const replacements = [1, 2, 3, 4].map((first) => {
+  const range = `[${first}..${first + 2}]`;
+  const ids = [first, first + 1, first + 2].map((id) => `z${id}: ${id}`).join(", ");
+  return withSolr(cluster(`ids = { ${ids} }`, "c", `z${range} at 10.0.0.${range}`));
+});
+const addedPassword = [withSolr(cluster()), withSolr(withPassword("one"))];
+const tlsPort = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
+ssl.keyStore.location = "/etc/key.pem"  ssl.trustStore.location = "/etc/ca.pem"`;
+const behindFirewall = (tls: boolean, more = ""): Event => ({
+  source: `${cluster(`${tlsPort} ${more}`).replace("{", "{ firewall = nftables ")}client solr at 10.9.0.1 { tls = ${tls} }`,
+});
+const switchedPort = [behindFirewall(false), behindFirewall(true)];
+const confirmed: Event = { variables: { mesosc_clients_updated: "all" } };
+const movedPath = [withSolr(cluster()), withSolr(cluster(), "search")];
+
 /** The runs, and the result of the last one. */
 const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>]>> = {
   "a second run changes nothing": [[deployed, {}], { ...unchanged, ...saying("No changes.") }],
+  "a firewall precedes the first start": [
+    [threeRestricted],
+    { ...admitting("123"), ...matching(/Installed c-firewall[^]*Started/) },
+  ],
+  "a firewall that would cut a server off is refused": [
+    [deployed, { ...threeRestricted, hosts: { z2: { outcomes: { source_address: "undeclared 10.7.0.2" } } } }],
+    { ...refused("come from 10.7.0.2"), bundles: [] },
+  ],
+  "a firewall in sync is left alone": [[threeRestricted, {}], { ...delivered(), keptState: true }],
+  "a firewall is enabled without a restart": [[deployed, threeRestricted], { ...unchanged, ...admitting("123") }],
+  "a firewall is enabled during a replacement": [[deployed, firewalled("124")], admitting("124")],
+  "a firewall is disabled during a replacement": [[threeRestricted, firewalled("124", "none")], admitting("")],
+  "a firewall admits old and new servers until the steps are done": [[threeRestricted, onlyOpened], admitting("1234")],
+  "a firewall closes when the rollout is resumed": [[threeRestricted, onlyOpened, firewalled("124")], admitting("124")],
+  "a firewall closes when the change is reverted": [[threeRestricted, onlyOpened, threeRestricted], admitting("123")],
+  "a firewall opens without a state file": [
+    [threeRestricted, { ...firewalled("12345"), by: "bob" }],
+    admitting("12345"),
+  ],
+  "a firewall closes after servers have left": [[firewalled("12345"), threeRestricted], admitting("123")],
+  "a firewall is unchanged by --check": [
+    [threeRestricted, { ...firewalled("124"), check: true }],
+    { ...delivered(), ...saying("Would do: c-firewall: close ports") },
+  ],
+  "a firewall that --limit leaves closed holds back the steps": [
+    [threeRestricted, { ...firewalled("12345"), limit: ["z4", "z5"] }],
+    { ...unchanged, ...saying("left out z1, z2 and z3, where ports have to open first") },
+  ],
+  "a firewall that can't be loaded stops the rollout": [
+    [threeRestricted, { ...firewalled("124"), hosts: { z2: { rejects_bundles: true } } }],
+    refused("Failed to update c-firewall on z2"),
+  ],
+  "a stop for clients names them": [
+    addedPassword,
+    {
+      ...restarted,
+      ...matching(/has paused[^]*Client solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
+    },
+  ],
+  "a retry doesn't pass a stop for declared clients": [
+    [...addedPassword, {}],
+    { ...unchanged, ...matching(/has paused[^]*mesosc_clients_updated=solr/) },
+  ],
+  "the confirmation continues after a stop for clients": [
+    [...addedPassword, confirmed],
+    { ...restarted, ...saying("has finished") },
+  ],
+  "a new plan remembers the clients of a paused rollout": [
+    [...addedPassword, withSolr(withPassword("one"))],
+    refused("mesosc_clients_updated=solr"),
+  ],
+  "a client's old port stays open until the confirmation": [
+    switchedPort,
+    {
+      ...unchanged,
+      bundles: all.map((host) => `open_ports ${host}`),
+      ...matching(/has paused[^]*solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
+    },
+  ],
+  "a client's old port closes after the confirmation": [
+    [...switchedPort, confirmed],
+    { ...unchanged, bundles: all.map((host) => `close_ports ${host}`) },
+  ],
+  "a client's new port opens before the restart that waits for it": [
+    [behindFirewall(false), behindFirewall(true, "clientPort = 0")],
+    { ...unchanged, bundles: all.map((host) => `open_ports ${host}`), ...saying("mesosc_clients_updated=solr") },
+  ],
+  "a client's own change restarts nothing": [movedPath, { ...unchanged, ...saying("use path `/search`") }],
+  "a complete rollout records a client's own change": [
+    [...movedPath, withSolr(cluster(), "third")],
+    saying("instead of `/search`"),
+  ],
+  "the second replacement needs no confirmation": [
+    replacements.slice(0, 3),
+    { status: 0, ...saying("Client solr should change") },
+  ],
+  "the last server of an earlier list needs a confirmation": [
+    replacements,
+    refused("stopping `z3` removes the last server"),
+  ],
+  "the confirmation lets that server leave": [
+    [...replacements, { variables: { mesosc_clients_updated: "solr" } }],
+    { status: 0, ...saying("has finished") },
+  ],
+  "a bundle is installed without a restart": [
+    [deployed, backedUp],
+    { ...delivered(...all), recordedBundles: all, ...saying("Installed zookeeper-backup on z1, z2 and z3.") },
+  ],
+  "a bundle in sync is left alone": [[backedUp, {}], { ...delivered(), keptState: true, ...saying("No changes.") }],
+  "a bundle is updated without a state file": [[backedUp, { ...rescheduled, by: "bob" }], delivered(...all)],
+  "a bundle is removed with its setting": [[backedUp, deployed], removed],
+  "a bundle is removed without a state file": [[backedUp, { ...deployed, by: "bob" }], removed],
+  "a bundle is removed with its node": [
+    [fiveServers, backedUp],
+    { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
+  ],
+  "a departed host is contacted until its bundle is removed": [
+    [fiveServers, { ...backedUp, tags: ["zookeeper"], limit: all }, {}],
+    { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
+  ],
+  "a drifted bundle is repaired": [
+    [backedUp, { hosts: { z2: { drifted_bundles: ["bundle@zookeeper-backup"] } } }],
+    { ...delivered("z2"), ...saying("Repaired zookeeper-backup on z2.") },
+  ],
+  "--check only lists a bundle": [
+    [backedUp, { ...deployed, check: true }],
+    {
+      ...delivered(),
+      keptState: true,
+      ...saying("Would do: zookeeper-backup: remove on z1, z2 and z3, without a restart"),
+    },
+  ],
+  "--limit leaves the other hosts' bundles for later": [
+    [backedUp, { ...rescheduled, limit: ["z1"] }],
+    { ...delivered("z1"), ...saying("Still to do: zookeeper-backup: update on z2 and z3") },
+  ],
+  "--tags selects a bundle by its name": [
+    [backedUp, { ...rescheduled, tags: ["zookeeper-backup"] }],
+    delivered(...all),
+  ],
+  "a bundle waits for the steps of its service": [
+    [backedUp, { source: cluster(`${backup("2h")}  maxClientCnxns = 99`), tags: ["zookeeper-backup"] }],
+    { ...delivered(), ...saying("The rollout has paused") },
+  ],
+  "a failed activation fails the run": [
+    [deployed, { ...backedUp, hosts: { z1: { rejects_bundles: true } } }],
+    {
+      ...refused("Failed to install zookeeper-backup on z1."),
+      locked: [],
+      recordedBundles: expect.not.arrayContaining(["z1"]) as string[],
+    },
+  ],
+  "a renamed cluster adopts its bundles": [
+    [backedUp, { by: "bob", source: cluster(backup(), "other"), variables: { mesosc_adopt: "all" } }],
+    { status: 0, bundles: all.map((host) => `deliver ${host}`) },
+  ],
   "no host can be reached": [
     [{ source: cluster("", "c", "z1 at 10.0.0.1"), hosts: { z1: { has_ssh: false } } }],
     refused("No host can be reached."),
@@ -269,6 +461,74 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     ],
     { ...refused("3.9.2 is installed, not 3.9.3"), keptState: true },
   ],
+  "a first rollout and a restart take no backup": [
+    [backedUp, { source: cluster(`${backup()}  maxClientCnxns = 99`) }],
+    { ...restarted, archives: [] },
+  ],
+  "a data move begins with a backup, although the same change adds `backup`": [
+    [deployed, { source: moved }],
+    { ...restarted, archives: archives("data-move"), ...saying("before the data move: z1:/backup/") },
+  ],
+  "without a state file, a membership change begins with a backup of the old members": [
+    [deployed, { by: "bob", ...fiveServers }],
+    { status: 0, archives: archives("membership") },
+  ],
+  "--check shows the backup, and takes none": [
+    [deployed, { ...fiveServers, check: true }],
+    { archives: [], ...saying("zookeeper: back up z[1..3] before the membership change") },
+  ],
+  "a failed backup stops the rollout": [
+    [deployed, { source: moved, hosts: { z2: { rejects_backups: true } } }],
+    refused("add -e mesosc_skip_backup=z2"),
+  ],
+  "mesosc_skip_backup leaves out a host": [
+    [deployed, { source: moved, hosts: { z2: { rejects_backups: true } }, variables: { mesosc_skip_backup: "z2" } }],
+    { ...restarted, archives: archives("data-move", "13") },
+  ],
+  "a server that is down takes no backup": [
+    [deployed, { source: moved, stopped: ["z3"] }],
+    { ...restarted, archives: archives("data-move", "12") },
+  ],
+  "the only server with `backup` is down": [
+    [deployed, { source: cluster(`on z1 { ${backup()} }  dataDir = "/srv/zookeeper"`), stopped: ["z1"], after: 10 }],
+    refused("add -e mesosc_skip_backup=all"),
+  ],
+  "a failed run that resumes a change keeps its backup, and names it": [
+    [deployed, { source: moved, limit: ["z1"] }, { source: moved, stopped: ["z1"], hosts: { z2: { has_ssh: false } } }],
+    { status: 2, archives: archives("data-move", "1"), ...saying("run: mesosc restore z1:/backup/") },
+  ],
+  "the next change takes its own backup": [
+    [deployed, fiveServers, backedUp],
+    { status: 0, archives: archives("membership", "112233") },
+  ],
+  "an upgrade of the masters saves ZooKeeper and each replicated log": [
+    [{ source: withMasters("1.10.0") }, { source: withMasters("1.11.0"), after: 100 }],
+    { status: 0, archives: ["z1", "z2", "z3"].flatMap((z) => [`${z} zookeeper upgrade`, `${z} mesos-master upgrade`]) },
+  ],
+  "mesosc_resync with a node spares a healthy server": [
+    [deployed, resyncing("z2")],
+    { ...unchanged, ...saying("To resync it anyway, use -e mesosc_resync=z2:zookeeper") },
+  ],
+  "mesosc_resync with a node resyncs a stopped server": [
+    [deployed, { ...resyncing("z2"), stopped: ["z2"] }],
+    { status: 0, changed: ["change z2"], ...saying("Resynced zookeeper on z2") },
+  ],
+  "mesosc_resync with a service stops a healthy server first": [
+    [deployed, resyncing("z2:zookeeper")],
+    { status: 0, changed: ["change z2", "pause z2"] },
+  ],
+  "a resync needs a majority of the others": [
+    [deployed, { ...resyncing("z2:zookeeper"), stopped: ["z3"] }],
+    refused("can only be resynced from 2 healthy voters"),
+  ],
+  "servers that await a resync aren't part of that majority": [
+    [deployed, resyncing("z1:zookeeper,z2:zookeeper")],
+    refused("is in mesosc_resync too"),
+  ],
+  "mesosc_resync with a misspelled service": [
+    [deployed, resyncing("z2:zk")],
+    refused("it applies to z1:zookeeper, z2:zookeeper and z3:zookeeper."),
+  ],
   "a read-only project": [
     [deployed, { source: changed, isReadOnly: true }],
     { ...restarted, ...saying("can't be written (Read-only file system)") },
@@ -280,7 +540,7 @@ describe.skipIf(!needsProgram("python3"))("the executor", () => {
   let results: readonly (readonly Result[])[] = [];
 
   beforeAll(async () => {
-    const nodes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`z${number}`, `10.0.0.${number}`]));
+    const nodes = Object.fromEntries([1, 2, 3, 4, 5, 6].map((number) => [`z${number}`, `10.0.0.${number}`]));
     results = await simulate({ do: "run_cases", folder, nodes, cases: Object.values(cases).map(([events]) => events) });
   });
 

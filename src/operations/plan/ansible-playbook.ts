@@ -4,6 +4,8 @@ import type { PlaybookPlan } from "./playbook-plan.ts";
 interface PlaybookView {
   /** A YAML list, for tags. */
   readonly services: string;
+  /** The same with the names of the bundles. */
+  readonly allTags: string;
   readonly plays: readonly PlayView[];
 }
 
@@ -21,22 +23,29 @@ interface PlayView extends Readonly<Record<string, string>> {
 interface Slot {
   readonly service: string;
   readonly name: string;
+  /** The services whose tags also select the step. */
+  readonly precedes?: readonly string[];
 }
 
 /** The index of the rollback: `ROLLBACK` in run.py. */
 const rollback = "-1";
 
-export function playbookView(plan: PlaybookPlan): PlaybookView {
-  const planned = plan.steps.map(({ service, text }) => ({ service, name: text }));
+export function playbookView(plan: PlaybookPlan, bundles: readonly string[] = []): PlaybookView {
+  const planned = plan.steps.map(({ action, service, group, text }): Slot => {
+    if (action !== "backup") return { service, name: text };
+    const { protects = [] } = plan.groups.find(({ name }) => name === group) ?? {};
+    const precedes = plan.groups.filter(({ name }) => protects.includes(name)).map((each) => each.service);
+    return { service, name: text, precedes };
+  });
   const slots = [...planned, ...spareSlots(plan)];
   const services = yamlList(new Set(slots.map(({ service }) => service)));
   const batched = new Set(plan.groups.filter(({ isBatched }) => isBatched).map(({ service }) => service));
-  const steps = slots.map(({ service, name }, index) => ({
+  const steps = slots.map(({ service, name, precedes = [] }, index) => ({
     batched: batched.has(service) ? "yes" : "",
     index: String(index),
     checkpoint: "Health check",
     name: JSON.stringify(name),
-    tags: yamlList([service]),
+    tags: yamlList(new Set([service, ...precedes])),
     services,
   }));
   const plays = [
@@ -44,7 +53,8 @@ export function playbookView(plan: PlaybookPlan): PlaybookView {
     { index: String(slots.length), batched: "", checkpoint: "Final health check", name: "", tags: "", services },
     { index: rollback, batched: "", checkpoint: "", name: "Roll back a failed step", tags: services, services },
   ];
-  return { services, plays };
+  const allTags = yamlList(new Set([...slots.map(({ service }) => service), ...bundles]));
+  return { services, allTags, plays };
 }
 
 /** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. survey.py assigns them. */

@@ -10,6 +10,7 @@ import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts"
 import { serviceLine } from "../../compiler/record/stored.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { playbookView } from "./ansible-playbook.ts";
+import { bundleNames } from "./bundle-changes.ts";
 import { playbookPlan } from "./playbook-plan.ts";
 import { playbookPreflight } from "./playbook-preflight.ts";
 import { groupOfMember, serviceName } from "./groups.ts";
@@ -34,6 +35,7 @@ const scriptNames = [
   "launchers",
   "handover",
   "logs",
+  "requests",
   "health",
   "masters",
   "lock",
@@ -45,8 +47,14 @@ const scriptNames = [
   "compare",
   "await",
   "retire",
+  "backup",
   "change",
   "rollback",
+  "bundles",
+  "firewall",
+  "restore-epoch",
+  "restore-stage",
+  "restore",
   "commands",
 ];
 
@@ -76,7 +84,7 @@ export function ansibleProject(
     own,
     nodes,
     groups: groups.map(({ name, members }) => ({ name, nodes: members.map(({ node }) => node.name) })),
-    ...playbookView(plan),
+    ...playbookView(plan, bundleNames(cluster, known)),
   };
   const facts = {
     cluster: cluster.name,

@@ -2,6 +2,7 @@
 import type { TransitionRule } from "../../compiler/catalog/option.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { majority } from "../../compiler/model/voters.ts";
+import { storeFiles } from "../../compiler/record/tls-stores.ts";
 import { SecretDigest } from "../../support/secret.ts";
 import { copiesState, voterChange, affectedWeights } from "./membership.ts";
 import { isDemoted, isPromoted } from "./observers.ts";
@@ -99,8 +100,17 @@ function* twoMajorities(changes: readonly PlannedChange[]): Iterable<Blocker> {
 function removedSecrets(changes: readonly PlannedChange[], phases: readonly Phase[]): readonly Blocker[] {
   const settings = phases.flatMap((phase) => changes.flatMap((change) => settingsIn(phase, change)));
   const names = new Set(settings.filter(({ value }) => value instanceof SecretDigest).map(({ name }) => name));
-  return [...names].map((name) => ({
-    problem: `${name} was removed from the cluster file, but is required until all servers have restarted`,
-    first: "keep it for one more rollout",
-  }));
+  const facts = phases.flatMap((phase) => phase.facts);
+  return [...names].map((name) => {
+    const first = facts.find(({ keeps }) => keeps?.includes(name))?.beforeRemoval;
+    if (first !== undefined)
+      return { problem: "the servers need their deployed credentials until all of them have restarted", first };
+    const isIssued = changes.some(({ previous, target }) => previous?.ca !== undefined && storeFiles(target).has(name));
+    return {
+      problem: `${name} was removed from the cluster file, but is required until all servers have restarted`,
+      first: isIssued
+        ? "keep the certificate directory, its `directory` setting and the `.mesosc.key` of the last rollout until TLS is off"
+        : "keep it for one more rollout",
+    };
+  });
 }

@@ -55,7 +55,7 @@ function rowWithExample(changes: Group<PlannedChange>): Row {
   return { ...row, lines: row.lines.map((line) => (isShared(line) ? line : `${line}, …`)) };
 }
 
-const fileReasons: Readonly<Record<NonNullable<PlannedChange["files"]>, string>> = {
+export const fileReasons: Readonly<Record<NonNullable<PlannedChange["files"]>, string>> = {
   changed: "same settings, different files",
   drifted: "files edited on the host (drift)",
   unknown: "same settings, deployed files unknown",

@@ -6,7 +6,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { groupOfMember, serviceName } from "./groups.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
-import { drains } from "./steps.ts";
+import { drains, kindOf } from "./step-kinds.ts";
 
 /** The roles that a restart of `role` can interrupt, in start order. */
 export function dependentsOf(role: Role, cluster: Cluster): readonly Dependent[] {
@@ -46,7 +46,7 @@ export function withRunningDependents(
 }
 
 export function withDependents(step: Step, dependents: readonly Dependent[]): Step {
-  if (step.action === "start" || drains(step)) return step;
-  const hasDowntime = step.wait !== "each" || step.action === "pause" || step.action === "copy";
+  if (!kindOf(step).stops || drains(step)) return step;
+  const hasDowntime = step.wait !== "each" || kindOf(step).leavesStopped === true;
   return { ...step, interrupts: dependents.filter(({ onlyByDowntime }) => hasDowntime || !onlyByDowntime) };
 }

@@ -7,28 +7,33 @@ import { isAddress, isList, isSecret, isServerList, printRecordValue } from "../
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import { sourceSetting } from "./hidden-values.ts";
 import type { PlannedChange } from "./planned-change.ts";
+import { describeStores, replacesStore } from "./certificates/store-changes.ts";
 
 /** A line for each setting: `quorum 2 → 3`, `zk +2 servers`, `resources.cpus 4 → 8`. */
-export function describeChanges({ changes, target, member }: PlannedChange): readonly string[] {
+export function describeChanges(planned: PlannedChange): readonly string[] {
+  const { changes, target, member } = planned;
   const linesOf = (change: Change): readonly string[] => {
     const name = change.kind === "release" ? "version" : printSettingName(change, target);
-    return describe((member && sourceSetting(member, name)?.option.name) ?? name, change);
+    const value = member?.settings.get(name)?.value;
+    if (value?.kind === "content" && value.sections !== undefined)
+      return describeSetting(`JAAS file (${value.sections.join(", ")})`, change);
+    return describeSetting((member && sourceSetting(member, name)?.option.name) ?? name, change);
   };
   const servers = changes.filter(({ before, after }) => isAddress(before ?? after));
   const added = servers.filter(({ before }) => before === undefined);
   const removed = servers.filter(({ after }) => after === undefined);
   const moved = servers.filter(({ before, after }) => before !== undefined && after !== undefined);
-  const others = changes.filter((each) => !servers.includes(each));
+  const others = changes.filter((each) => !servers.includes(each) && !replacesStore(planned, each));
 
   const lines: string[] = [];
   if (added.length + removed.length > 0) lines.push(countServers(added.length, removed.length));
   if (moved.length > 1) lines.push(`${String(moved.length)} servers with new addresses or ports`);
   else lines.push(...moved.flatMap(linesOf));
-  lines.push(...others.flatMap(linesOf));
+  lines.push(...describeStores(planned), ...others.flatMap(linesOf));
   return lines.map((line) => visible(line));
 }
 
-function describe(name: string, { before, after }: Pick<Change, "before" | "after">): readonly string[] {
+export function describeSetting(name: string, { before, after }: Pick<Change, "before" | "after">): readonly string[] {
   if (after === undefined) return [`${name} removed`];
   if (before === undefined) return [isSecret(after) ? `${name} added` : `${name} = ${shorten(after)}`];
   if (isSecret(before) || isSecret(after)) return [`${name} changed`];
@@ -90,7 +95,7 @@ function hostsOf(servers: readonly string[]): string {
 function changedParts(name: string, { parts: before }: Parts, { parts: after }: Parts): readonly string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((entry) => before[entry] !== after[entry])
-    .flatMap((entry) => describe(`${name}.${entry}`, { before: before[entry], after: after[entry] }));
+    .flatMap((entry) => describeSetting(`${name}.${entry}`, { before: before[entry], after: after[entry] }));
 }
 
 /** The maximum number of characters shown of a value. */

@@ -11,6 +11,7 @@ import { beforeChange, isDeployed, samplesOf } from "./mixed-cluster.ts";
 import type { Blocker } from "./blockers.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
+import { kindOf } from "./step-kinds.ts";
 
 interface Timeout {
   readonly seconds: number;
@@ -90,7 +91,7 @@ export function downtimeProblems(
   cluster: CheckedCluster,
   limits: DowntimeLimits,
 ): readonly Diagnostic[] {
-  const restarts = steps.filter(({ action }) => action === "restart");
+  const restarts = steps.filter((step) => kindOf(step).restartsInPlace);
   return cluster.roles.flatMap((role) => {
     const blocker = downtimeBlocker(role, limits);
     const [member] = role.members;

@@ -5,6 +5,7 @@ import { describePredecessor, manualBootFiles } from "../../compiler/record/pred
 import { groupBy } from "../../support/group-by.ts";
 import { groupOf } from "./groups.ts";
 import type { PlannedChange } from "./planned-change.ts";
+import { kindOf } from "./step-kinds.ts";
 import type { Handover, ManualAction, Step } from "./step.ts";
 
 /** A handover is a property of a step, so it follows the order and the safety rules of whatever else changes. */
@@ -16,6 +17,7 @@ export function withHandovers(steps: readonly Step[], changes: readonly PlannedC
   }
   if (pending.size === 0) return steps;
   return steps.map((step) => {
+    if (!kindOf(step).stops && !kindOf(step).starts) return step;
     const keys = [step.from ?? [], step.nodes].flat().map((node) => `${node} ${step.group}`);
     const handovers = keys.flatMap((key) => pending.get(key) ?? []);
     for (const key of keys) pending.delete(key);

@@ -23,6 +23,8 @@ function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
   }
   const option = kind === "option" ? optionOf(member, name) : undefined;
   if (option === undefined || option.facts.sensitive === true || option.type === "credentials") return false;
+  const value = member.settings.get(name)?.value;
+  if (value?.kind === "content" && value.sections !== undefined) return false;
   return (sourceSetting(member, name) ?? member.settings.get(name))?.secret === undefined;
 }
 

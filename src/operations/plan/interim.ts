@@ -2,13 +2,16 @@
 import { readText } from "../../compiler/catalog/types.ts";
 import { makeSetting } from "../../compiler/link/values/read-setting.ts";
 import type { CheckedCluster, Ensemble, EnsembleServer, Member, Role } from "../../compiler/model/cluster.ts";
+import { jaasOption } from "../../compiler/model/jaas.ts";
 import { optionOf } from "../../compiler/model/member-settings.ts";
 import { clientOf } from "../../compiler/record/server-line.ts";
-import { SecretDigest } from "../../support/secret.ts";
+import { Secret, SecretDigest } from "../../support/secret.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
 import { previousAddress, wasObserver } from "./observers.ts";
 import { changeFinder, type PlannedChange } from "./planned-change.ts";
 import { settingsIn, type InterimSetting, type Phase } from "./phase.ts";
+import { variableFile } from "../../compiler/model/layout-of.ts";
+import { PemFile } from "./certificates/pem-file.ts";
 
 const origin = { kind: "default", how: "an interim value until all services have changed" } as const;
 
@@ -26,7 +29,7 @@ export function interimCluster(
   const interimMember = (member: Member, role: Role): Member => {
     const phase = phases.get(groupOfMember(member));
     if (phase === undefined) return member;
-    const change = changeOf(member) ?? { changes: [], target: role.target };
+    const change = changeOf(member) ?? { node: member.node.name, changes: [], target: role.target };
     const own = membershipOf(member) === "observer" ? asObserver(member) : member;
     return withSettings({ ...own, role }, settingsIn(phase, change));
   };
@@ -110,9 +113,20 @@ function withOptions(member: Member, options: readonly InterimSetting[]): Member
   const invalidOptions = new Set(member.invalidOptions);
   for (const { name, value } of options) {
     settings.delete(name);
+    const jaas = name === jaasOption ? optionOf(member, name) : undefined;
+    if (jaas !== undefined && value instanceof Secret) {
+      // The deployed file replaces the one that `users` generates.
+      settings.delete("users");
+      settings.set(name, makeSetting(jaas, { kind: "content", text: value }, origin));
+      continue;
+    }
+    const option = optionOf(member, name);
+    if (option !== undefined && value instanceof PemFile) {
+      settings.set(name, makeSetting(option, { kind: "content", text: value.content }, origin));
+      continue;
+    }
     // A deployed secret counts as set, with an unknown value.
     if (typeof value === "object") invalidOptions.add(name);
-    const option = optionOf(member, name);
     if (option === undefined || typeof value !== "string") continue;
     const read = readText(value, option);
     if (read !== undefined) settings.set(name, makeSetting(option, read, origin));
@@ -125,7 +139,8 @@ function withVariables(member: Member, variables: readonly InterimSetting[]): Me
   for (const { name, value } of variables) {
     environment.delete(name);
     if (value === undefined || value instanceof SecretDigest) continue;
-    environment.set(name, { name, text: value, origin, keySpan: member.role.span });
+    const file = value instanceof PemFile && { text: variableFile(name, member.role) ?? "", content: value.content };
+    environment.set(name, { name, text: value, ...file, origin, keySpan: member.role.span });
   }
   return { ...member, environment: [...environment.values()] };
 }

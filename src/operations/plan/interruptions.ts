@@ -6,7 +6,7 @@ import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
 import { intermediateVersion } from "./intermediate-version.ts";
 import { isDeployed, mixedCluster, problemsIn, type GroupState, type GroupStates } from "./mixed-cluster.ts";
 import type { Step } from "./step.ts";
-import { startsServices } from "./steps.ts";
+import { kindOf } from "./step-kinds.ts";
 
 /** A problem that one step causes and a later step resolves. Steps are numbered from 1. */
 interface Interruption {
@@ -45,7 +45,7 @@ export function findInterruptions(
 }
 
 function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, states: readonly GroupStates[]): Cluster {
-  const deploying = steps.filter((step) => startsServices(step) || step.action === "replace");
+  const deploying = steps.filter((step) => kindOf(step).starts);
   const lastSteps = new Map(deploying.map((step) => [step.group, step]));
   const isCurrent = ({ group, completed }: GroupState): boolean => {
     const step = lastSteps.get(group.group);

@@ -3,6 +3,8 @@ import { familyOf, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { entryForVersion, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import { membersOf, settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
+import { jaasOption } from "../../compiler/model/jaas.ts";
+import { accessParts } from "../../compiler/record/access-parts.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
@@ -20,6 +22,7 @@ import {
 } from "./planned-change.ts";
 import { requiredJava, requiredDependencies } from "./required-software.ts";
 import type { ManualAction } from "./step.ts";
+import { replacesStore } from "./certificates/store-changes.ts";
 
 /** `cluster` is the cluster after the change. */
 export function manualActions(changes: readonly PlannedChange[], cluster: CheckedCluster): readonly ManualAction[] {
@@ -33,7 +36,7 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
     const member = memberOf(change, cluster);
     const texts = [
       ...ofDaemon(change, member, eventsOf(change, groups)),
-      ...change.changes.flatMap((each) => ofOption(each, change.target, member)),
+      ...change.changes.flatMap((each) => (replacesStore(change, each) ? [] : ofOption(each, change.target, member))),
       ...(change.invalidated ?? []).map(({ action }) => action),
       ...changedDefaults(change),
       ...missingProduct(change),
@@ -45,8 +48,21 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
 
 /** The events of a change, as named by `after` in the target data. `groups` are the groups after the change. */
 function eventsOf(change: PlannedChange, groups: ReadonlySet<string>): readonly string[] {
-  if (change.kind !== "removed") return change.changes.flatMap((each) => namesOf(each, change.target));
+  if (change.kind !== "removed") {
+    const relevant = change.changes.filter(({ name }) => name !== jaasOption || !keepsClientCredentials(change));
+    return relevant.flatMap((each) => namesOf(each, change.target));
+  }
   return groups.has(groupOf(change.service)) ? ["removed"] : ["removed", "ended"];
+}
+
+/** Whether the new JAAS file is known to accept every client that the old one accepted. */
+function keepsClientCredentials({ previous, service, target }: PlannedChange): boolean {
+  if (previous?.options[jaasOption] === undefined) return service.peerCredentials !== undefined;
+  const [before, after] = [previous, service].map((each) => accessParts(each, target, "credentials"));
+  if (before === undefined || after === undefined) return false;
+  return Object.entries(before).every(
+    ([user, old]) => Object.hasOwn(after, user) && isSameValue(old, after[user] ?? "") === true,
+  );
 }
 
 /** The actions from `rollout.outside` of the daemon's target. */

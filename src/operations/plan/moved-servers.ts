@@ -4,6 +4,7 @@ import { peersOf } from "../../compiler/record/server-lists.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { groupOf } from "./groups.ts";
 import type { PlannedChange } from "./planned-change.ts";
+import { kindOf } from "./step-kinds.ts";
 import type { Step } from "./step.ts";
 
 /** Splits the change of each moved server into a removal and an addition. */
@@ -31,7 +32,10 @@ function fromOtherEnsembles(changes: readonly PlannedChange[], hostName: HostNam
 /** Stops moved servers before they start again, because two ensembles can exchange servers. */
 export function stopsFirst(steps: readonly Step[]): readonly Step[] {
   const early = steps.filter(
-    (step, index) => step.action === "stop" && steps.slice(0, index).some((earlier) => shareService(earlier, step)),
+    (step, index) =>
+      kindOf(step).removes &&
+      !kindOf(step).adds &&
+      steps.slice(0, index).some((earlier) => shareService(earlier, step)),
   );
   return [...early, ...steps.filter((step) => !early.includes(step))];
 }

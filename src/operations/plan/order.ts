@@ -8,7 +8,7 @@ import { mixedCluster, problemsIn, statesOf, type GroupState, type GroupStates }
 import { stopsFirst } from "./moved-servers.ts";
 import { unmetPrerequisites } from "./prerequisites.ts";
 import type { Step } from "./step.ts";
-import { defaultOrder, stepsFor, type Order } from "./steps.ts";
+import { defaultOrder, rotationRank, stepsFor, type Order } from "./steps.ts";
 import type { GroupChange } from "./strategy.ts";
 
 export interface OrderedSteps {
@@ -47,8 +47,17 @@ export function orderSteps(
   if (result.problems.length === 0) return result;
   // A pair without a safe order keeps the default one, so that only the unavoidable problems are reported.
   const constraints = pairs.map((pair) => safeStates(pair, cluster) ?? sameOrder(pair, preferred));
-  const found = search(preferred, constraints);
+  const found = search(preferred, [...constraints, rotatesTogether(groups)]);
   return found === undefined ? result : evaluate(found);
+}
+
+/** No group begins a stage of a CA rotation while another group has an earlier one left. */
+function rotatesTogether(groups: readonly GroupChange[]): Constraint {
+  return (progress) => {
+    const ranks = (offset: number): readonly number[] =>
+      groups.flatMap((group) => rotationRank(group, (progress.get(group) ?? 0) + offset) ?? []);
+    return Math.max(...ranks(-1)) <= Math.min(...ranks(0));
+  };
 }
 
 /** Checks compare two roles of different kinds at a time. */

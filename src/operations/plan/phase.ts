@@ -1,6 +1,6 @@
 // A phase of a rollout, and the interim settings that a service has during it.
 import type { PhaseFacts } from "../../compiler/catalog/option.ts";
-import type { Change } from "../../compiler/record/compare.ts";
+import { isSameValue, type Change } from "../../compiler/record/compare.ts";
 import type { RecordText, RecordValue } from "../../compiler/record/record.ts";
 import {
   isSameSetting,
@@ -9,7 +9,9 @@ import {
   type SettingName,
 } from "../../compiler/record/setting-name.ts";
 import { defaultOf, isRecordText, printRecordValue } from "../../compiler/record/value.ts";
+import { isKnown, Secret } from "../../support/secret.ts";
 import { versionOf, type PlannedChange } from "./planned-change.ts";
+import { PemFile } from "./certificates/pem-file.ts";
 
 /** One restart of all services in a group, with settings that apply until the next restart. */
 export interface Phase {
@@ -19,6 +21,18 @@ export interface Phase {
   readonly settings: Readonly<Record<string, string>>;
   /** The voters. Undefined if all services have the voters of the cluster file. */
   readonly voters: readonly string[] | undefined;
+  readonly rotation?: RotationPhase | undefined;
+}
+
+/** The restarts that replace a CA, in order. Every group completes one before any group begins the next. */
+export const rotationStages = ["trust-both", "switch-certificates", "drop-old-ca"] as const;
+
+export type RotationStage = (typeof rotationStages)[number];
+
+export interface RotationPhase {
+  readonly name: RotationStage;
+  /** The keys and truststores, by node. */
+  readonly settings: ReadonlyMap<string, readonly InterimSetting[]>;
 }
 
 /** How the settings of the cluster file differ from those of the last phase. */
@@ -39,15 +53,15 @@ export interface InterimSetting extends SettingName {
 
 /** A service's interim settings. All other settings have the values of the cluster file. */
 export function settingsIn(
-  { facts, settings }: Phase,
-  { changes, target }: Pick<PlannedChange, "changes" | "target">,
+  { facts, settings, rotation }: Phase,
+  { node, changes, target }: Pick<PlannedChange, "node" | "changes" | "target">,
 ): readonly InterimSetting[] {
   const patterns = facts.flatMap(({ keeps = [] }) => keeps);
   const given = Object.entries(settings).map(([name, value]) => ({ ...readOptionOrVariable(name), value }));
   const kept = changes
     .filter((change) => patterns.some((pattern) => matches(printSettingName(change, target), pattern)))
     .filter((change) => findSetting(given, change) === undefined);
-  return [...kept.map(previousSetting), ...given];
+  return [...kept.map(previousSetting), ...given, ...(rotation?.settings.get(node) ?? [])];
 }
 
 /** The deployed value as an interim setting. A secret remains a secret. */
@@ -98,6 +112,9 @@ function isFinalValue(setting: InterimSetting, change: PlannedChange): boolean {
 
 /** An unset value equals an empty one. */
 function isSameText(left: RecordValue = "", right: RecordValue = ""): boolean {
+  // Different secrets print the same. Missing ones can't be compared, and cause no restart.
+  const areSecrets = [left, right].every((each) => each instanceof Secret && isKnown(each));
+  if (areSecrets || left instanceof PemFile || right instanceof PemFile) return isSameValue(left, right) === true;
   return left === right || printRecordValue(left) === printRecordValue(right);
 }
 

@@ -4,23 +4,29 @@ import { majority } from "../../compiler/model/voters.ts";
 import { readOptionOrVariable } from "../../compiler/record/setting-name.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
 import { quorumOption, votersByPhase } from "./membership.ts";
-import { finalValue, hasReached, isFinal, type FinalSettings, type Phase } from "./phase.ts";
+import { finalValue, hasReached, isFinal, type FinalSettings, type Phase, type RotationPhase } from "./phase.ts";
 import type { PlannedChange } from "./planned-change.ts";
 
-/** Transition rules and a membership change share phases. `changes` belong to one group; `voters` are its final voters. */
+/** Transition rules, a membership change and a CA rotation share phases. `changes` belong to one group; `voters` are its final voters. */
 export function phasesFor(
   changes: readonly PlannedChange[],
   rules: readonly TransitionRule[],
   voters: readonly string[],
+  rotation: readonly RotationPhase[] = [],
 ): readonly Phase[] {
   const phaseVoters = votersByPhase(changes, voters);
-  const count = Math.max(phaseVoters.length, ...rules.map(({ rounds: phases = [] }) => phases.length));
+  const count = Math.max(phaseVoters.length, rotation.length, ...rules.map(({ rounds: phases = [] }) => phases.length));
   const phases: Phase[] = [];
   for (let index = 0; index < count; index++) {
     const facts = rules.flatMap((rule) => atOrLast(rule.rounds ?? [], index) ?? []);
     const voting = atOrLast(phaseVoters, index);
     const settings = Object.fromEntries(facts.flatMap((each) => Object.entries(each.settings)));
-    phases.push({ facts, voters: voting, settings: { ...settings, ...quorumSetting(changes, voting) } });
+    phases.push({
+      facts,
+      voters: voting,
+      settings: { ...settings, ...quorumSetting(changes, voting) },
+      rotation: atOrLast(rotation, index),
+    });
   }
   return withoutRedundant(phases, changes);
 }

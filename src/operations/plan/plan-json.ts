@@ -2,19 +2,25 @@
 import { messageOf } from "../../compiler/diagnostics/describe.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import { printRecordValue } from "../../compiler/record/value.ts";
+import type { BundleChange } from "./bundle-changes.ts";
+import { clientChangeText, type ClientChange } from "./clients/client-change.ts";
 import { withHiddenValues } from "./hidden-values.ts";
-import type { ManualAction, Step } from "./step.ts";
+import type { ManualAction, Risk, Step } from "./step.ts";
 import type { Plan } from "./plan.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import { stepText } from "./step-text.ts";
 
 export interface PlanJson {
-  /** The nodes whose services change. */
+  /** The nodes whose services or node-level files change. */
   readonly nodes: Plan["nodes"];
   /** One entry for each service on each node, in start order. */
   readonly changes: readonly ChangeJson[];
+  /** The changes to node-level files, such as backup timers. They follow the steps, and restart no service. Omitted if empty. */
+  readonly bundles?: readonly BundleJson[];
   /** In the order that keeps the cluster running and its data safe. */
   readonly steps: readonly StepJson[];
+  /** The changes to declared clients. Omitted if empty. */
+  readonly clients?: readonly ClientChangeJson[];
   /** Manual actions outside the cluster file, such as reconfiguring ZooKeeper's clients. */
   readonly outside: readonly ManualAction[];
   /** Changes that require manual action, unless the playbook performs it. `mesosc explain CODE` describes what to do. */
@@ -48,6 +54,22 @@ interface ChangeJson extends Pick<PlannedChange, "node" | "kind"> {
   readonly predecessor?: PredecessorJson;
 }
 
+interface BundleJson extends Pick<BundleChange, "node" | "name" | "kind" | "files" | "reloads"> {
+  /** The changed settings; empty for bundles that are added or removed. */
+  readonly differences: readonly {
+    readonly name: string;
+    /** Missing if it was not set. */
+    readonly before?: string | undefined;
+    /** Missing if the cluster file does not set it. */
+    readonly after?: string | undefined;
+  }[];
+}
+
+interface ClientChangeJson extends ClientChange {
+  /** The urgency, the steps and the action as a sentence. */
+  readonly text: string;
+}
+
 interface PredecessorJson {
   /** `process` belongs to no service. `service` is a service of the init system with a different name. */
   readonly kind: "process" | "service" | "runit" | "supervisor" | "container";
@@ -69,24 +91,34 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   readonly settings?: Readonly<Record<string, string>>;
   /** Options that keep their previous values until a later step. A trailing `*` matches any suffix. Omitted if empty. */
   readonly keeps?: readonly string[];
+  /** The step's part in the replacement of a CA. */
+  readonly rotation?: "trust-both" | "switch-certificates" | "drop-old-ca";
   /** The voters in the server lists until a later step. Omitted if they are the voters in the cluster file. */
   readonly voters?: readonly string[];
   /** The other services that this step interrupts. They must be healthy again before the next step. Omitted if empty. */
   readonly interrupts?: readonly string[];
   /** The nodes whose predecessor this step stops and disables; see `changes`. Omitted if empty. */
   readonly handovers?: readonly string[];
+  /** For `backup`: the kind of change that it precedes, as in the names of its archives. */
+  readonly reason?: Risk;
+  /** Whether each master's replicated log is backed up while the step has stopped that master. Omitted if not. */
+  readonly savesLogs?: true;
+  /** The declared clients for which the playbook stops after this step. Omitted if empty. */
+  readonly awaitsClients?: readonly string[];
   /** The health check that a node must pass before the next node follows. */
   readonly until: string;
 }
 
-export function planJson({ nodes, changes, steps, outside, decisions, notCompared }: Plan): PlanJson {
+export function planJson({ nodes, changes, bundles, steps, clients, outside, decisions, notCompared }: Plan): PlanJson {
   const secrets = notCompared.map(
     ({ node, service, name }) => ({ node, service, name, possiblyChanged: true }) as const,
   );
   return {
     nodes,
     changes: changes.map(changeJson),
+    ...(bundles.length > 0 && { bundles: bundles.map(bundleJson) }),
     steps: steps.map(stepJson),
+    ...(clients.length > 0 && { clients: clients.map((each) => ({ ...each, text: clientChangeText(each) })) }),
     outside,
     decisions: decisions.map((each) => ({ code: each.code.code, message: messageOf(each) })),
     ...(secrets.length > 0 && { notCompared: secrets }),
@@ -113,6 +145,15 @@ function changeJson({ node, kind, service, previous, target, changes, files, mem
   };
 }
 
+function bundleJson({ node, name, kind, differences, files, reloads }: BundleChange): BundleJson {
+  const shown = differences.map(({ name: setting, before, after }) => ({
+    name: setting,
+    before: before === undefined ? undefined : printRecordValue(before),
+    after: after === undefined ? undefined : printRecordValue(after),
+  }));
+  return { node, name, kind, differences: shown, ...(files !== undefined && { files }), reloads };
+}
+
 function stepJson(step: Step): StepJson {
   const { action, wait, service, nodes, needs, installs, from, phase, rollout, interrupts = [], handovers } = step;
   const keeps = phase?.facts.flatMap((facts) => facts.keeps ?? []) ?? [];
@@ -127,9 +168,13 @@ function stepJson(step: Step): StepJson {
     ...(from !== undefined && { from }),
     ...(phase !== undefined && { settings: phase.settings }),
     ...(keeps.length > 0 && { keeps }),
+    ...(step.rotation !== undefined && { rotation: step.rotation }),
     ...(phase?.voters !== undefined && { voters: phase.voters }),
     ...(interrupts.length > 0 && { interrupts: interrupts.map((each) => each.service) }),
     ...(handovers !== undefined && { handovers: handovers.map(({ node }) => node) }),
+    ...(step.purpose !== undefined && { reason: step.purpose.risk }),
+    ...(step.savesLogs && { savesLogs: true }),
+    ...(step.clientChanges && { awaitsClients: [...new Set(step.clientChanges.map(({ client }) => client))] }),
     until: rollout.until,
   };
 }

@@ -13,15 +13,22 @@ import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts"
 import { unreachableHosts, type UnreachableHost } from "../../compiler/record/unreachable-hosts.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { backupSteps, riskOf, withSavedLogs } from "./backup-steps.ts";
+import { compareBundles, type BundleChange } from "./bundle-changes.ts";
+import { withDeployedFiles } from "./certificates/deployed-files.ts";
+import { planCertificates, type CertificatePlan } from "./certificates/rotation.ts";
 import { classifyChanges } from "./classify.ts";
+import type { ClientChange } from "./clients/client-change.ts";
+import { planClients } from "./clients/plan-clients.ts";
 import { withRunningDependents } from "./dependents.ts";
 import { downtimeLimits, downtimeProblems, withTasksAtRisk, type DowntimeLimits } from "./downtime.ts";
 import { fileComparer, type DigestFiles } from "./file-changes.ts";
+import { withFirewallSteps } from "./firewall-steps.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
 import { bootEntryActions, unsupervisedActions, withHandovers } from "./handovers.ts";
 import { withMovedServers } from "./moved-servers.ts";
 import { orderSteps } from "./order.ts";
-import type { ManualAction, Step } from "./step.ts";
+import type { ManualAction, Risk, Step } from "./step.ts";
 import { manualActions } from "./manual-actions.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
 import { separateData } from "./separate-data.ts";
@@ -36,14 +43,20 @@ export interface Plan {
     readonly removed: readonly string[];
   };
   readonly changes: readonly PlannedChange[];
+  /** The changes to node-level files. Except for firewalls, they follow the steps. */
+  readonly bundles: readonly BundleChange[];
   readonly steps: readonly Step[];
   /** Keyed by group; see `groupOf`. */
   readonly strategies: ReadonlyMap<string, Strategy>;
+  /** Keyed by group: why its change can damage stored data. */
+  readonly risks: ReadonlyMap<string, Risk | undefined>;
   readonly downtime: DowntimeLimits;
   /** Hosts that were unreachable when an earlier rollout removed them. */
   readonly unreached: readonly UnreachableHost[];
   /** The reasons why the rollout is unsafe, including those that a comment allows. */
   readonly unsafe: readonly Diagnostic[];
+  /** The changes to declared clients, in the order of their declarations. */
+  readonly clients: readonly ClientChange[];
   /** Manual actions outside the cluster file. */
   readonly outside: readonly ManualAction[];
   /** The diagnostics that the operator has to review. All but data moves block the playbook; see `blockingDecisions`. */
@@ -55,41 +68,62 @@ export interface Plan {
 export function planChange(
   previous: ClusterRecord,
   cluster: CheckedCluster,
-  analysis: Pick<Analysis, "targets" | "files" | "diagnostics" | "allowed">,
+  analysis: Pick<Analysis, "targets" | "files" | "diagnostics" | "allowed" | "host">,
   digestFiles?: DigestFiles,
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const compareFiles = digestFiles && fileComparer(cluster, digestFiles);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, compareFiles);
-  const all = classifyChanges(services, cluster, diagnostics);
+  const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);
   const deployed = withNewNames(previous.nodes, record.nodes);
   const hostName = hostNameOf([...previous.nodes, ...deployed, ...record.nodes]);
   const changes = withMovedServers(
     all.filter(({ host }) => host !== "unreached"),
     hostName,
   );
-  const groups = groupChanges(changes, cluster).map((group) => withSeparateData(group, cluster, deployed, hostName));
-  const order = orderSteps(groups, cluster, stopUnreached(all));
-  const steps = withHandovers(withRunningDependents(order.steps, cluster, changes), changes);
+  const { daemons } = analysis.targets;
+  const certificates = planCertificates(changes, { cluster, deployed, daemons, pem: analysis.host.pem });
+  const groups = groupChanges(changes, cluster, certificates).map((group) =>
+    withSeparateData(group, cluster, deployed, hostName),
+  );
+  const order = orderSteps(groups, cluster, [...backupSteps(groups, cluster), ...stopUnreached(all)]);
+  const serviceSteps = withHandovers(
+    withRunningDependents(withSavedLogs(order.steps, groups, cluster), cluster, changes),
+    changes,
+  );
+  const bundles = compareBundles(deployed, cluster, digestFiles);
+  const inUse = new Set(deployed.filter((node) => node.services.length > 0).map(({ name }) => name));
+  const steps = withFirewallSteps(serviceSteps, bundles.changes, inUse, cluster);
   const downtime = downtimeLimits(cluster, changes);
-  const problems = [...blockersIn(groups, cluster), ...order.problems, ...downtimeProblems(steps, cluster, downtime)];
+  const problems = [
+    ...blockersIn(groups, cluster),
+    ...order.problems,
+    ...downtimeProblems(serviceSteps, cluster, downtime),
+  ];
   const unsafe = withAllowReasons(problems, analysis.files);
+  const rollout = { deployed, desired: record.nodes, changes, steps, daemons };
+  const clients = planClients(cluster, rollout, bundles.changes);
   return {
-    nodes: {
-      added: nodesThatAre("added", changes),
-      changed: nodesThatAre("kept", changes),
-      removed: nodesThatAre("removed", changes),
-    },
+    nodes: affectedNodes(changes, bundles.changes),
+    bundles: bundles.changes,
     changes: withTasksAtRisk(changes, cluster, downtime),
-    steps,
+    steps: clients.steps,
+    clients: clients.changes,
     strategies: new Map(groups.map(({ group, strategy }) => [group, strategy])),
+    risks: new Map(groups.map((each) => [each.group, riskOf(each)])),
     downtime,
     unreached: unreachableHosts(previous),
     unsafe,
-    outside: [...bootEntryActions(changes), ...unsupervisedActions(steps), ...manualActions(changes, cluster)],
+    outside: [
+      ...bootEntryActions(changes),
+      ...unsupervisedActions(steps),
+      ...manualActions(changes, cluster),
+      ...certificates.outside,
+      ...clients.outside,
+    ],
     decisions: [...diagnostics.filter(isAboutChange), ...unsafe].filter(isBlocking),
-    notCompared,
+    notCompared: [...notCompared, ...bundles.notCompared],
   };
 }
 
@@ -98,11 +132,15 @@ export function blockingDecisions({ decisions }: Plan): readonly Diagnostic[] {
   return decisions.filter((decision) => !isMovedByPlaybook(decision));
 }
 
-function groupChanges(all: readonly PlannedChange[], cluster: CheckedCluster): readonly GroupChange[] {
+function groupChanges(
+  all: readonly PlannedChange[],
+  cluster: CheckedCluster,
+  { rotations }: CertificatePlan,
+): readonly GroupChange[] {
   const allVoters = votersByGroup(cluster);
   return [...groupBy(all, ({ service }) => groupOf(service))].map(([group, changes]) => {
     const voters = allVoters.get(group) ?? [];
-    return { group, changes, voters, strategy: strategyFor(changes, all, voters) };
+    return { group, changes, voters, strategy: strategyFor(changes, all, voters, rotations.get(group)) };
   });
 }
 
@@ -142,6 +180,13 @@ function blockersIn(groups: readonly GroupChange[], cluster: CheckedCluster): re
 function withAllowReasons(problems: readonly Diagnostic[], files: readonly FileSyntax[]): readonly Diagnostic[] {
   const { diagnostics, allowed } = applyAllows(files, problems, { codes, isComplete: false, skipped: new Set() });
   return [...diagnostics, ...allowed].filter(({ code }) => code.code === wayUnsafe.code);
+}
+
+function affectedNodes(changes: readonly PlannedChange[], bundles: readonly BundleChange[]): Plan["nodes"] {
+  const [added, removed] = [nodesThatAre("added", changes), nodesThatAre("removed", changes)];
+  const counted = new Set([...added, ...removed]);
+  const others = bundles.map(({ node }) => node).filter((node) => !counted.has(node));
+  return { added, changed: [...new Set([...nodesThatAre("kept", changes), ...others])], removed };
 }
 
 function nodesThatAre(host: PlannedChange["host"], changes: readonly PlannedChange[]): readonly string[] {

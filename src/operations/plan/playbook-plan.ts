@@ -1,7 +1,10 @@
 // `plan.json` beside the playbook: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
+import { backupStepsOn } from "./backup-steps.ts";
+import { backupFacts, changeId, type BackupFacts } from "./playbook-backups.ts";
 import { watchedOwnSettings, watchedSettings } from "./transition-rules.ts";
+import { clientChangeText } from "./clients/client-change.ts";
 import { groupOf } from "./groups.ts";
 import { importedFacts } from "./imported-facts.ts";
 import { blockingDecisions, type Plan } from "./plan.ts";
@@ -9,22 +12,26 @@ import { nodesOf } from "./planned-change.ts";
 import { identityFiles, mayDisconnect, taskProtection, type TaskProtection } from "./playbook-tasks.ts";
 import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "./step.ts";
-import { drains } from "./steps.ts";
+import { drains, kindOf } from "./step-kinds.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
 import { stepText } from "./step-text.ts";
 import { hasVoters } from "./membership.ts";
 
 /** The playbook's input, which alone determines the order of a rollout. */
 export interface PlaybookPlan {
-  /** Whether the deployed state is known. If it isn't, `steps` is empty and the playbook uses the steps in `groups`. */
+  /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the playbook uses the steps in `groups`. */
   readonly isKnown: boolean;
   readonly steps: readonly PlaybookStep[];
+  /** See `changeId`. */
+  readonly change: string;
   /** The group whose leader lists the registered agents; "" if there is none. */
   readonly registrar: string;
   /** See `mayDisconnect`. */
   readonly mayDisconnect: boolean;
   /** Why the steps are unsafe. */
   readonly problems: readonly string[];
+  /** Omitted if no declared client changes. */
+  readonly clientChanges?: readonly PlaybookClientChange[];
   /** See `importedFacts`. */
   readonly imported: Readonly<Record<string, string>>;
   /** In start order. */
@@ -58,7 +65,19 @@ interface PlaybookStep extends Pick<
   readonly clients: string;
 }
 
-interface PlaybookGroup extends TaskProtection {
+interface PlaybookClientChange {
+  readonly client: string;
+  /** The sentence that `mesosc plan` prints. */
+  readonly text: string;
+  /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
+  readonly stop: number;
+  /** The operator confirms a required change: at the `start`, or `later` if it needs some steps first. */
+  readonly confirm: "start" | "later" | "";
+  /** The position of the step that cuts the client off; 0 if there is none, or if the firewall does that. */
+  readonly blocks: number;
+}
+
+interface PlaybookGroup extends TaskProtection, BackupFacts {
   readonly name: string;
   readonly service: string;
   readonly inventoryGroup: string;
@@ -91,15 +110,18 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     isKnown: plan !== undefined,
     registrar: masters?.id ?? "",
     mayDisconnect: mayDisconnect(plan),
-    steps: plan === undefined ? [] : plannedSteps(plan),
+    steps: plan === undefined ? possibleBackups(groups) : plannedSteps(plan),
+    change: changeId(groups),
     problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
+    ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
     imported: importedFacts(plan?.changes ?? []),
     groups: groups.map((group) => playbookGroup(group, groups, plan)),
   };
 }
 
 function plannedSteps({ steps, strategies, changes }: Plan): readonly PlaybookStep[] {
-  return steps.map((step, index) => {
+  return steps.flatMap((step, index) => {
+    if (kindOf(step).isNodeLevel) return [];
     const text = `step ${String(index + 1)} of ${String(steps.length)}: ${stepText(step)}`;
     const phases = strategies.get(step.group)?.phases ?? [];
     return {
@@ -107,6 +129,30 @@ function plannedSteps({ steps, strategies, changes }: Plan): readonly PlaybookSt
       files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
       identityFiles: identityFiles(step, changes),
     };
+  });
+}
+
+function clientChanges({ clients, steps }: Plan): readonly PlaybookClientChange[] {
+  const own = steps.filter((step) => !kindOf(step).isNodeLevel);
+  const stops = new Map(
+    own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
+  );
+  return clients.map((change) => {
+    const { client, urgency, after, before = 0 } = change;
+    const stop = stops.get(change) ?? 0;
+    const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
+    const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
+    const confirm = urgency === "must" && after < before ? when : "";
+    return { client, text: `${client} ${clientChangeText(change)}`, stop, confirm, blocks };
+  });
+}
+
+/** The playbook skips these steps unless it finds a risky change. */
+function possibleBackups(groups: readonly ServiceGroup[]): readonly PlaybookStep[] {
+  const servers = groups.filter(({ role }) => role.kind === "ensemble").flatMap(({ backedUp }) => backedUp);
+  return backupStepsOn(servers).map((step) => {
+    const text = stepText(step);
+    return playbookStep({ ...step, text, textForOne: text }, undefined);
   });
 }
 
@@ -138,6 +184,7 @@ function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: 
     until,
     stableSeconds,
     ...taskProtection(group, all, plan?.downtime ?? group.downtime),
+    ...backupFacts(group, plan),
     files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],
     watched: watchedSettings(target, members),
     watchedOn: Object.fromEntries(
@@ -159,30 +206,17 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlaybookGroup["inA
   const found: Record<string, readonly PlaybookStep[]> = {};
   for (const { counts, steps: all } of stepsInAdvance(group)) {
     if (hasPlan && counts !== "any" && counts !== "0 0") continue;
-    const steps = hasPlan ? all.filter(({ action }) => action === "restart") : all;
+    const steps = hasPlan ? all.filter((step) => kindOf(step).restartsInPlace) : all;
     found[counts] = steps.map((step, index) => playbookStep(step, steps[index - 1]));
   }
   return found;
 }
 
 function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookStep {
-  const {
-    text,
-    textForOne,
-    action,
-    wait,
-    service,
-    group,
-    nodes,
-    needs,
-    isWhole,
-    installs,
-    from = "",
-    moves,
-    rollout,
-  } = step;
+  const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs } = step;
+  const { adds = false, removes = false } = kindOf(step);
   // After a copy, the new members have the data that they need.
-  const startsEmpty = action === "start" && rollout.data !== undefined && previous?.action !== "copy";
+  const startsEmpty = step.rollout.data !== undefined && previous?.from === undefined;
   return {
     text,
     textForOne,
@@ -194,12 +228,12 @@ function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookSt
     needs,
     isWhole,
     installs,
-    source: from,
+    source: step.from ?? "",
     settles: previous?.wait !== "later",
-    joins: startsEmpty || (action === "start" && isWhole) || action === "replace",
+    joins: adds && (startsEmpty || isWhole || removes),
     files: "",
-    mayInstall: action === "start" || installs.length > 0,
-    movesData: moves.length > 0,
+    mayInstall: (adds && !removes) || installs.length > 0,
+    movesData: step.moves.length > 0,
     drains: drains(step),
     identityFiles: {},
     clients: step.awaitsClients ?? "",

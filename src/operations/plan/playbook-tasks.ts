@@ -9,7 +9,7 @@ import type { Plan } from "./plan.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "./step.ts";
-import { drains } from "./steps.ts";
+import { drains } from "./step-kinds.ts";
 
 export interface TaskProtection {
   /** The seconds after which a restart is abandoned, so that the rollback finishes in time; 0 if there is no limit. */

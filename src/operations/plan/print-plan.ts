@@ -4,9 +4,13 @@ import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { codeCell, codeSpan, prose } from "../../compiler/diagnostics/markdown.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { describeNotCompared } from "./hidden-values.ts";
+import { bundleRows } from "./bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
+import { clientChangeText } from "./clients/client-change.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
 import { planJson } from "./plan-json.ts";
 import { blockingDecisions, type Plan } from "./plan.ts";
+import { kindOf } from "./step-kinds.ts";
 import { asCode, stepText } from "./step-text.ts";
 
 export const planFormats = ["text", "json", "markdown"] as const;
@@ -15,10 +19,14 @@ type Lines = readonly string[];
 
 export function printPlan(plan: Plan, format: (typeof planFormats)[number]): string {
   if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
-  if (plan.changes.length > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
-  if (plan.notCompared.length === 0) return "no changes: the configuration of every service is unchanged\n";
+  if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
+  const clients = format === "markdown" ? markdownClients(plan) : textClients(plan);
+  if (plan.notCompared.length === 0)
+    return paragraphs([["no changes: the configuration of every service is unchanged"], clients]);
   const verdict = "possible changes: some secrets or file contents could not be compared; everything else is unchanged";
-  return paragraphs(format === "markdown" ? [[verdict], ...markdownNotes(plan)] : [[verdict, ...notes(plan)]]);
+  return paragraphs(
+    format === "markdown" ? [[verdict], ...markdownNotes(plan), clients] : [[verdict, ...notes(plan)], clients],
+  );
 }
 
 /** Omits the blockers, which are printed before the plan as diagnostics. */
@@ -26,11 +34,30 @@ function printText(plan: Plan): string {
   const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);
   const outside = plan.outside.map(({ service, text }) => `   -  ${service}: ${text}`);
   return paragraphs([
-    textTable(changeTable(plan.changes)),
+    textTable(rowsOf(plan)),
     section(["Steps"], steps),
+    textClients(plan),
     section(["Manual actions outside the cluster file"], outside),
     [totals(plan), ...notes(plan)],
   ]);
+}
+
+function textClients({ clients }: Plan): Lines {
+  return section(
+    ["Clients"],
+    clients.map((each) => visible(`   -  ${each.client} ${clientChangeText(each)}`)),
+  );
+}
+
+function markdownClients({ clients }: Plan): Lines {
+  return section(
+    ["### Clients", ""],
+    clients.map((each) => `- ${codeSpan(each.client)} ${prose(clientChangeText(each))}`),
+  );
+}
+
+function rowsOf({ changes, bundles }: Plan): readonly Row[] {
+  return [...changeTable(changes), ...bundleRows(bundles, changes)];
 }
 
 /** The effect is in the first line of a row. */
@@ -51,8 +78,9 @@ function printMarkdown(plan: Plan): string {
   const outside = plan.outside.map(({ service, text }) => `- ${codeSpan(service)}: ${text}`);
   return paragraphs([
     ...markdownDecisions(plan),
-    section(["### Changes", ""], markdownTable(changeTable(plan.changes))),
+    section(["### Changes", ""], markdownTable(rowsOf(plan))),
     section(["### Steps", ""], steps),
+    markdownClients(plan),
     section(["### Manual actions outside the cluster file", ""], outside),
     [totals(plan)],
     ...markdownNotes(plan),
@@ -75,6 +103,7 @@ function markdownDecision(decision: Diagnostic): Lines {
 }
 
 function markdownTable(rows: readonly Row[]): Lines {
+  if (rows.length === 0) return [];
   const cells = rows.map(({ nodes, service, lines, effect }) => [
     codeCell(nodes),
     codeCell(service),
@@ -121,6 +150,9 @@ function totals(plan: Plan): string {
   ];
   const restarts = countRestarts(plan);
   if (restarts > 0) sentences.push(`${pluralize(restarts, "restart")}.`);
+  else if (plan.changes.length === 0) sentences.push("No restarts.");
+  const clients = countClients(plan);
+  if (clients > 0) sentences.push(`${pluralize(clients, "client")} to update.`);
   const blocked = blockingDecisions(plan).length;
   if (blocked > 0) sentences.push(`${pluralize(blocked, "change is", "changes are")} blocked; see above.`);
   return sentences.join(" ");
@@ -128,18 +160,27 @@ function totals(plan: Plan): string {
 
 /** `2 nodes to add, 3 restarts` */
 export function summarizeChanges(plan: Plan): string {
-  const { nodes, changes } = plan;
+  const { nodes } = plan;
   const parts = [
     pluralize(nodes.added.length, "node to add", "nodes to add"),
     pluralize(nodes.removed.length, "node to remove", "nodes to remove"),
     pluralize(countRestarts(plan), "restart"),
   ].filter((part) => !part.startsWith("0 "));
   if (parts.length > 0) return parts.join(", ");
-  if (changes.length > 0) return pluralize(changes.length, "change");
+  if (countChanges(plan) > 0) return pluralize(countChanges(plan), "change");
   return plan.notCompared.length > 0 ? "possible changes" : "no changes";
 }
 
+export function countChanges(plan: Plan): number {
+  return plan.changes.length + plan.bundles.length + countClients(plan);
+}
+
+/** A client's unknown earlier settings don't count, because no rollout adds them to files that were collected from the hosts. */
+function countClients({ clients }: Plan): number {
+  return new Set(clients.filter(({ subject }) => subject !== "earlier-settings").map(({ client }) => client)).size;
+}
+
 function countRestarts({ steps }: Plan): number {
-  const restarts = steps.filter(({ action }) => action === "restart" || action === "replace");
+  const restarts = steps.filter((step) => kindOf(step).stops && kindOf(step).starts);
   return restarts.reduce((count, { nodes }) => count + nodes.length, 0);
 }

@@ -4,13 +4,13 @@ import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { ownPeerHost } from "../../compiler/model/connections.ts";
+import { ownPeerHost } from "../../compiler/model/listen-addresses.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { serviceUser } from "../../compiler/model/service-settings.ts";
 import { portsOf } from "../../compiler/model/ports.ts";
 import type { Text } from "../../support/secret.ts";
-import { endpointOf, type HealthEndpoint } from "./endpoint.ts";
+import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";
 
 /** Shell variables. Every service has all of them; a variable that doesn't apply is empty. */
 type Facts = Readonly<Record<string, Text>>;

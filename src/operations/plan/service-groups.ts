@@ -3,6 +3,7 @@ import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { protectedGroups, takesBackups } from "./backup-steps.ts";
 import { dependentsOf } from "./dependents.ts";
 import { downtimeLimits, type DowntimeLimits } from "./downtime.ts";
 import { byStartOrder, groupOf } from "./groups.ts";
@@ -18,6 +19,10 @@ export interface ServiceGroup {
   readonly target: DaemonTarget;
   readonly members: readonly Member[];
   readonly dependents: readonly Dependent[];
+  /** The members that have a backup script. */
+  readonly backedUp: readonly Member[];
+  /** For an ensemble: see `protectedGroups`. */
+  readonly protects: readonly string[];
   /** The limits of the whole cluster, according to its new timeouts. */
   readonly downtime: DowntimeLimits;
 }
@@ -30,13 +35,17 @@ export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] 
   for (const [role, ofRole] of groupBy(running, ({ member }) => member.role)) {
     for (const [service, own] of groupBy(ofRole, (each) => each.service.name)) {
       const isShared = running.some((each) => each.service.name === service && each.member.role !== role);
+      const members = own.map(({ member }) => member);
+      const backedUp = members.filter((member) => takesBackups(member, cluster));
       groups.push({
         id: groupOf({ role: role.name, name: service }),
         name: groupName(isShared ? `${service}-${role.name}` : service),
         service,
         role,
         target: role.target,
-        members: own.map(({ member }) => member),
+        members,
+        backedUp,
+        protects: role.kind === "ensemble" && backedUp.length > 0 ? protectedGroups(role, cluster) : [],
         dependents: dependentsOf(role, cluster),
         downtime,
       });

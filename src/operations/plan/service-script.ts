@@ -1,4 +1,6 @@
-// Generates the script that the playbook runs for each service: the service's facts, followed by the code in targets/ansible/tasks.
+// Generates the script that the playbook runs for each service and bundle: its facts, followed by the code in targets/ansible/tasks.
+import { bundleRecord, bundlesOn } from "../../compiler/generate/bundles.ts";
+import type { Bundle, Command } from "../../compiler/generate/tree.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
@@ -8,11 +10,17 @@ import type { AnsibleParts, ServiceScript } from "../../compiler/emit/ansible.ts
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
-import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
-import type { NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
+import { bundleLine, serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
+import {
+  bundleId,
+  type FileDigests,
+  type NodeRecord,
+  type RecordValue,
+  type ServiceRecord,
+} from "../../compiler/record/record.ts";
 import { factsOf } from "./service-facts.ts";
 
-/** The scripts of a node's services, by service. `common` is the same in all of them. */
+/** The scripts of a node's services and bundles. `common` is the same in all of them. */
 export function serviceScripts(cluster: CheckedCluster, common: string): AnsibleParts["scripts"] {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   return (name, digestOf, files = new Map()) => {
@@ -20,9 +28,11 @@ export function serviceScripts(cluster: CheckedCluster, common: string): Ansible
     if (node === undefined) return new Map();
     const running = servicesOn(cluster, node);
     const record = withFileDigests(nodeRecord(cluster, node), files);
-    return new Map(
-      running.map((own) => [own.service.name, scriptOf(own, { cluster, record, running, common, digestOf })]),
-    );
+    const context = { cluster, record, running, common, digestOf };
+    return new Map([
+      ...running.map((own) => [own.service.name, scriptOf(own, context)] as const),
+      ...bundlesOn(running).map((own) => [bundleId(own.name), bundleScript(own, files, context)] as const),
+    ]);
   };
 }
 
@@ -35,30 +45,62 @@ interface NodeContext {
   readonly digestOf: DigestOf;
 }
 
-function scriptOf(
-  own: InstalledService,
-  { cluster, record: node, running, common, digestOf }: NodeContext,
-): ServiceScript {
+function scriptOf(own: InstalledService, context: NodeContext): ServiceScript {
+  const { cluster, record: node, running } = context;
   const service = node.services.find(({ name }) => name === own.service.name);
   const recordWith = (digest: DigestOf): string =>
     service === undefined ? "" : serviceLine(cluster.name, node, service, digest);
+  const facts = factsOf(own, running);
+  return assemble({ name: own.service.name, facts, recordWith, secrets: secretsBySetting(service) }, context);
+}
+
+function bundleScript(bundle: Bundle, files: FileDigests, context: NodeContext): ServiceScript {
+  const { name, onChange, settings } = bundle;
+  const { activate = [], deactivate = [], verify = [] } = onChange.kind === "reload" ? onChange : {};
+  const facts = {
+    service: bundleId(name),
+    activate: shellCode(activate),
+    deactivate: shellCode(deactivate),
+    verify: shellCode(verify),
+    rewritten: "",
+    winning: "",
+  };
+  const recordWith = (digest: DigestOf): string =>
+    bundleLine(context.cluster.name, context.record, bundleRecord(bundle, files), digest);
+  return assemble({ name, facts, recordWith, secrets: withSecrets(Object.entries(settings)) }, context);
+}
+
+function shellCode(commands: readonly Command[]): string {
+  return commands.map((words) => words.map(quoteWord).join(" ")).join(" && ");
+}
+
+interface ScriptParts {
+  readonly name: string;
+  readonly facts: Readonly<Record<string, Text>> & { readonly rewritten: string; readonly winning: string };
+  readonly recordWith: (digest: DigestOf) => string;
+  readonly secrets: Secrets;
+}
+
+function assemble(
+  { name, facts: own, recordWith, secrets }: ScriptParts,
+  { record: node, common, digestOf }: NodeContext,
+): ServiceScript {
   const record = recordWith(digestOf);
   // Omits secrets, because a different key would change their digests on every host.
   const digest = sha256(recordWith(() => ""));
-  const secrets = secretsBySetting(service);
   const facts = {
-    ...factsOf(own, running),
+    ...own,
     record,
     digest,
     secret_digests: secretDigests(secrets),
     secrets: joinTexts(
-      secrets.flatMap(([, own]) => own),
+      secrets.flatMap(([, each]) => each),
       "\n",
     ),
   };
-  const header = `#!/bin/bash\n# Rolls out ${own.service.name} on ${node.name}, for rollout.yml.`;
-  const assignments = Object.entries(facts).map(([name, value]) =>
-    mapText(value, (text) => `${name}=${quoteWord(text)}`),
+  const header = `#!/bin/bash\n# Rolls out ${name} on ${node.name}, for rollout.yml.`;
+  const assignments = Object.entries(facts).map(([variable, value]) =>
+    mapText(value, (text) => `${variable}=${quoteWord(text)}`),
   );
   return {
     text: joinTexts([header, ...assignments, "# End of the facts", common], "\n"),
@@ -71,11 +113,14 @@ type Secrets = readonly (readonly [setting: string, secrets: readonly Secret[]])
 
 function secretsBySetting(service: ServiceRecord | undefined): Secrets {
   if (service === undefined) return [];
-  const settings = [
+  return withSecrets([
     ...Object.entries(service.options),
     ...Object.entries(service.environment),
-    ["jvm", service.jvm] as const,
-  ];
+    ["jvm", service.jvm],
+  ]);
+}
+
+function withSecrets(settings: readonly (readonly [string, RecordValue])[]): Secrets {
   return settings.map(([name, value]) => [name, secretsIn(value)] as const).filter(([, own]) => own.length > 0);
 }
 

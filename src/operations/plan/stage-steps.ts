@@ -11,6 +11,7 @@ import {
   productOf,
 } from "./planned-change.ts";
 import { changesVoters, type Stage } from "./stages.ts";
+import { kindOf } from "./step-kinds.ts";
 import type { Step } from "./step.ts";
 import { dataVersion } from "../../compiler/catalog/newer-version.ts";
 
@@ -33,8 +34,8 @@ function withoutVoters(stage: Stage): readonly Step[] {
   const { added, removed, restart: pace } = target.rollout;
   // Agents are independent. A framework needs one other instance to take over during a restart.
   const needs = { of: nodesOf(restarting), count: pace === "batches" ? 0 : Math.min(1, restarting.length - 1) };
-  const accepting = restarting.filter(({ kind }) => kind !== "refused");
-  const refusing = restarting.filter(({ kind }) => kind === "refused");
+  const accepting = restarting.filter(({ kind }) => kind !== "refused" || !stage.isFirst);
+  const refusing = restarting.filter(({ kind }) => kind === "refused" && stage.isFirst);
   const restart = [
     ...makeStep("restart", accepting, stage, { needs }),
     ...makeStep("replace", refusing, stage, { needs }),
@@ -207,7 +208,8 @@ function makeStep(
 ): readonly Step[] {
   const [first] = changes;
   if (first === undefined) return [];
-  const firstStarts = stage.isFirst && action !== "stop" && action !== "copy" ? changes : [];
+  const { starts, restartsInPlace } = kindOf({ action });
+  const firstStarts = stage.isFirst && starts ? changes : [];
   const step: Step = {
     action,
     wait: "each",
@@ -220,7 +222,8 @@ function makeStep(
     product: productOf(first),
     moves: [...new Set(firstStarts.flatMap(movedDirectories))],
     phase: stage.phase,
-    final: action === "restart" ? stage.final : undefined,
+    rotation: starts ? stage.rotation : undefined,
+    final: restartsInPlace ? stage.final : undefined,
     rollout: first.target.rollout,
   };
   return [{ ...step, ...details }];

@@ -2,7 +2,7 @@
 import { majority } from "../../compiler/model/voters.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
-import { needsRestart, type FinalSettings, type Phase } from "./phase.ts";
+import { needsRestart, type FinalSettings, type Phase, type RotationStage } from "./phase.ts";
 import type { GroupChange } from "./strategy.ts";
 import { deployedQuorum, voterChange } from "./membership.ts";
 
@@ -14,6 +14,7 @@ export interface Stage {
   readonly phase: Phase | undefined;
   /** Set only for the last stage. */
   readonly final: FinalSettings | undefined;
+  readonly rotation: RotationStage | undefined;
   readonly stopping: readonly PlannedChange[];
   readonly starting: readonly PlannedChange[];
   /** Excludes the servers that are promoted or demoted in this stage. */
@@ -62,6 +63,7 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
       isFirst,
       phase,
       final: phase === undefined ? strategy.final : undefined,
+      rotation: strategy.rotation?.[stages.length],
       stopping,
       starting,
       restarting,
@@ -80,10 +82,10 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
   return stages;
 }
 
-/** All services restart in the first stage. A replaced service needs no later restart. */
+/** All services restart in the first stage. A replaced service restarts again only for a CA rotation. */
 function restartsIn(phase: Phase | undefined, previous: Stage | undefined, change: PlannedChange): boolean {
   if (previous?.phase === undefined) return true;
-  return change.kind !== "refused" && needsRestart(previous.phase, phase, change);
+  return (change.kind !== "refused" || previous.rotation !== undefined) && needsRestart(previous.phase, phase, change);
 }
 
 export function changesVoters({ before, after, staying }: Stage): boolean {

@@ -3,33 +3,47 @@ import type { PhaseFacts } from "../../compiler/catalog/option.ts";
 import { stepsIn } from "./stage-steps.ts";
 import { stagesFor } from "./stages.ts";
 import type { GroupChange } from "./strategy.ts";
+import { drains, kindOf } from "./step-kinds.ts";
 import type { Step } from "./step.ts";
+import { rotationStages } from "./phase.ts";
 
 /** A group occurs once for each of its stages. */
 export type Order = readonly GroupChange[];
 
-/** Start order, except for the last stage of a group whose final settings wait for the other groups. */
+/** Start order, except for the stages that wait for the other groups. */
 export function defaultOrder(groups: readonly GroupChange[]): Order {
-  const early = groups.flatMap((group) => {
+  const stages = groups.flatMap((group) => {
     const { phases, comesLast } = group.strategy;
-    return Array.from({ length: phases.length + (comesLast ? 0 : 1) }, () => group);
+    return Array.from({ length: phases.length + 1 }, (_, index) => {
+      const isLast = comesLast && index === phases.length;
+      return { group, rank: isLast ? rotationStages.length : (rotationRank(group, index) ?? 0) };
+    });
   });
-  return [...early, ...groups.filter(({ strategy }) => strategy.comesLast)];
+  return stages.sort((left, right) => left.rank - right.rank).map(({ group }) => group);
+}
+
+/** The position of a group's stage in `rotationStages`, if it is part of a CA rotation. */
+export function rotationRank({ strategy }: GroupChange, stage: number): number | undefined {
+  const name = strategy.rotation?.[stage];
+  return name && rotationStages.indexOf(name);
 }
 
 /** The groups are in start order. */
 export function stepsFor(groups: readonly GroupChange[], order: Order = defaultOrder(groups)): readonly Step[] {
   const remaining = new Map(groups.map((group) => [group, stepsByStage(group)]));
-  return drainsAfterStarts(order.flatMap((group) => remaining.get(group)?.shift() ?? []));
+  return withStopForNewCa(drainsAfterStarts(order.flatMap((group) => remaining.get(group)?.shift() ?? [])));
 }
 
-export function drains({ action, rollout }: Step): boolean {
-  return rollout.drained === true && (action === "stop" || action === "replace");
+/** Once all services trust both CAs, a client can change its truststore and its certificate together. */
+function withStopForNewCa(steps: readonly Step[]): readonly Step[] {
+  const last = steps.findLast(({ rotation }) => rotation === "trust-both");
+  const awaitsClients = "clients can use new certificates, and have to trust both CAs";
+  return steps.map((step) => (step === last ? { ...step, awaitsClients } : step));
 }
 
 /** The tasks of a drained agent need capacity, so new agents start first, unless one of them takes over its node. */
 function drainsAfterStarts(steps: readonly Step[]): readonly Step[] {
-  const starts = steps.filter(({ action, rollout }) => action === "start" && rollout.drained === true);
+  const starts = steps.filter((step) => step.rollout.drained === true && kindOf(step).adds && !drains(step));
   const end = steps.findLastIndex((step) => starts.includes(step)) + 1;
   // A step of another role in between may depend on the drain.
   const begin = steps.findLastIndex(({ rollout }, index) => index < end && rollout.drained !== true) + 1;
@@ -43,19 +57,14 @@ function stepsByStage(group: GroupChange): (readonly Step[])[] {
   return [group.strategy.pauses ? [...pausesBefore(first), ...first] : first, ...others];
 }
 
-/** Whether the nodes run with new files afterwards. */
-export function startsServices({ action }: Step): boolean {
-  return action === "start" || action === "restart";
-}
-
 function pausesBefore(steps: readonly Step[]): readonly Step[] {
-  const restarts = steps.filter(({ action }) => action === "restart");
+  const restarts = steps.filter((step) => kindOf(step).restartsInPlace);
   return restarts.map((step) => ({ ...step, action: "pause", installs: [] }));
 }
 
 /** The rollout waits for clients after the last step whose settings still accept the old clients. */
 function withStopForClients(stages: readonly (readonly Step[])[]): readonly (readonly Step[])[] {
-  const last = stages.flat().findLast((step) => startsServices(step) && factsForClients(step).length > 0);
+  const last = stages.flat().findLast((step) => kindOf(step).starts && factsForClients(step).length > 0);
   if (last === undefined) return stages;
   const results = new Set(factsForClients(last).map(({ result }) => result));
   const awaiting = { ...last, awaitsClients: [...results].join(", ") };

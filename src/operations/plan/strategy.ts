@@ -6,9 +6,10 @@ import type { Group } from "../../support/group-by.ts";
 import { transitionRulesFor, waitsForOthers } from "./transition-rules.ts";
 import { blockersFor, type Blocker } from "./blockers.ts";
 import type { PlannedChange } from "./planned-change.ts";
-import type { FinalSettings, Phase } from "./phase.ts";
+import type { FinalSettings, Phase, RotationPhase, RotationStage } from "./phase.ts";
 import { finalSettings, phasesFor } from "./phases.ts";
 import { needsAllServers } from "./membership.ts";
+import type { Rotation } from "./certificates/rotation.ts";
 
 /** All changes to one group. */
 export interface GroupChange {
@@ -33,6 +34,8 @@ export interface Strategy {
   readonly splitsGroup: boolean;
   /** Whether there is no leader while any one service restarts. */
   readonly needsEveryVote: boolean;
+  /** If the group takes part in a CA rotation: the purpose of each phase, and of the last restart. */
+  readonly rotation?: readonly RotationStage[] | undefined;
   /** Why no order of steps is safe. */
   readonly blockers: readonly Blocker[];
 }
@@ -52,9 +55,11 @@ export function strategyFor(
   changes: readonly PlannedChange[],
   all: readonly PlannedChange[],
   voters: readonly string[],
+  rotation?: Rotation,
 ): Strategy {
   const rules = [...new Set(changes.flatMap((change) => transitionRulesFor(change, all)))];
-  const phases = phasesFor(changes, rules, voters);
+  const phases = phasesFor(changes, rules, voters, rotation?.phases);
+  const swapsCa = rotation?.phases.length === 0;
   const areSeveral = changes.length > 1;
   return {
     phases,
@@ -62,10 +67,19 @@ export function strategyFor(
     // This also applies after an interrupted rollout that has completed the phases.
     comesLast: rules.some(waitsForOthers),
     pauses: areSeveral && rules.some(({ stops }) => stops),
-    splitsGroup: rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
+    splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
     needsEveryVote: changes.some(({ service }) => needsAllServers(service)),
-    blockers: blockersFor(changes, rules, voters, phases),
+    rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
+    blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
   };
+}
+
+/** If the new truststore keeps the old CA, the last restart replaces a phase. */
+function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly RotationStage[] {
+  const names = phases.flatMap((phase) => phase.rotation?.name ?? []);
+  const isEmpty = ({ settings }: RotationPhase): boolean => [...settings.values()].every((own) => own.length === 0);
+  const final = names.length === 0 ? rotation.phases.find(isEmpty) : rotation.phases.findLast(isEmpty);
+  return [...names, final?.name ?? "drop-old-ca"];
 }
 
 /** Whether the address, port, path or ID by which its peers find a service changes. */

@@ -1,7 +1,7 @@
 // Finds the transition rules that apply to a change, for which a plain rolling restart isn't enough.
 import { familyOf, type TransitionRule, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { compareVersions, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
-import type { Member } from "../../compiler/model/cluster.ts";
+import { featureOf, type Member } from "../../compiler/model/cluster.ts";
 import { effectiveText as effectiveSetting } from "../../compiler/model/member-settings.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
@@ -13,6 +13,8 @@ import { acceptsPreviousCredential } from "./previous-credential.ts";
 import { groupOf } from "./groups.ts";
 import { versionOf, type PlannedChange } from "./planned-change.ts";
 import { dataVersion } from "../../compiler/catalog/newer-version.ts";
+import { PemFile } from "./certificates/pem-file.ts";
+import { storesOf } from "../../compiler/record/tls-stores.ts";
 
 /** The rules for the change of one service. `all` are the changes of the whole cluster. */
 export function transitionRulesFor(change: PlannedChange, all: readonly PlannedChange[]): readonly TransitionRule[] {
@@ -44,6 +46,8 @@ function meetsConditions(rule: TransitionRule, change: PlannedChange, all: reado
   if (rule.if !== undefined && !wasTrue(change, rule.if)) return false;
   if (rule.unless !== undefined && changesHere(rule.unless)) return false;
   if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(all).has(rule.with)) return false;
+  if (rule.certificates === "manual" && change.service.ca !== undefined) return false;
+  if (rule.certificates === "issued" && !change.changes.some(({ before }) => before instanceof PemFile)) return false;
   if (rule.peerCredentials === true && canAuthenticate(change, all)) return false;
   if (rule.formerCredential === true && staysAccepted(change, all)) return false;
   if (!waitsForOthers(rule)) return true;
@@ -168,8 +172,10 @@ export function watchedSettings(target: DaemonTarget, members: readonly Member[]
   const matters = ({ rule }: DeclaredRule): boolean =>
     rule.peerCredentials !== true || members.some((member) => effectiveSetting(member, rule.if ?? "") === "true");
   const names = rulesOf(target)
-    .filter(matters)
+    .filter((each) => matters(each) && each.rule.certificates !== "issued")
     .map(({ watched }) => watched);
+  if (members.some((member) => featureOf(member, "tls")))
+    names.push("ca", ...storesOf(target).map(({ truststore }) => truststore));
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
 }
 

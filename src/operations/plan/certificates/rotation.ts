@@ -1,0 +1,190 @@
+// Plans the replacement of a CA: all services trust both CAs, then switch certificates, and then drop the old CA.
+import { certificatePath } from "../../../compiler/model/certificates.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
+import type { NodeRecord } from "../../../compiler/record/record.ts";
+import { storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
+import { isUnknownText } from "../../../compiler/record/value.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
+import { firstOfEach, groupBy } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
+import type { PemReader } from "../../../support/pem.ts";
+import { SecretDigest } from "../../../support/secret.ts";
+import type { Blocker } from "../blockers.ts";
+import { groupOf } from "../groups.ts";
+import { hasVoters } from "../membership.ts";
+import { previousSetting, type InterimSetting, type RotationPhase } from "../phase.ts";
+import type { PlannedChange } from "../planned-change.ts";
+import type { ManualAction } from "../step.ts";
+import { PemFile, truststoreOf } from "./pem-file.ts";
+import { hasExpired, storeChanges, trustDomain, type StoreChange } from "./store-changes.ts";
+
+/** A group's part in a rotation. */
+export interface Rotation {
+  /** Empty if the old certificates are unusable, so that the services have to restart together. */
+  readonly phases: readonly RotationPhase[];
+  readonly blockers: readonly Blocker[];
+}
+
+export interface CertificatePlan {
+  /** Keyed by group. */
+  readonly rotations: ReadonlyMap<string, Rotation>;
+  readonly outside: readonly ManualAction[];
+}
+
+export interface RotationContext {
+  readonly cluster: Cluster;
+  readonly deployed: readonly NodeRecord[];
+  readonly daemons: Targets["daemons"];
+  readonly pem: PemReader | undefined;
+}
+
+/** What the stores of one trust domain need. */
+interface DomainPlan {
+  /** The old and the new CAs. */
+  readonly both: PemFile;
+  /** Whether some service doesn't trust the new CA yet. */
+  readonly addsTrust: boolean;
+  readonly obstacle: "expired" | "same-name" | "truststore" | "key" | undefined;
+}
+
+type RotatingStore = StoreChange & DomainPlan;
+
+export function planCertificates(changes: readonly PlannedChange[], context: RotationContext): CertificatePlan {
+  const stores = changes.flatMap(storeChanges);
+  if (stores.length === 0) return { rotations: new Map(), outside: [] };
+  const expired = new Set(stores.filter((each) => each.changesCertificate && hasExpired(each, context.pem)));
+  const trusted = deployedTrust(context);
+  const domains = groupBy(stores, ({ change, facts }) => trustDomain(change.service, change.target, facts));
+  const rotating = [...domains].flatMap(([domain, own]): readonly RotatingStore[] => {
+    const hasFinalTrust = own.every(({ change }) => trusted.has(`${domain} ${change.service.ca}`));
+    const plan = planDomain(own, hasFinalTrust, expired, context.pem);
+    return plan === undefined ? [] : own.map((each) => ({ ...each, ...plan }));
+  });
+  const groups = [...groupBy(rotating, ({ change }) => groupOf(change.service))];
+  const outside = [...[...expired].flatMap(expiryAction), ...rotating.flatMap((each) => actions(each, context))];
+  return {
+    rotations: new Map(groups.map(([group, own]) => [group, rotationOf(own, context.cluster)])),
+    outside: firstOfEach(outside, ({ service, text }) => `${service} ${text}`),
+  };
+}
+
+/** `DOMAIN CA` for each deployed service, including those that don't change. */
+function deployedTrust({ deployed, daemons }: RotationContext): ReadonlySet<string> {
+  const found = new Set<string>();
+  for (const service of deployed.flatMap(({ services, unreached }) => (unreached === undefined ? services : []))) {
+    const target = daemons.get(service.program);
+    if (target === undefined) continue;
+    for (const facts of storesOf(target)) found.add(`${trustDomain(service, target, facts)} ${service.ca}`);
+  }
+  return found;
+}
+
+/** Undefined if one restart is enough. `hasFinalTrust`: some service already has the new truststore. */
+function planDomain(
+  stores: readonly StoreChange[],
+  hasFinalTrust: boolean,
+  expired: ReadonlySet<StoreChange>,
+  pem: PemReader | undefined,
+): DomainPlan | undefined {
+  const running = stores.filter(({ certificate }) => certificate !== undefined);
+  const addsTrust = running.some(({ before, after }) => !includesAll(before, after));
+  const dropsTrust = running.some(({ before, after }) => !includesAll(after, before));
+  if (!running.some(({ changesCertificate }) => changesCertificate) || !(addsTrust || dropsTrust)) return undefined;
+  // The old certificates are already rejected, so a host that has missed the rotation needs its final files.
+  if (hasFinalTrust && dropsTrust) return undefined;
+  const all = [...running.flatMap(({ before = [] }) => before), ...stores.flatMap(({ after }) => after)];
+  const plan = { both: truststoreOf(all), addsTrust };
+  if (addsTrust && running.some((each) => expired.has(each))) return { ...plan, obstacle: "expired" };
+  if (running.some(({ before }) => before === undefined)) return { ...plan, obstacle: "truststore" };
+  if (stores.some(({ facts }) => facts.bySubject) && sharesName(plan.both, pem))
+    return { ...plan, obstacle: "same-name" };
+  const lacksKey = addsTrust && running.flatMap(deployedIdentity).some(({ value }) => value instanceof SecretDigest);
+  return { ...plan, obstacle: lacksKey ? "key" : undefined };
+}
+
+/** Whether CAs with different keys have the same subject. */
+function sharesName(truststore: PemFile, pem: PemReader | undefined): boolean {
+  const bySubject = groupBy(pem?.read(truststore).certificates ?? [], ({ subject }) => subject);
+  return [...bySubject.values()].some(([first, ...others]) =>
+    others.some(({ publicKey }) => !publicKey.equals(first.publicKey)),
+  );
+}
+
+/** False if either list is unknown. */
+function includesAll(whole: StoreChange["before"], part: StoreChange["before"]): boolean {
+  return whole !== undefined && part?.every((each) => setOf(whole).has(each)) === true;
+}
+
+const setOf = memoize((items: readonly string[]): ReadonlySet<string> => new Set(items));
+
+function rotationOf(stores: readonly RotatingStore[], cluster: Cluster): Rotation {
+  const obstacle = stores.find((each) => each.obstacle !== undefined)?.obstacle;
+  if (obstacle === "expired") return { phases: [], blockers: [] };
+  if (obstacle !== undefined)
+    return { phases: [], blockers: [obstacle === "same-name" ? sameName : unknownFile(obstacle, cluster)] };
+  const byNode = [...groupBy(stores, ({ change }) => change.node)];
+  const phase = (name: RotationPhase["name"], of: (store: RotatingStore) => readonly InterimSetting[]) => ({
+    name,
+    settings: new Map(byNode.map(([node, own]) => [node, own.flatMap(of)])),
+  });
+  const switching = phase("switch-certificates", bothCas);
+  if (!stores.some(({ addsTrust }) => addsTrust)) return { phases: [switching], blockers: [] };
+  const trusting = phase("trust-both", (each) => [...bothCas(each), ...(each.addsTrust ? deployedIdentity(each) : [])]);
+  const grows = stores.some(({ change }) => change.kind === "added" && hasVoters(change.target.role));
+  return { phases: [trusting, switching], blockers: grows ? [newMembers] : [] };
+}
+
+function bothCas({ change, facts, both, after }: RotatingStore): readonly InterimSetting[] {
+  return includesAll(after, both.certificates) ? [] : [fileSetting(change, facts.truststore, both)];
+}
+
+/** The settings with which a service keeps its key and its certificate. */
+function deployedIdentity(store: StoreChange): readonly InterimSetting[] {
+  const { change, facts, changesCertificate } = store;
+  if (!changesCertificate) return [];
+  // A checkout without keys can't compile, but its plan has the same steps.
+  if (isUnknownText(storeValue(change.service, facts.certificate)))
+    return [fileSetting(change, facts.certificate, new PemFile(""))];
+  const names = [facts.certificate, facts.key, ...(facts.related ?? [])];
+  const kept = change.changes.filter(({ name }) => names.includes(name)).map(previousSetting);
+  const isCompared = kept.some(({ name }) => name === facts.certificate);
+  return isCompared || !(store.certificate instanceof SecretDigest)
+    ? kept
+    : [fileSetting(change, facts.certificate, store.certificate)];
+}
+
+function fileSetting({ service }: PlannedChange, name: string, value: InterimSetting["value"]): InterimSetting {
+  return { kind: name in service.options ? "option" : "variable", name, value };
+}
+
+function unknownFile(file: "truststore" | "key", cluster: Cluster): Blocker {
+  const files = file === "key" ? "keys" : "CA certificates";
+  return {
+    problem: `the CA changes, but mesosc can't find the deployed ${files}, which are required until all services have restarted`,
+    first: `copy the deployed PEM files to \`${certificatePath(cluster, "previous")}\`, and use the \`.mesosc.key\` of the last rollout; if mesosc didn't deploy those files, first roll them out with \`file(…)\``,
+  };
+}
+
+const sameName: Blocker = {
+  problem: "the old and the new CA have the same subject, so the servers can't trust both",
+  first: "use a CA with a different subject, at least for one rotation in between",
+};
+
+const newMembers: Blocker = {
+  problem: "a new member has a certificate from the new CA, which the other members don't trust yet",
+  first: "roll out the new CA first, and add the member in the next rollout",
+};
+
+function expiryAction({ change: { service, target } }: StoreChange): readonly ManualAction[] {
+  if (!hasVoters(target.role)) return [];
+  const text = `the deployed certificates have expired: run the playbook with \`-e mesosc_full_restart=${service.name}\``;
+  return [{ service: service.name, text }];
+}
+
+function actions({ change, facts, addsTrust, obstacle }: RotatingStore, context: RotationContext): ManualAction[] {
+  if (facts.outside === undefined) return [];
+  let when = addsTrust ? "when the playbook stops" : "before you continue";
+  if (obstacle !== undefined) when = "during the rollout";
+  const text = `${when}, ${facts.outside.replaceAll("{directory}", () => context.cluster.certificates.directory)}`;
+  return [{ service: change.service.name, text }];
+}

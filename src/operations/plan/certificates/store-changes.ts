@@ -1,0 +1,76 @@
+// How the certificate and the truststore of a service with `tls = true` change.
+import { isSameValue, type Change } from "../../../compiler/record/compare.ts";
+import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
+import { certificatesOf, storeFiles, storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
+import type { StoreFacts } from "../../../compiler/targets/rollout-facts.ts";
+import type { DaemonTarget } from "../../../compiler/targets/target.ts";
+import type { PemReader } from "../../../support/pem.ts";
+import { groupOf } from "../groups.ts";
+import type { PlannedChange } from "../planned-change.ts";
+import { PemFile } from "./pem-file.ts";
+
+export interface StoreChange {
+  readonly change: PlannedChange;
+  readonly facts: StoreFacts;
+  /** The deployed certificate; undefined if the service doesn't use TLS yet. */
+  readonly certificate: RecordValue | undefined;
+  /** Also true if the certificates can't be compared. */
+  readonly changesCertificate: boolean;
+  /** The CAs in Base64. The deployed ones are undefined if they are unknown. */
+  readonly before: readonly string[] | undefined;
+  readonly after: readonly string[];
+}
+
+/** The services with the same key have to accept each other's certificates: one ensemble, or all Mesos roles. */
+export function trustDomain(service: ServiceRecord, target: DaemonTarget, { truststore }: StoreFacts): string {
+  return target.role === "ensemble" ? `${groupOf(service)} ${truststore}` : "";
+}
+
+export function storeChanges(change: PlannedChange): readonly StoreChange[] {
+  const { kind, service, target } = change;
+  if (kind === "removed" || service.ca === undefined) return [];
+  return storesOf(target).flatMap((facts) => {
+    const after = certificatesOf(storeValue(service, facts.truststore));
+    const next = storeValue(service, facts.certificate);
+    if (after === undefined || next === undefined) return [];
+    const certificate = deployedValue(change, facts.certificate);
+    const changesCertificate = certificate !== undefined && isSameValue(certificate, next) !== true;
+    return { change, facts, certificate, changesCertificate, before: deployedCas(change, facts, after), after };
+  });
+}
+
+function deployedValue({ changes, previous }: PlannedChange, name: string): RecordValue | undefined {
+  return changes.find((each) => each.name === name)?.before ?? (previous && storeValue(previous, name));
+}
+
+function deployedCas(change: PlannedChange, facts: StoreFacts, after: readonly string[]): StoreChange["before"] {
+  const { previous, service } = change;
+  const deployed = deployedValue(change, facts.truststore);
+  // Without a truststore, no file names the CA that has signed the peers' certificates.
+  if (deployed === undefined) return facts.peers === true ? undefined : [];
+  const isSame = isSameValue(deployed, storeValue(service, facts.truststore) ?? "") ?? previous?.ca === service.ca;
+  return isSame ? after : certificatesOf(deployed);
+}
+
+/** Whether the deployed certificate, or every deployed CA, is known to have expired. */
+export function hasExpired({ change, facts, certificate }: StoreChange, reader: PemReader | undefined): boolean {
+  const areExpired = (file: RecordValue | undefined): readonly boolean[] =>
+    file instanceof PemFile && reader !== undefined
+      ? reader.read(file).certificates.map(({ validTo }) => Date.parse(validTo) < reader.now)
+      : [];
+  const cas = areExpired(deployedValue(change, facts.truststore));
+  return areExpired(certificate).includes(true) || (cas.length > 0 && !cas.includes(false));
+}
+
+/** Whether `tls = true` replaces a key, a certificate or a truststore. `describeStores` summarizes these changes. */
+export function replacesStore({ service, target }: PlannedChange, { name, before, after }: Change): boolean {
+  return service.ca !== undefined && storeFiles(target).has(name) && before !== undefined && after !== undefined;
+}
+
+export function describeStores(change: PlannedChange): readonly string[] {
+  const isTruststore = change.changes
+    .filter((each) => replacesStore(change, each))
+    .map(({ name }) => storesOf(change.target).some(({ truststore }) => truststore === name));
+  if (!isTruststore.includes(true)) return isTruststore.length > 0 ? ["certificate renewed"] : [];
+  return [isTruststore.includes(false) ? "CA and certificate replaced" : "trusted CAs changed"];
+}

@@ -1,0 +1,128 @@
+// When a client needs other credentials, another certificate, or another CA.
+import { accessParts, accessValue, type AccessFile } from "../../../compiler/record/access-parts.ts";
+import { isSameValue } from "../../../compiler/record/compare.ts";
+import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";
+import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
+import { timingOf, type Finding, type Works } from "./client-change.ts";
+import { appliesTo, type Server, type Servers, type Timeline } from "./timeline.ts";
+
+type Answer = boolean | undefined;
+
+/** The server's file that a client was configured for. The client depends on one of its `parts`, which may be unknown. */
+interface Grant {
+  readonly value: RecordValue;
+  readonly parts: readonly RecordText[] | undefined;
+}
+
+function grantOf({ service, target }: Server, file: AccessFile, user?: string): Grant {
+  const parts = Object.entries(accessParts(service, target, file) ?? {});
+  const own = parts
+    .filter(([name]) => user === undefined || name === user || name === kerberosPart)
+    .map(([, part]) => part);
+  return { value: accessValue(service, target, file) ?? "", parts: own.length === 0 ? undefined : own };
+}
+
+function honors(server: Server, file: AccessFile, grant: Grant): Answer {
+  const { value, parts } = grantOf(server, file);
+  if (value === grant.value || isSameValue(value, grant.value) === true) return true;
+  if (value === "" && file === "credentials") return false;
+  if (parts === undefined || grant.parts === undefined) return undefined;
+  const answers = new Set(grant.parts.map((part) => any(parts.map((each) => isSameValue(each, part)))));
+  return answers.size === 1 ? [...answers][0] : undefined;
+}
+
+function any(answers: readonly Answer[]): Answer {
+  return answers.includes(true) || (answers.includes(undefined) ? undefined : false);
+}
+
+/** A client can connect to any server, and doesn't always try another one after a rejection. */
+function everywhere(works: Works<Server>): Works<Servers> {
+  return (servers) => {
+    const answers = servers.map(works);
+    return !answers.includes(false) && (answers.includes(undefined) ? undefined : true);
+  };
+}
+
+export function requires(server: Server, file: "credentials" | "truststore"): boolean {
+  const { requiresCredentials = [], requiresCertificate = [] } = server.target.rollout.access ?? {};
+  return (file === "credentials" ? requiresCredentials : requiresCertificate).some((when) =>
+    appliesTo({ when }, server),
+  );
+}
+
+/** Compares each server with its counterpart in `sources`, because each node can have its own files. */
+function configuredFor(sources: Servers, works: (server: Server, source: Server) => Answer): Works<Servers> {
+  const byNode = new Map(sources.map((each) => [each.node, each]));
+  return everywhere((server) => {
+    const source = byNode.get(server.node) ?? sources[0] ?? server;
+    return source === server || works(server, source);
+  });
+}
+
+/** `old` and `next` are the client's users: undefined without credentials, and "" if the name is unknown. */
+export function sessionCredentials(
+  timeline: Timeline,
+  old: string | undefined,
+  next: string | undefined,
+): readonly Finding[] {
+  const worksAs = (user: string | undefined, sources: Servers): Works<Servers> =>
+    user === undefined
+      ? everywhere((server) => !requires(server, "credentials"))
+      : configuredFor(sources, (server, source) =>
+          honors(server, "credentials", grantOf(source, "credentials", user || undefined)),
+        );
+  const timing = timingOf(timeline.states, worksAs(old, timeline.first), worksAs(next, timeline.last));
+  if (old === next && timing.before === undefined) return [];
+  if (old === undefined && next === undefined) {
+    // The servers require a scheme other than SASL, which they also accept while it is optional.
+    const action = "authenticate with one of the schemes that the servers require";
+    return timing.before === 0 ? [] : [{ subject: "credentials", ...timing, urgency: "verify", after: 0, action }];
+  }
+  const usesKerberos = ({ service, target }: Server): boolean =>
+    kerberosPart in (accessParts(service, target, "credentials") ?? {});
+  if (next !== undefined && timeline.last.some(usesKerberos))
+    return [
+      { subject: "credentials", ...timing, action: "use the Kerberos settings that `mesosc client-config` prints" },
+    ];
+  return [{ subject: "credentials", ...timing, action: credentialsAction(old, next, timing.urgency === "verify") }];
+}
+
+function credentialsAction(old: string | undefined, next: string | undefined, isUncertain: boolean): string {
+  if (next === undefined) return "remove its credentials";
+  if (next === "") return "authenticate with credentials that the servers' new JAAS file accepts";
+  if (old !== next) return `authenticate as user \`${next}\``;
+  return isUncertain
+    ? `update the password of user \`${next}\` if it changes`
+    : `use the new password of user \`${next}\``;
+}
+
+/** For HTTP credentials and client certificates, which a server ignores unless it requires them. `title` names the role. */
+export function proofChange(timeline: Timeline, file: "credentials" | "truststore", title: string): readonly Finding[] {
+  const worksFor = (sources: Servers): Works<Servers> =>
+    configuredFor(
+      sources,
+      (server, source) =>
+        !requires(server, file) || (requires(source, file) && honors(server, file, grantOf(source, file))),
+    );
+  const timing = timingOf(timeline.states, worksFor(timeline.first), worksFor(timeline.last));
+  if (timing.before === undefined) return [];
+  if (file === "credentials")
+    return [{ subject: file, ...timing, action: `authenticate with the new HTTP credentials of ${title}` }];
+  return [
+    { subject: "certificate", ...timing, action: `present a certificate from a CA in the new truststore of ${title}` },
+  ];
+}
+
+/** A client can trust both CAs at any time. */
+export function caChange({ states, first }: Timeline, title: string): readonly Finding[] {
+  const isTrusted = configuredFor(first, (server, source) =>
+    honors(server, "certificate", grantOf(source, "certificate")),
+  );
+  const timing = timingOf(states, isTrusted, () => true);
+  if (timing.before === undefined) return [];
+  const action =
+    timing.urgency === "must"
+      ? `trust the new CA of ${title} in addition to the old one`
+      : `trust the CA of the new certificates of ${title}`;
+  return [{ subject: "ca", ...timing, action }];
+}

@@ -1,0 +1,152 @@
+// Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
+import type { Client } from "../../../compiler/model/client.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
+import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
+import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { memoizeByText } from "../../../support/memoize.ts";
+import type { BundleChange } from "../bundle-changes.ts";
+import { kindOf } from "../step-kinds.ts";
+import type { ManualAction, Step } from "../step.ts";
+import { caChange, proofChange } from "./authentication.ts";
+import { blockedSourceActions } from "./blocked-sources.ts";
+import type { ClientChange, Finding } from "./client-change.ts";
+import { addressChange, endpointsOf, isVoter, likelyTls, type Purpose } from "./endpoints.ts";
+import { sessionChanges } from "./sessions.ts";
+import { staleList, staleListText } from "./stale-lists.ts";
+import { settingText, timelineOf, type Rollout, type Servers, type Timeline } from "./timeline.ts";
+
+export interface ClientPlan {
+  readonly changes: readonly ClientChange[];
+  /** The rollout's steps, with their stops for clients. */
+  readonly steps: readonly Step[];
+  /** For clients that aren't declared. */
+  readonly outside: readonly ManualAction[];
+}
+
+interface RoleName {
+  readonly kind: RoleKind;
+  readonly name: string;
+}
+
+export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonly BundleChange[]): ClientPlan {
+  const timelines = new Map<string, Timeline>();
+  const timelineFor = ({ kind, name }: RoleName): Timeline => {
+    const alias = kind === "ensemble" ? cluster.ensembles.find((each) => each.name === name) : undefined;
+    const original = alias?.aliasOf ?? name;
+    const timeline = timelines.get(`${kind} ${original}`) ?? timelineOf(kind, original, rollout);
+    timelines.set(`${kind} ${original}`, timeline);
+    return timeline;
+  };
+  const sessions = new Map(clientRecords(cluster).map((each) => [each.name, each]));
+  const findingsOf = (client: Client): readonly Finding[] => {
+    const next = sessions.get(client.name);
+    const old = next && earlierClient(rollout.deployed, next);
+    const monitored = monitoredRoles(client, cluster, rollout).map(timelineFor);
+    return [
+      ...(next === undefined ? [] : sessionChanges(old, next, (name) => timelineFor({ kind: "ensemble", name }))),
+      ...client.uses.flatMap(({ role, access }) => (access === "api" ? useChanges(timelineFor(role), "api") : [])),
+      ...monitored.flatMap((timeline) => useChanges(timeline, "metrics")),
+      ...alertChanges(monitored, rollout, bundles),
+    ].filter(({ subject }) => subject !== "buffer" || client.product?.ignoresMaxBuffer !== true);
+  };
+  const changes = cluster.clients.flatMap((client) =>
+    firstOfEach(findingsOf(client), ({ action }) => action).map((finding) => ({ client: client.name, ...finding })),
+  );
+  const hasRemovals = rollout.changes.some(({ kind }) => kind === "removed");
+  const ensembles = cluster.ensembles.filter(({ external }) => hasRemovals && !external);
+  return {
+    changes,
+    steps: withStops(rollout.steps, changes),
+    outside: [
+      ...ensembles.map(timelineFor).flatMap(staleListActions),
+      ...blockedSourceActions(bundles, rollout.deployed),
+    ],
+  };
+}
+
+/** Includes the roles that the rollout removes, which a declaration can no longer name. */
+function monitoredRoles({ uses }: Client, { roles }: Cluster, { changes }: Rollout): readonly RoleName[] {
+  const used = uses.filter(({ access }) => access === "metrics").map(({ role }) => role);
+  if (used.length === 0) return [];
+  const all = changes.map(({ target, service }) => ({ kind: target.role, name: service.role ?? "" }));
+  const distinct = firstOfEach(all, ({ kind, name }) => `${kind} ${name}`);
+  return [
+    ...used,
+    ...distinct.filter(({ kind, name }) => !roles.some((role) => role.kind === kind && role.name === name)),
+  ];
+}
+
+/** The same for all clients of a role, because only the role's settings decide how they connect. */
+const useChanges = memoizeByText((timeline: Timeline, access): readonly Finding[] => {
+  const purpose: Purpose = access === "metrics" ? access : "api";
+  const { first, last } = timeline;
+  const sample = last[0] ?? first[0];
+  if (sample === undefined) return [];
+  const title = `\`${sample.service.role ?? sample.service.name}\``;
+  const offers = (servers: Servers, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
+  const hadTls = likelyTls(timeline, purpose, false);
+  const tls = offers(last, hadTls) ? hadTls : !hadTls;
+  const [old, next] = [endpointsOf(first, purpose, hadTls), endpointsOf(last, purpose, tls)];
+  const list = `its ${purpose === "metrics" ? "scrape targets" : "addresses"} for ${title}`;
+  // If there is also a plaintext port, the client may not use TLS at all.
+  const ifUsed = (finding: Finding): Finding => (offers(first, false) ? { ...finding, urgency: "verify" } : finding);
+  const found = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
+  if (old.length === 0 || next.length === 0) return found;
+  // ZooKeeper authenticates only sessions.
+  if (sample.target.role !== "ensemble") found.push(...proofChange(timeline, "credentials", title));
+  if (!offers(first, true) || !offers(last, true)) return found;
+  const certificates = [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)];
+  return [...found, ...certificates.map(ifUsed)];
+});
+
+/** The alert rules contain the size of each role, some of its limits, and the interval of its backups. */
+function alertChanges(
+  monitored: readonly Timeline[],
+  { steps }: Rollout,
+  bundles: readonly BundleChange[],
+): readonly Finding[] {
+  const inputsOf = (servers: Servers): string => {
+    const limits = servers.map((server) =>
+      server.target.rollout.access?.alertSettings
+        ?.map((name) => settingText(server, name) ?? server.service.limits?.[name])
+        .join(),
+    );
+    const isScraped = [false, true].some((tls) => endpointsOf(servers, "metrics", tls).length > 0);
+    return JSON.stringify([servers.length, servers.filter(isVoter).length, isScraped, limits.sort()]);
+  };
+  const changesBackup = ({ name, kind, differences }: BundleChange): boolean =>
+    name.endsWith("-backup") && (kind !== "changed" || differences.some((each) => each.name === "every"));
+  const isChanged =
+    monitored.some(({ first, last }) => inputsOf(first) !== inputsOf(last)) || bundles.some(changesBackup);
+  if (monitored.length === 0 || !isChanged) return [];
+  const action = "regenerate its alert rules with `mesosc client-config --for prometheus --alerts`";
+  return [{ subject: "alerts", urgency: "should", after: steps.length, action }];
+}
+
+function staleListActions(timeline: Timeline): readonly ManualAction[] {
+  const [stale, [server]] = [staleList(timeline), timeline.last];
+  return stale === undefined || server === undefined
+    ? []
+    : [{ service: server.service.name, text: staleListText(stale) }];
+}
+
+/** Each stop is as late as possible, so that it serves the most clients. A change that can precede step 1 needs none. */
+function withStops(steps: readonly Step[], changes: readonly ClientChange[]): readonly Step[] {
+  const result = [...steps];
+  // A stop only delays the steps of services.
+  const last = result.findLastIndex((step) => !kindOf(step).isNodeLevel);
+  for (const change of changes.toSorted((left, right) => (left.before ?? 0) - (right.before ?? 0))) {
+    const { urgency, after, before = 0 } = change;
+    const lastInWindow = (test: (step: Step) => boolean): number =>
+      result.findLastIndex((step, index) => index + 1 >= after && index + 1 < before && test(step));
+    let index = lastInWindow(({ awaitsClients }) => awaitsClients !== undefined);
+    if (index < 0 && urgency === "must" && after > 0)
+      index = lastInWindow((step) => kindOf(step).starts === true && step.wait !== "later" && step !== result[last]);
+    const step = result[index];
+    if (step === undefined) continue;
+    const { awaitsClients = "clients can use both their old and their new settings", clientChanges = [] } = step;
+    result[index] = { ...step, awaitsClients, clientChanges: [...clientChanges, change] };
+  }
+  return result;
+}

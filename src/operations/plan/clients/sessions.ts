@@ -1,0 +1,169 @@
+// The changes to a client's ZooKeeper session.
+import { addressOf } from "../../../compiler/generate/connection-settings.ts";
+import { accessValue } from "../../../compiler/record/access-parts.ts";
+import type { ClientRecord } from "../../../compiler/record/record.ts";
+import { caChange, proofChange, requires, sessionCredentials } from "./authentication.ts";
+import { timingOf, type Finding } from "./client-change.ts";
+import { addressChange, countReachable, endpointsOf, likelyTls, listText } from "./endpoints.ts";
+import { staleList } from "./stale-lists.ts";
+import { settingText, type Server, type Timeline } from "./timeline.ts";
+
+/** `old` is undefined if the baseline doesn't record the client. `timelineOf` takes the name of an ensemble. */
+export function sessionChanges(
+  old: ClientRecord | undefined,
+  next: ClientRecord,
+  timelineOf: (ensemble: string) => Timeline,
+): readonly Finding[] {
+  const timeline = timelineOf(next.ensemble);
+  const isMove = old !== undefined && old.ensemble !== next.ensemble && timelineOf(old.ensemble) !== timeline;
+  // A renamed ensemble has no servers under its old name.
+  if (isMove && !old.servers.some((each) => next.servers.includes(each)))
+    return [move(timelineOf(old.ensemble), timeline, next)];
+  if (timeline.first.length === 0 && timeline.last.length > 0)
+    return [{ subject: "addresses", urgency: "should", after: readyAfter(timeline, next), action: connectText(next) }];
+  const hadTls = old?.tls ?? likelyTls(timeline, "session", next.tls);
+  const title = `ensemble ${next.ensemble}`;
+  return [
+    ...serverChanges(old, next, hadTls, timeline),
+    ...(hadTls && next.tls ? [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)] : []),
+    ...(old === undefined ? unrecordedChanges(next, timeline) : recordedChanges(old, next, timeline)),
+  ];
+}
+
+function connectText({ servers, path, tls }: ClientRecord): string {
+  return `connect to \`${servers.join(",")}${path}\`${tls ? " with TLS" : ""}`;
+}
+
+/** The step after which all of the client's new addresses work. */
+function readyAfter({ states, last }: Timeline, { tls }: ClientRecord): number {
+  const endpoints = endpointsOf(last, "session", tls);
+  return states.findLastIndex((servers) => countReachable(endpoints, servers, "session") < endpoints.length) + 1;
+}
+
+function move(from: Timeline, to: Timeline, next: ClientRecord): Finding {
+  const timing = timingOf(
+    from.states,
+    (servers) => servers.length > 0 || from.first.length === 0,
+    () => true,
+  );
+  const action = `${connectText(next)}; its data doesn't move to ensemble ${next.ensemble}, so copy its znodes first`;
+  return behindFirewall({ subject: "path", ...timing, after: readyAfter(to, next), action }, from, to);
+}
+
+/** A firewall admits a client only at the port that it is declared to use, even if the servers keep its old port. */
+function behindFirewall(change: Finding, { closes }: Timeline, { opens }: Timeline): Finding {
+  const after = Math.max(change.after, opens);
+  return closes === 0 ? { ...change, after } : { ...change, urgency: "must", after, before: change.before ?? closes };
+}
+
+function serverChanges(
+  old: ClientRecord | undefined,
+  next: ClientRecord,
+  hadTls: boolean,
+  timeline: Timeline,
+): readonly Finding[] {
+  const offered = endpointsOf(timeline.first, "session", hadTls);
+  const wanted = endpointsOf(timeline.last, "session", next.tls);
+  // After an interrupted rollout, some servers already have addresses that the client lacks.
+  const listed = offered.filter((each) => old?.servers.includes(addressOf(each)));
+  const switchesPort = hadTls !== next.tls && offered[0]?.port !== wanted[0]?.port;
+  const [change] = addressChange(
+    listed.length > 0 ? listed : offered,
+    wanted,
+    timeline,
+    "session",
+    "its server list",
+  ).map((each) => (switchesPort ? behindFirewall(each, timeline, timeline) : each));
+  if (change === undefined) {
+    if (old === undefined || (old.tls === next.tls && old.servers.toSorted().join() === next.servers.toSorted().join()))
+      return [];
+    // An alias or an external ensemble, whose addresses no step changes.
+    const overlaps = old.tls === next.tls && old.servers.some((each) => next.servers.includes(each));
+    return [{ subject: "addresses", urgency: overlaps ? "should" : "verify", after: 0, action: connectText(next) }];
+  }
+  const isAlias = wanted.length > 0 && !wanted.some((each) => next.servers.includes(addressOf(each)));
+  const own = isAlias
+    ? { ...change, action: `${connectText(next)}, and make those addresses lead to ${listText(wanted)}` }
+    : change;
+  const stale = staleList(timeline);
+  if (stale === undefined || (change.before ?? Infinity) <= stale.step) return [own];
+  const { step, isCertain, leaving, remaining } = stale;
+  const reason = isCertain
+    ? "removes the last server of an earlier list"
+    : "cuts it off if that is the last server in its list";
+  const action = `list one of ${remaining}, unless it already does; stopping ${leaving} ${reason}`;
+  return [{ subject: "addresses", urgency: isCertain ? "must" : "verify", after: 0, before: step, action }, own];
+}
+
+function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeline): readonly Finding[] {
+  const found = [...sessionCredentials(timeline, old.user, next.user), ...tlsVersionChange(old, next, timeline)];
+  const should = (subject: Finding["subject"], action: string): void => {
+    found.push({ subject, urgency: "should", after: 0, action });
+  };
+  if (old.path !== next.path)
+    should(
+      "path",
+      `use path \`${next.path || "/"}\` instead of \`${old.path || "/"}\`; its data doesn't move, so copy its znodes first`,
+    );
+  if (old.timeout !== next.timeout)
+    should(
+      "timeout",
+      `set its session timeout to ${next.timeout === undefined ? "the default" : `${next.timeout} ms`}`,
+    );
+  return old.maxBuffer === next.maxBuffer ? found : [...found, bufferChange(next, timeline)];
+}
+
+/** Assumes whichever settings the deployed servers accept and the rollout ends. */
+function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly Finding[] {
+  const { first, last } = timeline;
+  // A JAAS file may be only for authentication between the servers.
+  const mayAuthenticate = next.user !== undefined || first.some((each) => requires(each, "credentials"));
+  const hadUsers =
+    mayAuthenticate && first.some(({ service, target }) => accessValue(service, target, "credentials") !== undefined);
+  const users = [
+    ...(hadUsers ? [next.user ?? ""] : []),
+    ...(first.every((each) => requires(each, "credentials")) ? [] : [undefined]),
+  ];
+  const credentials = users.flatMap((user) => sessionCredentials(timeline, user, next.user));
+  const action = `the baseline doesn't record its settings; compare them with \`mesosc client-config --for ${next.name}\``;
+  return [
+    ...credentials.filter(({ before }) => before !== undefined || !hadUsers).slice(0, 1),
+    ...(first.every((server) => bufferOf(server) === bufferOf(last[0])) ? [] : [bufferChange(next, timeline)]),
+    { subject: "earlier-settings", urgency: "verify", after: 0, action },
+  ];
+}
+
+/** The settings that `client-config` prints enable every version, but a client's own may not. */
+function tlsVersionChange(
+  old: ClientRecord,
+  { tlsVersions }: ClientRecord,
+  { states, first }: Timeline,
+): readonly Finding[] {
+  const lost = old.tlsVersions?.filter((each) => tlsVersions?.includes(each) === false) ?? [];
+  if (tlsVersions === undefined || lost.length === 0) return [];
+  const { before } = timingOf(
+    states,
+    (servers) => servers.every((each) => first.includes(each)),
+    () => true,
+  );
+  const action = `enable ${tlsVersions.join(" or ")}; the servers stop accepting ${lost.join(" and ")}`;
+  return [{ subject: "tls-version", urgency: "verify", after: 0, before, action }];
+}
+
+function bufferOf(server: Server | undefined): string | undefined {
+  return server && settingText(server, server.target.rollout.access?.maxBuffer);
+}
+
+function bufferChange({ maxBuffer }: ClientRecord, { states, last }: Timeline): Finding {
+  const timing = timingOf(
+    states,
+    () => true,
+    (servers) => servers.every((server) => bufferOf(server) === bufferOf(last[0])),
+  );
+  const size = maxBuffer === undefined ? "the default" : `${maxBuffer} bytes`;
+  return {
+    subject: "buffer",
+    ...timing,
+    action: `set its buffer size to ${size}; a message above either side's limit closes the connection`,
+  };
+}
