@@ -1,0 +1,67 @@
+// The reasons why `mesosc restore` refuses an archive. Unlike diagnostics, they have no location in a cluster file.
+import type { OutputCode } from "../../compiler/emit/problem.ts";
+
+const chooseAnother =
+  "use another copy, or another backup: every server takes its own, and `mesosc backups` lists them";
+
+export const damaged: OutputCode<{ archive: string; what: string }> = {
+  code: "archive-damaged",
+  title: "damaged backup archive",
+  why: `The archive is truncated, or its content doesn't match the checksums that were recorded with it. ZooKeeper can start from a damaged transaction log without an error, and silently lose everything after the damage, so mesosc doesn't restore such an archive.
+
+The usual cause is an incomplete copy. Each archive is verified on its host when it is taken, so the original may be intact.`,
+  message: ({ archive, what }) => `${archive} is damaged: ${what}`,
+  help: () => chooseAnother,
+};
+
+export const foreign: OutputCode<{ archive: string; format?: string }> = {
+  code: "archive-foreign",
+  title: "unknown archive format",
+  why: `mesosc restores only the archives that its backup script writes: tar files, optionally gzipped, whose first member is backup.properties. A copy of a data directory has no metadata or checksums, so mesosc can't verify that it is complete, or which ensemble it belongs to.
+
+If the archive was encrypted, or compressed with a tool other than gzip, undo that first. If a newer version of mesosc wrote it, restore it with that version.`,
+  message: ({ archive, format }) =>
+    format === undefined
+      ? `${archive} is not a mesosc backup: it isn't a tar archive that starts with backup.properties`
+      : `${archive} has format ${format}, which this version of mesosc can't read`,
+  help: ({ format }) =>
+    format === undefined
+      ? "if it is encrypted, or compressed with a tool other than gzip, undo that first"
+      : "upgrade mesosc",
+};
+
+export const unexpectedMember: OutputCode<{ archive: string; member: string; what: string }> = {
+  code: "archive-unexpected-member",
+  title: "unexpected file in a backup archive",
+  why: `A backup contains only its metadata, ZooKeeper's snapshots, epochs and transaction logs, and their checksums. The archive is unpacked as root on every server, so mesosc refuses one that contains anything else, such as a link or a path outside the data directories. Such an archive was modified after the backup was taken.`,
+  message: ({ archive, member, what }) => `${archive} contains ${member}, which ${what}`,
+  help: () => chooseAnother,
+};
+
+export const otherDaemon: OutputCode<{ archive: string; daemon: string; node: string }> = {
+  code: "archive-other-daemon",
+  title: "backup of a daemon other than ZooKeeper",
+  why: `\`mesosc restore\` restores ZooKeeper ensembles. Masters save their replicated logs in the same directory, in archives with \`masters\` in their names. A master that has lost its log normally copies it from the others, when you run the playbook with \`-e mesosc_resync=NODE\`.`,
+  message: ({ archive, daemon, node }) => `${archive} is a backup of ${daemon} on ${node}, not of a ZooKeeper ensemble`,
+  help: () => "choose an archive with the ensemble's name; `mesosc backups` lists them",
+};
+
+export const otherEnsemble: OutputCode<{ archive: string; source: string; target: string; flags: string }> = {
+  code: "archive-other-ensemble",
+  title: "backup of another cluster or ensemble",
+  why: `The archive records the names of the cluster and the ensemble that it was taken from, and they differ from those in the cluster file. Usually the archive or the cluster file is the wrong one, and restoring would replace an ensemble's data with unrelated data.
+
+Add \`--clone\` if that is intended: to test a backup on other hosts, to fill a staging cluster, or after a rename. The clone has all znodes and ACLs of the original, including the addresses that its clients registered.`,
+  message: ({ archive, source, target }) => `${archive} is a backup of ${source}, not of ${target}`,
+  help: ({ flags }) => `check the archive and the cluster file; to copy the data on purpose, add ${flags}`,
+};
+
+export const incompatible: OutputCode<{ archive: string; reader: string; problem: string; help: string }> = {
+  code: "archive-incompatible",
+  title: "backup that the ensemble's version can't read",
+  why: `With the version and the options in the cluster file, the servers would fail to start from this backup, or would start without some of its data. Older versions can't read newer transaction types or compressed snapshots, newer versions reject a transaction log without a snapshot, and the options for digests change the format of snapshots.
+
+The version that took a backup can always read it, with the options that it had. Restore with those, and then roll out the change as usual: \`mesosc plan\` shows the steps.`,
+  message: ({ archive, reader, problem }) => `${reader} can't restore ${archive}: ${problem}`,
+  help: ({ help }) => help,
+};

@@ -1,0 +1,34 @@
+// A backup in the JSON output of commands.
+import { ageInSeconds, type BackupMetadata } from "./metadata.ts";
+
+export interface BackupJson {
+  /** The operand of `mesosc restore`: a path, or `NODE:PATH`. */
+  readonly archive: string;
+  readonly bytes: number;
+  /** When the backup began, in UTC: `2026-12-27T01:02:03Z`. */
+  readonly time: string;
+  /** Negative if a clock is wrong. */
+  readonly ageSeconds: number;
+  /** `zookeeper`, or `mesos-master` for a replicated log. */
+  readonly daemon: string;
+  readonly cluster: string;
+  /** `masters` for a replicated log. */
+  readonly ensemble: string;
+  /** The node on which the backup was taken. */
+  readonly node: string;
+  /** The version of the daemon that wrote the data. */
+  readonly version: string;
+  /** The last transaction ID; null for a replicated log. */
+  readonly zxid: string | null;
+  /** `scheduled`, `manual`, `upgrade`, `data-move` or `membership`. */
+  readonly reason: string;
+  /** Whether the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
+  readonly stale: boolean;
+}
+
+/** `now` is in milliseconds since 1970. */
+export function backupJson(archive: string, bytes: number, metadata: BackupMetadata, now: number): BackupJson {
+  const { time, daemon, cluster, ensemble, node, version, zxid = null, reason, stale = false } = metadata;
+  const ageSeconds = ageInSeconds(metadata, now);
+  return { archive, bytes, time, ageSeconds, daemon, cluster, ensemble, node, version, zxid, reason, stale };
+}

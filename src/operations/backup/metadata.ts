@@ -1,0 +1,69 @@
+// The metadata of a backup, which is the first member of its archive.
+import type { Version } from "../../compiler/catalog/version.ts";
+
+export const metadataMember = "backup.properties";
+
+/** The only archive format that this version of mesosc reads. */
+export const archiveFormat = "1";
+
+export interface BackupMetadata {
+  /** The name of the daemon's target: `zookeeper` or `mesos-master`. */
+  readonly daemon: string;
+  readonly cluster: string;
+  /** `masters` for the replicated log of a master. */
+  readonly ensemble: string;
+  /** The node on which the backup was taken. */
+  readonly node: string;
+  /** The version of the daemon that wrote the data. */
+  readonly version: Version;
+  /** The last transaction ID, such as `0x10000004e`. Undefined for the replicated log of a master. */
+  readonly zxid: string | undefined;
+  /** When the backup began, in UTC: `2026-12-27T01:02:03Z`. */
+  readonly time: string;
+  /** `scheduled`, `manual`, `upgrade`, `data-move` or `membership`. */
+  readonly reason: string;
+  /** Identifies the step of a rollout that took the backup. */
+  readonly id: string | undefined;
+  /** Set if the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
+  readonly stale?: true;
+}
+
+const formats = {
+  daemon: /./,
+  cluster: /./,
+  ensemble: /./,
+  node: /./,
+  version: /^\d+([.-]\d+)*$/,
+  time: /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/,
+  reason: /./,
+} as const;
+
+/** Ignores unknown keys. `problem` describes the first key that is missing or invalid. */
+export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMetadata | { readonly problem: string } {
+  const value = (key: string): string => properties.get(key) ?? "";
+  const invalid = (key: string): { readonly problem: string } => ({
+    problem: value(key) === "" ? `\`${key}\` is missing` : `\`${key}=${value(key)}\` is invalid`,
+  });
+  for (const [key, format] of Object.entries(formats)) {
+    if (!format.test(value(key))) return invalid(key);
+  }
+  if (Number.isNaN(Date.parse(value("time")))) return invalid("time");
+  if (!/^(0x[\da-f]{1,16})?$/.test(value("zxid"))) return invalid("zxid");
+  return {
+    daemon: value("daemon"),
+    cluster: value("cluster"),
+    ensemble: value("ensemble"),
+    node: value("node"),
+    version: value("version"),
+    zxid: value("zxid") || undefined,
+    time: value("time"),
+    reason: value("reason"),
+    id: value("id") || undefined,
+    ...(value("stale") === "true" && { stale: true }),
+  };
+}
+
+/** `now` is in milliseconds since 1970. Negative if the clocks disagree. */
+export function ageInSeconds({ time }: BackupMetadata, now: number): number {
+  return Math.round((now - Date.parse(time)) / 1000);
+}

@@ -1,0 +1,50 @@
+// Prints the backups of a cluster as text: a table for each role, and then a line for each service.
+import type { Palette } from "../../compiler/diagnostics/palette.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { quoteShell } from "../../compiler/generate/quote/shell.ts";
+import { alignColumns } from "../../compiler/text/columns.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { formatAgo, formatSize } from "./amounts.ts";
+import type { BackupJson } from "./backup-json.ts";
+import type { BackupsJson, ServiceBackupsJson } from "./backups-json.ts";
+
+export function printBackups({ services }: BackupsJson, palette: Palette): string {
+  const tables = [...groupBy(services, ({ role }) => role).values()].map((alike) => table(alike, palette));
+  const rows = services.flatMap((each) => summaryRows(each, palette));
+  return [...tables, alignColumns(rows)]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => `${lines.join("\n")}\n`)
+    .join("\n");
+}
+
+/** The newest backup is last, so it stays on the screen. */
+function table(services: readonly ServiceBackupsJson[], palette: Palette): readonly string[] {
+  const backups = services.flatMap((each) => each.backups ?? []);
+  const [first] = backups;
+  if (first === undefined) return [];
+  const rows = backups.toSorted((left, right) => Date.parse(left.time) - Date.parse(right.time)).map(backupRow);
+  const lines = alignColumns([["TAKEN", "REASON", "VERSION", "SIZE", "ARCHIVE"], ...rows]);
+  const title = first.zxid === null ? "Replicated logs of the masters:" : `Ensemble ${visible(first.ensemble)}:`;
+  return [palette.strong(title), ...lines];
+}
+
+function backupRow({ ageSeconds, reason, stale, version, bytes, archive }: BackupJson): readonly string[] {
+  const cells = [formatAgo(ageSeconds), stale ? `${reason}, stale` : reason, version, formatSize(bytes)];
+  return [...cells, quoteShell(archive)].map(visible);
+}
+
+function summaryRows(listed: ServiceBackupsJson, palette: Palette): readonly (readonly string[])[] {
+  const { node, service, unknown, directory, schedule, backups, damaged } = listed;
+  const error = (text: string): string => palette.error(visible(text));
+  if (backups === null) return [[node, service, error(`unknown: ${unknown}`)]];
+  const age = schedule?.lastBackupAgeSeconds ?? undefined;
+  const count = `${pluralize(backups.length, "backup")} in ${visible(directory ?? "")}`;
+  const last = age === undefined ? "" : `, the last ${formatAgo(age)}`;
+  const lines = [
+    count + last + (schedule?.overdue === true ? ` ${error("(overdue)")}` : ""),
+    ...(schedule?.lastRun === "failed" ? [error(`the last run failed: ${schedule.lastError}`)] : []),
+    ...(damaged ?? []).map((archive) => error(`damaged: ${archive}`)),
+  ];
+  return lines.map((line) => [node, service, line]);
+}
