@@ -5,7 +5,15 @@ import { seed } from "../helpers/fuzz.ts";
 import { needsProgram } from "../helpers/installed.ts";
 import { planOf, type ClusterChange } from "./simulation/changes.ts";
 import { simulate } from "./simulation/driver.ts";
-import { changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./simulation/inputs.ts";
+import {
+  caRotations,
+  changeOf,
+  changesOf,
+  kinds,
+  observerChangesOf,
+  typicalRollouts,
+  type Kind,
+} from "./simulation/inputs.ts";
 import { regressions } from "./simulation/regressions.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
@@ -50,6 +58,11 @@ describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout:
     await expectNoFailures("membership changes", { changes, singles: 1, pairs: scale === 1 ? 0 : 1 });
   });
 
+  test.each(caRotations)("keeps the invariants with $name", async (change) => {
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [6 * scale, 2 * scale];
+    await expectNoFailures(change.name, { changes: [change], singles, pairs });
+  });
+
   test("keeps the invariants in the scenarios that once failed", async () => {
     await expectNoFailures("regressions", { changes: typicalRollouts, scenarios: regressions });
   });
@@ -59,12 +72,15 @@ describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout:
     expect(await simulate(request)).toMatchInlineSnapshot(`
       {
         "agents_are_back": "false success",
+        "backup": "no backup",
+        "backup_is_kept": "backup replaced",
         "checkpoint": "false success",
         "data_is_in_place": "lost write",
         "downtime_will_end": "endless downtime",
         "drain": "undrained",
         "drift": "unplanned change",
         "facts_are_fresh": "unannounced downtime",
+        "firewall_opens": "firewall",
         "handover": "false success",
         "host_can_rejoin": "broken service",
         "host_is_ready": "unready host",
@@ -79,14 +95,15 @@ describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout:
         "port_is_owned": "foreign process, broken service",
         "preflight": "late refusal",
         "previous_hosts_are_healthy": "spreading failure",
+        "probes_after_stop": "lost write",
         "quorum_remains": "unannounced downtime",
         "registration_deadline": "lost tasks",
       }
     `);
   });
 
-  test.runIf(traced !== undefined)("prints the trace of a scenario", async () => {
-    const all = [...typicalRollouts, ...kinds.flatMap(membershipChanges)];
+  test.runIf(traced?.startsWith("restore: ") === false)("prints the trace of a scenario", async () => {
+    const all = [...typicalRollouts, ...caRotations, ...kinds.flatMap(membershipChanges)];
     const changes = all.filter(({ name }) => traced?.startsWith(`${name} / `));
     const lines = await simulate<string[]>({ do: "trace", folder: temporaryFolder(), changes, scenario: traced });
     process.stdout.write(`${lines.join("\n")}\n`);

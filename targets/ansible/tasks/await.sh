@@ -57,9 +57,12 @@ has_identity() {
 
 # Whether an upgrade has started the new version. A service that doesn't report its version passes.
 has_version() {
+  [ "$(as_deployed print_version)" = "$(print_version)" ] || runs_planned_version
+}
+
+runs_planned_version() {
   local answer page release
   release=$(print_version)
-  [ "$(as_deployed print_version)" != "$release" ] || return 0
   for page in ${release_pages-}; do
     answer=$(ask "$page")
     if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then outcome="It doesn't report its version."; return 1; fi

@@ -15,10 +15,12 @@
 
 change() {
   local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
-  local retired=""
+  local retired="" backup_script
+  read_backup_script
   # The change finishes even if the playbook is killed.
   trap '' HUP PIPE
   open_records
+  ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
   [ ! -e "$work/former.tar" ] || resumed=yes
   problem=$(begin 2>&1) || give_up
   read_beginning
@@ -29,6 +31,8 @@ change() {
   problem=$(save 2>&1) || give_up $?
   retire || exit 2
   retired=${drain_seconds:+yes}
+  problem=$(stop_predecessor 2>&1 && back_up_stopped 2>&1) || give_up $?
+  [ -z "${backup_id-}" ] || cat "$work/backup"
   problem=$(put_in_place 2>&1) || give_up $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
@@ -136,7 +140,6 @@ is_same() {
 
 put_in_place() {
   local result
-  stop_predecessor || return
   # The new definition may not find a process that a different script started.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
   if [ "${fresh-}" != True ] || { [ -e "$work/emptied" ] && [ "${resync-}" != True ]; }; then

@@ -8,6 +8,9 @@
 #   intend OWNER [NAME ADDRESS]…   records the hosts of a rollout that begins
 #   stop OWNER SERVICE…          * stops services permanently if they still belong to this cluster, and removes their files
 #   release [OWNER [NAME ADDRESS]…]   releases the lock; after a successful run, records the hosts of the cluster
+#   removed_lines BUNDLE, remove_bundle BUNDLE   show or remove a bundle of node-level files (bundles.sh)
+#   open_ports BUNDLE [OWNER], close_ports BUNDLE   add or remove the temporary rules of a firewall (firewall.sh)
+#   close_backups SERVICE…         records that the change is complete (backup.sh)
 #   note_release                   records that the run has ended (lock.sh)
 #
 # NODE/.services/SERVICE.sh has the facts about a service, the same scripts, and the archive with the service's files. It adds:
@@ -16,11 +19,14 @@
 #   roster LIST…                   queries the leading master (masters.sh)
 #   drain ID…                    * asks it to drain agents
 #   remember OWNER                 stores the facts, and the cluster that the service belongs to
+#   back_up                        takes a backup of the running service (backup.sh)
 #   pause                        * stops it until `change`
 #   hand_over                    * the same, and prints its data
 #   take_over                    * stops it, and reads such data from standard input
 #   change OWNER                 * puts the new files in place and restarts it, or rolls it back (change.sh)
 #   revert                       * undoes a successful `change` of this run (rollback.sh)
+#
+# NODE/.services/bundle@NAME.sh is the same for a bundle. It adds `lines`, `compare_secrets` and `deliver OWNER` (bundles.sh).
 #
 # The commands with a star are disruptive, so they require a permit from the gate. These variables are in the environment:
 #
@@ -39,6 +45,7 @@
 #   drained=True       the masters have already drained it
 #   former_identity_file=…   the deployed link to its ID, for a host without stored facts
 #   imported=…         how the host's services were imported, and what runs them (predecessor.sh)
+#   backup_id=…        `change` takes a backup while the service is stopped (backup.sh)
 #   data_id=…          the ID to store with its data
 #
 # `change` and `revert` print messages for the operator, and a report if they succeed. Their exit status is:
@@ -48,6 +55,32 @@
 #   2   the change was refused, and nothing was changed
 #   3   the service is healthy neither with its new files nor with its previous ones
 #   4   the new files could not be put in place
+#
+# A restore replaces a ZooKeeper server's data (restore.sh). BACKUP is the SHA-256 of the archive's member SHA256SUMS. Together with
+# EPOCH, it identifies the restore. Each command leads to a phase, and does nothing if the host is in that phase or a later one:
+#
+#   restore_stage BACKUP EPOCH [FILE]   staged     unpacks and verifies FILE or standard input, while the server runs
+#   restore_stop BACKUP EPOCH         * stopped    stops the server, and blocks its start, also after a reboot
+#   restore_swap BACKUP EPOCH OWNER   * swapped    deploys the new files, and moves the data aside; `swapping` if interrupted
+#   restore_start BACKUP EPOCH        * started    starts the server unless it runs, and waits like `change`; never rolls back
+#   restore_finish BACKUP EPOCH         finished   checks the version of the healthy server
+#   restore_discard BACKUP EPOCH                   removes a backup that is only staged
+#
+# restore_stage checks the free space with snapshot_bytes=… and log_bytes=…, the sizes of the members in data/ and log/. restore_swap
+# reads data_id, and restore_start reads tries and expects. The exit status is 2 for a refusal, 3 for an unhealthy server, and 4 for
+# another failure. `gather` prints `restore SERVICE BACKUP EPOCH PHASE`. A report has `restore BACKUP EPOCH PHASE`, and `epoch N`,
+# the highest epoch in the current data (0 without data, or `unknown`). The executor must guarantee that:
+#
+#   1. A new restore's EPOCH exceeds every epoch that any old server can have: it is the greater of the seconds since 2020, and 100
+#      more than the highest epoch in the backup, the hosts' data and their restores. A resumed restore keeps its EPOCH.
+#   2. The old servers that it can't stop are no quorum of the old ensemble, and the servers that it restores are a quorum of the new
+#      one. Otherwise, the old servers can serve their data without any restored server.
+#   3. Every reachable server is stopped before any is swapped, and swapped before any is started.
+#   4. Software is installed before restore_swap, which needs the user. An installation that replaces a version follows restore_stop.
+#   5. Once any host is `started`, a host without a phase, or only `staged`, is a late member: it is resynced or changed under the
+#      gate's usual rules. It may have voted since, which is also why the commands refuse data from an epoch after EPOCH.
+#   6. A member only misses the restore if no other old server does, and if the backup isn't a clone (see restore-epoch.sh). With
+#      reconfigEnabled, no old server misses a restore that changes the voters: it could impose the old ones in the first election.
 #
 # For each service, /var/lib/mesosc has the deployed archive (.tar), the list of its files (.files), the name of its daemon
 # (.program), its cluster (.owner), and its health check and configuration (.facts). A removed service has only .ended.
@@ -169,7 +202,7 @@ remove_files() {
 }
 
 if [ "$EUID" != 0 ]; then
-  echo "problem $(id -un) can't manage services. Connect as root, or add --become."
+  echo "problem $(id -un) can't manage services. Connect as root, or add --become (--sudo for mesosc restore)."
   exit 2
 fi
 "$@"

@@ -25,7 +25,13 @@ as_deployed() {
 #   deployed JSON                   its deployed configuration, if that differs from the cluster file
 #   pending JSON                    the configuration of an interrupted change
 #   record SERVICE OWNER            it was rolled out here; early versions of mesosc stored no owner
+#   bundle BUNDLE STATE OWNER       a bundle on this host: `same` as in the cluster file, `changed`, or `drifted` (bundles.sh)
+#   bundle-record JSON              its deployed settings
+#   temporary-rules BUNDLE JSON     the rules that an unfinished rollout has added to a firewall (firewall.sh)
 #   ended SERVICE                   a rollout has removed it
+#   restore SERVICE BACKUP EPOCH PHASE   its last restore (restore.sh)
+#   held SERVICE                    a restore blocks its start
+#   backup SERVICE ID REASON ORIGIN ARCHIVE   a backup from before a change that isn't complete (backup.sh)
 #   report SERVICE …                see probe.sh
 #   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
 #   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
@@ -33,19 +39,20 @@ as_deployed() {
 #   preflight …                     with `with_preflight=True`, the output of the preflight script on standard input
 #   end                             the facts are complete
 #
-# There are five arguments for each service: its name, the digest of its archive (or `off` or `left`), the files that it changes
+# There are five arguments for each service and bundle: its name, the digest of its archive (or `off` or `left`), the files that it changes
 # itself, the files that would override those in the archive (see `overriding_files`), and a digest of its configuration.
 gather() {
-  local same=" " wanted=" " busy="" service
+  local same=" " wanted=" " busy="" planned_bundles="" service
   # The change of a killed run continues, and usually finishes soon.
   if [ -n "${holder-}" ] && take_lock; then ! is_busy 60 || busy=yes; fi
   # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
   [ "${with_preflight-}" != True ] || exec 7< <(preflight) </dev/null
   while [ $# -ge 5 ]; do
     service=$1
-    case $2 in
-      off) echo "off $1" ;;
-      left) if [ -e "$records/$1.program" ] || has_predecessor || [ "$(process)" != stopped ]; then echo "left $1"; fi ;;
+    case $1:$2 in
+      bundle@*) planned_bundles+="$1 $2 $5"$'\n' ;;
+      *:off) echo "off $1" ;;
+      *:left) if [ -e "$records/$1.program" ] || has_predecessor || [ "$(process)" != stopped ]; then echo "left $1"; fi ;;
       *) wanted="$wanted$1 " && compare_with_project "$@" ;;
     esac
     shift 5
@@ -55,6 +62,9 @@ gather() {
   if [ -e "$records" ]; then
     cd "$records" || exit
     list_services
+    list_bundles
+    list_restores
+    list_backups
     list_hosts
   fi
   [ "${with_preflight-}" != True ] || cat <&7

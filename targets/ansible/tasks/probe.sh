@@ -92,6 +92,7 @@ report_data() {
   now=$(data_directories)
   report_fact data "$(data_state "$now")"
   if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi
+  report_restore
 }
 
 # $peers has a line for each other voter: its node, host and port. $peer_host is the address that they use for this voter.

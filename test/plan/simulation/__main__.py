@@ -7,7 +7,7 @@ import shlex
 import sys
 import threading
 import traceback
-from dataclasses import asdict
+from dataclasses import asdict, fields
 from functools import cache, lru_cache
 from pathlib import Path
 from types import SimpleNamespace
@@ -20,7 +20,9 @@ from mesosc_rollout.records import Record
 
 from .campaign import Campaign
 from .compiler import ask_parent
-from .mutations import MUTATIONS, detect
+from .mutations import MUTATIONS, WITNESSES, detect
+from .restore_mutations import RULES
+from .restore_scenario import RestoreCampaign, RestoreSimulation
 from .scenario import Change, Scenario
 from .table import Case, read_state_file
 
@@ -28,11 +30,10 @@ Request = dict[str, Any]
 
 
 def _campaign(request: Request) -> Campaign:
-    changes = [
-        Change(each["name"], each["service"], each["before"], each["after"], each.get("imported", False))
-        for each in request["changes"]
-    ]
-    return Campaign(Path(request["folder"]), changes, request.get("seed", ""))
+    names = [each.name for each in fields(Change)]
+    changes = [Change(**{name: each[name] for name in names if name in each}) for each in request["changes"]]
+    campaign = RestoreCampaign if request.get("restores") else Campaign
+    return campaign(Path(request["folder"]), changes, request.get("seed", ""))
 
 
 def run(request: Request) -> object:
@@ -48,9 +49,18 @@ def trace(request: Request) -> object:
     return _campaign(request).simulate(Scenario.parse(request["scenario"]), is_traced=True).world.trace
 
 
+def summaries(request: Request) -> object:
+    """The summary of the first run in each scenario of a restore."""
+    campaign, scenarios = _campaign(request), map(Scenario.parse, request["scenarios"])
+    return [
+        RestoreSimulation(campaign.folder, campaign.changes[each.change], each).begin().output for each in scenarios
+    ]
+
+
 def mutate(request: Request) -> object:
     campaign = _campaign(request)
-    return {name: detect(campaign, name) for name in request.get("rules", MUTATIONS)}
+    rules = RULES if request.get("restores") else {name: (MUTATIONS[name], WITNESSES[name]) for name in MUTATIONS}
+    return {name: detect(campaign, name, *rules[name]) for name in request.get("rules", rules)}
 
 
 def record(request: Request) -> object:
@@ -94,5 +104,5 @@ Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
 host.shlex = SimpleNamespace(split=cache(shlex.split))
 
 received = ask_parent({"ready": True})
-functions = {each.__name__: each for each in (run, trace, mutate, record, run_cases, read)}
+functions = {each.__name__: each for each in (run, trace, summaries, mutate, record, run_cases, read)}
 ask_parent({"result": functions[received["do"]](received)})

@@ -35,7 +35,7 @@ class Campaign:
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""
         chance = random.Random(f"{self.seed} {change.name}")
-        base = Scenario(change.name, favorite=chance.randrange(14))
+        base = Scenario(change.name, change.start, favorite=chance.randrange(14))
         plain = self.record(base)
         self.counts["changes"] += 1
         faults = list(single_faults(plain)) if singles != 0 or pairs else []
@@ -48,7 +48,7 @@ class Campaign:
             by_kind.setdefault(fault.kind, []).append(fault)
         for count in [*[1] * (singles or 0), *[2] * pairs]:
             chosen = [chance.choice(by_kind[chance.choice(list(by_kind))]) for _ in range(count)]
-            start = chance.choice(STARTS) if chance.random() < 0.3 else "plan"
+            start = chance.choice(STARTS) if chance.random() < 0.3 else change.start
             ordered = tuple(sorted(chosen, key=lambda each: each.point))
             self.record(replace(base, start=start, faults=ordered, reaction=chance.choice(REACTIONS)))
         # Preflight stops most runs with an unready host at once, so a third as many scenarios are enough.
@@ -66,6 +66,7 @@ def single_faults(plain: Simulation) -> Iterator[Fault]:
     victims = _victims(plain)
     is_irrelevant = {
         **dict.fromkeys(("respawns", "shares-unit"), not plain.change.imported),
+        "fills-backup-disk": not plain.change.has_backup,
         "certificates-expire": not any(each.has_peer_tls for each in files),
         "serves-foreign-data": plain.change.service != "zookeeper",
         "has-foreign-data": plain.change.service == "mesos-slave",

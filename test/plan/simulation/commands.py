@@ -7,6 +7,7 @@ test/integration interrupts the real scripts inside them.
 from __future__ import annotations
 
 import json
+import re
 from base64 import b64encode
 from collections.abc import Callable, Generator, Iterator
 from dataclasses import asdict, replace
@@ -14,9 +15,10 @@ from typing import TypeVar
 
 from mesosc_rollout.connection import Command
 from mesosc_rollout.findings import parse_requirements
+from mesosc_rollout.records import BUNDLE
 
-from .compiler import Files
-from .host import HEALTHY, Attempt, Data, Host, Service
+from .compiler import BundleFiles, Files
+from .host import HEALTHY, Archive, Attempt, Bundle, Data, Host, Service
 
 Value = TypeVar("Value")
 Waiting = Generator[float, None, Value]
@@ -43,6 +45,8 @@ class Shell:
         self.holder = self.variables["holder"]
         self.lines: list[str] = []
         self.has_flock = False
+        self.bundle: BundleFiles | None = None
+        """Set if the script is that of a bundle."""
 
     def run(self) -> Waiting[int]:
         name, *words = self.command.words
@@ -182,8 +186,11 @@ class Shell:
             say("problem an earlier run is still changing a service. Try again when it has finished.")
         if self._is_set("with_preflight"):
             self.do_preflight()
-        same, wanted = set(), set()
+        same, wanted, bundles = set(), set(), {}
         for name, digest, facts_digest in zip(words[::5], words[1::5], words[4::5]):
+            if name.startswith(BUNDLE):
+                bundles[name] = (digest, facts_digest)
+                continue
             service = host.service(name)
             if digest == "off":
                 say(f"off {name}")
@@ -197,6 +204,8 @@ class Shell:
                     same.add(name)
         self.lines += [f"obstacle {each}" for each in map(self.obstacle, host.services.values()) if each]
         yield from self.list_services(same, wanted)
+        self.list_bundles(bundles)
+        self.lines += [each.line for each in host.open_backups]
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
                 self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
@@ -240,6 +249,104 @@ class Shell:
                 self.lines.append(f"pending {service.attempt.pending.line}")
             if name in wanted and service.deployed:
                 self.report(service, (yield from self.state(service)))
+
+    # bundles.sh
+
+    def list_bundles(self, planned: dict[str, tuple[str, str]]) -> None:
+        for name, bundle in self.host.bundles.items():
+            state = "same" if bundle.files.digests == planned.get(name) else "changed"
+            if bundle.is_interrupted or name in self.host.drifted_bundles:
+                state = "drifted"
+            self.lines += [f"bundle {name} {state} {bundle.owner}", f"bundle-record {bundle.files.record.line}"]
+            self.lines += [
+                f"temporary-rules {name} {each}" for each in re.findall("# rules (.*)", bundle.temporary_rules)
+            ]
+
+    def open_bundle(self) -> Waiting[None]:
+        yield from self.open_records()
+        if not self.holds_lock():
+            raise ExitError(2, "This run has lost its lock: another run has taken over. Nothing was changed here.")
+
+    def do_deliver(self, owner: str) -> Waiting[None]:
+        yield from self.open_bundle()
+        yield from self.replace_bundle(owner)
+
+    def replace_bundle(self, owner: str) -> Waiting[None]:
+        host, name = self.host, self.bundle.record.name
+        if host.rejects_bundles:
+            raise ExitError(1, "Rolled back; no service was restarted.")
+        host.bundles.setdefault(name, Bundle(owner, self.bundle)).is_interrupted = True
+        yield PHASE
+        host.bundles[name] = Bundle(owner, self.bundle, temporary_rules=host.bundles[name].temporary_rules)
+        host.drifted_bundles = [each for each in host.drifted_bundles if each != name]
+
+    def do_remove_bundle(self, name: str) -> Waiting[None]:
+        yield from self.open_bundle()
+        if name in self.host.bundles:
+            self.host.bundles[name].is_interrupted = True
+            yield PHASE
+            del self.host.bundles[name]
+
+    def do_removed_lines(self, _name: str) -> None:
+        pass
+
+    # firewall.sh
+
+    def do_open_ports(self, name: str, owner: str) -> Waiting[None]:
+        yield from self.open_bundle()
+        if self.host.rejects_bundles:
+            raise ExitError(4, "Its new rules can't be loaded.")
+        if owner:
+            self.host.bundles.setdefault(name, Bundle(owner, self.bundle))
+        self.host.bundles[name].temporary_rules = self.command.input.decode()
+        if owner:
+            yield from self.replace_bundle(owner)
+
+    def do_close_ports(self, name: str) -> Waiting[None]:
+        yield from self.open_bundle()
+        self.host.bundles[name].temporary_rules = ""
+
+    # backup.sh
+
+    def do_back_up(self) -> Waiting[None]:
+        yield from self.open_bundle()
+        service = self.service
+        is_current = service.is_healthy and not service.process.is_overloaded
+        if not (is_current or self.variables["allows_stale"]):
+            raise ExitError(1, f"mesosc: {service.name} is not serving clients.")
+        if is_current:
+            self.world.model(service).probed(service)
+        if not (yield from self.take_backup(service)):
+            raise ExitError(1, "mesosc: can't write the archive.")
+
+    def take_backup(self, service: Service) -> Waiting[bool]:
+        host, wanted = self.host, [self.variables[f"backup_{name}"] for name in ("id", "reason", "origin")]
+        archive = next((each for each in host.archives if (each.service, each.id) == (service.name, wanted[0])), None)
+        if archive is None:
+            if host.rejects_backups or not (host.is_mounted and service.data and self.command.input):
+                return False
+            archive = Archive(service.name, *wanted, service.data.writes, self.clock.now)
+            yield PHASE
+            host.archives.append(archive)
+            yield PHASE
+        if archive not in host.open_backups:
+            host.open_backups.append(archive)
+        self.lines.append(archive.line)
+        return True
+
+    def back_up_stopped(self, attempt: Attempt) -> Waiting[None]:
+        service = self.service
+        if "backup_id" not in self.variables:
+            return
+        self.stop_service(service)
+        if not (yield from self.take_backup(service)):
+            if attempt.before not in ("new", "stopped", "paused"):
+                self.start_as_before(service)
+            raise ExitError(4, f"The backup of {service.name} has failed.")
+
+    def do_close_backups(self, *services: str) -> None:
+        if self.holds_lock():
+            self.host.open_backups = [each for each in self.host.open_backups if each.service not in services]
 
     # health.sh and probe.sh
 
@@ -336,7 +443,7 @@ class Shell:
     # compare.sh
 
     def do_lines(self) -> None:
-        self.lines.append(f"new {self.files.digest}")
+        self.lines.append(f"new {self.bundle.digests[0] if self.bundle else self.files.digest}")
 
     def do_clashes(self, _owner: str) -> None:
         pass
@@ -356,7 +463,13 @@ class Shell:
 
     def do_roster(self, *_: str) -> None:
         leader, agents = self.find_leader(), self.world.agents
-        pages = {"metrics": {"master/tasks_running": agents.tasks}, "agents": {"slaves": agents.listed()}}
+        listed = agents.listed()
+        metrics = {
+            "master/frameworks_active": 0,
+            "master/slaves_active": sum(1 for each in listed if each["active"]),
+            "master/tasks_running": agents.tasks,
+        }
+        pages = {"metrics": metrics, "agents": {"slaves": listed}}
         self.lines += [f"leader {leader.host.address}:5050", f"clock {int(self.clock.now)}"]
         self.lines += [*(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"]
 
@@ -369,7 +482,7 @@ class Shell:
 
     def retire(self, service: Service) -> Waiting[None]:
         if "drain_seconds" in self.variables and service.name == self.world.agents.name:
-            self.world.agents.retire(service)
+            self.world.agents.retire(service, self.variables.get("drained") == "True")
             self.stop_service(service)
             yield PHASE
             service.identity = ""
@@ -393,10 +506,11 @@ class Shell:
         attempt.identity = "" if "drain_seconds" in self.variables else attempt.identity
         try:
             yield from self.stop_predecessor(service)
+            yield from self.back_up_stopped(attempt)
         except ExitError:
             if not is_resumed:
                 self.restore_predecessor(service)
-                service.attempt = service.owner = None
+                service.attempt, service.owner = None, service.owner if service.deployed else None
             raise
         yield from self.put_in_place(attempt)
         service.is_paused = False
@@ -436,6 +550,8 @@ class Shell:
             if not attempt.is_emptied:
                 attempt.is_emptied, attempt.backup = True, (service.data, service.has_marker, service.identity)
                 service.data, service.identity = None, ""
+                if self._is_set("resync") and service.name == self.world.ensemble.name:
+                    self.world.ensemble.emptied(service)
             service.has_marker = False
         elif service.placed and service.placed.directories != self.files.directories:
             self.stop_service(service)

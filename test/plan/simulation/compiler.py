@@ -7,6 +7,7 @@ import re
 import shlex
 import shutil
 import sys
+from base64 import b64decode
 from dataclasses import dataclass
 from functools import cache, cached_property, lru_cache
 from hashlib import sha256
@@ -37,6 +38,9 @@ class Files:
     """The node, address and port of each other voter."""
     has_peer_tls: bool
     secret_digests: tuple[str, ...]
+    issuer: bytes
+    """With `tls = true`: the name of the CA that has signed the node's certificate."""
+    trusted: frozenset[bytes]
 
     def __deepcopy__(self, _: object) -> Files:
         return self
@@ -56,6 +60,9 @@ def _files(header: str, digest: str) -> Files:
         found = re.search(rf"^{name}=('[^']*'(?:\\''[^']*')*|.*)$", header, re.MULTILINE)[1]
         return found[1:-1].replace("'\\''", "'") if found.startswith("'") else "".join(shlex.split(found))
 
+    # Only a CA's own certificate has its name twice.
+    certificates = re.findall("BEGIN CERTIFICATE-----([^-]+)", fact("secrets"))
+    names = [re.findall(rb"mesosc CA [0-9a-f]{8}", b64decode(each)) for each in certificates]
     return Files(
         service=fact("service"),
         digest=digest,
@@ -65,7 +72,18 @@ def _files(header: str, digest: str) -> Files:
         peers=tuple(tuple(line.split()) for line in fact("peers").splitlines()),
         has_peer_tls=bool(fact("peer_tls")),
         secret_digests=tuple(fact("secret_digests").splitlines()),
+        issuer=next((each[0] for each in names if len(each) == 1), b""),
+        trusted=frozenset(each[0] for each in names if len(each) > 1),
     )
+
+
+@dataclass(frozen=True)
+class BundleFiles:
+    """As in NODE/.services/bundle@NAME.sh."""
+
+    digests: tuple[str, str]
+    """Those of the archive and of the facts."""
+    record: Record
 
 
 class Compiled:
@@ -77,9 +95,21 @@ class Compiled:
         self.plan = project.plan
         paths = [f"{node}/.services/{name}" for node in self.plan.nodes for name in ("gather", "preflight")]
         self.files = {"tasks/preflight.sh": b"", **{path: (directory / path).read_bytes() for path in paths}}
-        """The files that the executor reads. commands.py models the preflight script."""
+        """The files that the executor reads. commands.py models the scripts for preflight and backups."""
+        for script in directory.glob("*/etc/mesosc/*-backup.sh"):
+            self.files[str(script.relative_to(directory))] = b"backup"
+        if (directory / "restore.json").exists():
+            self.files["restore.json"] = (directory / "restore.json").read_bytes()
         self.scripts: dict[str, Files] = {}
         self.records: dict[tuple[str, str, str], Record | None] = {}
+        self.bundles = {host: project.bundles(host) for host in self.plan.nodes}
+        self.bundle_scripts: dict[str, BundleFiles] = {}
+        for host, bundles in self.bundles.items():
+            words = shlex.split(self.files[f"{host}/.services/gather"].decode()) if bundles else []
+            for name, record in bundles.items():
+                digest, _, _, facts_digest = words[words.index(name) + 1 :][:4]
+                self.records[host, name, ""] = record
+                self.bundle_scripts[f"{host}/.services/{name}.sh"] = BundleFiles((digest, facts_digest), record)
         for group in self.plan.groups:
             for host in group.members:
                 self.records[host, group.service, "former"] = project.former_record(host, group.service)
@@ -122,6 +152,9 @@ class LoadedProject(Project):
     def record(self, host: str, service: str, files: str = "") -> Record | None:
         return self.compiled.records.get((host, service, files))
 
+    def bundles(self, host: str) -> dict[str, Record]:
+        return self.compiled.bundles.get(host, {})
+
     def former_record(self, host: str, service: str) -> Record | None:
         return self.record(host, service, "former")
 
@@ -131,7 +164,7 @@ def ask_parent(message: dict[str, Any]) -> Any:
     return json.loads(sys.stdin.readline())
 
 
-def compile_in(folder: Path, source: str, state: str) -> Compiled:
+def compile_in(folder: Path, source: str, state: str, playbook: str = "rollout") -> Compiled:
     """Writes `out` in the directory. Raises CompileError."""
     folder.mkdir(exist_ok=True)
     (folder / "cluster.mesos").write_text(source)
@@ -139,7 +172,7 @@ def compile_in(folder: Path, source: str, state: str) -> Compiled:
     # Without a state file, the compiler would compare with the previous output.
     if not state:
         shutil.rmtree(folder / "out", ignore_errors=True)
-    answer = ask_parent({"compile": str(folder)})
+    answer = ask_parent({"compile": str(folder), "playbook": playbook})
     if "error" in answer:
         raise CompileError(answer["error"])
     return Compiled(folder / "out", answer["plays"], state)

@@ -85,6 +85,7 @@ def loses_data(simulation: Simulation, host: Host) -> None:
 def is_reinstalled(simulation: Simulation, host: Host) -> None:
     loses_data(simulation, host)
     host.services, host.machines, host.intended, host.lock = {}, {}, {}, ""
+    host.open_backups = []
 
 
 def loses_mount(simulation: Simulation, host: Host) -> None:
@@ -94,6 +95,10 @@ def loses_mount(simulation: Simulation, host: Host) -> None:
 
 def fills_disk(_: Simulation, host: Host) -> None:
     host.is_writable = False
+
+
+def fills_backup_disk(_: Simulation, host: Host) -> None:
+    host.rejects_backups = True
 
 
 def lacks_software(simulation: Simulation, host: Host) -> None:
@@ -214,6 +219,7 @@ OF_ONE_HOST: dict[str, Inject] = {
     "is-reinstalled": is_reinstalled,
     "loses-mount": loses_mount,
     "fills-disk": fills_disk,
+    "fills-backup-disk": fills_backup_disk,
     "crashes": crashes,
     "is-stopped": is_stopped,
     "is-overloaded": is_overloaded,
@@ -250,6 +256,7 @@ def repair(world: World) -> None:
     world.faults, world.defect, world.latency, world.holds_next_command = {}, "", 0, False
     for host in world.hosts.values():
         host.has_ssh, host.is_writable, host.rejects_probes, host.lacks_software = True, True, False, []
+        host.rejects_backups = False
         if not host.is_mounted:
             host.power_off()
             host.is_mounted = True

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from .compiler import Files
+from .compiler import BundleFiles, Files
 
 if TYPE_CHECKING:
     from .session import Session
@@ -26,6 +26,20 @@ class Data:
     """Whether a master's replica may vote."""
     id: str = ""
     is_foreign: bool = False
+    mark: int = 0
+    """The epoch of the restore that unpacked it."""
+
+
+@dataclass
+class Restore:
+    """The directory SERVICE.restore."""
+
+    backup: str = ""
+    epoch: int = 0
+    phase: str = ""
+    staged: Data | None = None
+    is_held: bool = False
+    """Whether SERVICE.paused is a restore's."""
 
 
 @dataclass(eq=False)
@@ -82,6 +96,34 @@ class Predecessor:
         return self.is_service and not self.is_disabled
 
 
+@dataclass(frozen=True)
+class Archive:
+    service: str
+    id: str
+    reason: str
+    origin: str
+    writes: int
+    time: float
+
+    @property
+    def path(self) -> str:
+        return f"/backup/{self.service}-{self.id}-{self.reason}.tar"
+
+    @property
+    def line(self) -> str:
+        return f"backup {self.service} {self.id} {self.reason} {self.origin} {self.path}"
+
+
+@dataclass
+class Bundle:
+    owner: str
+    files: BundleFiles
+    """The deployed files, or those of an interrupted first delivery."""
+    is_interrupted: bool = False
+    temporary_rules: str = ""
+    """For a firewall: the text of their file."""
+
+
 @dataclass(eq=False)
 class Service:
     host: Host = field(repr=False)
@@ -101,6 +143,7 @@ class Service:
     identity: str = ""
     process: Process | None = None
     predecessor: Predecessor | None = None
+    restore: Restore = field(default_factory=Restore)
     restart_token: int = 0
     """Not 0 while the init system is about to start the service again."""
 
@@ -193,6 +236,12 @@ class Host:
     """The services that exit when they start. A running process is unaffected."""
     outcomes: dict[str, str] = field(default_factory=dict)
     """The outcomes of preflight tests, by name, in place of `ok`. Nothing else depends on them."""
+    drifted_bundles: list[str] = field(default_factory=list)
+    rejects_bundles: bool = False
+    """The activation of a bundle fails."""
+    rejects_backups: bool = False
+    """The directory for backups is full."""
+    archives: list[Archive] = field(default_factory=list)
     clock_offset: float = 0
     boot: int = 1
     disturbed_at: float = 0
@@ -205,6 +254,8 @@ class Host:
     lock_renewed: float = 0
     is_busy: bool = False
     released: list[str] = field(default_factory=list)
+    bundles: dict[str, Bundle] = field(default_factory=dict)
+    open_backups: list[Archive] = field(default_factory=list)
     machines: dict[str, tuple[str, ...]] = field(default_factory=dict)
     intended: dict[str, tuple[str, ...]] = field(default_factory=dict)
 

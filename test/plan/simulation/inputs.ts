@@ -165,6 +165,8 @@ export type Rollout = Pick<ClusterChange, "name" | "before" | "after"> & {
   readonly service: string;
   /** Whether `before` runs without mesosc, so that the rollout is a handover. */
   readonly imported?: boolean;
+  /** How the first run is usually started; see `STARTS` in scenario.py. */
+  readonly start?: string;
 };
 
 function kindOf(title: string): Kind {
@@ -191,6 +193,24 @@ function firstRollout({ service, after }: Rollout, name: string): Rollout {
 
 function imported(rollout: Rollout): Rollout {
   return { ...rollout, name: `imported, ${rollout.name}`, imported: true };
+}
+
+/** The same change adds `backup`. */
+function withBackup(rollout: Rollout): Rollout {
+  const section = 'backup { to = "/backup" }';
+  const after = rollout.after.replace(/^(ensemble main on [^{\n]*)(?:\{(.*)\})?$/m, `$1 { ${section} $2 }`);
+  return { ...rollout, name: `backup, ${rollout.name}`, after };
+}
+
+/** Both cluster files have a firewall. */
+function withFirewall(rollout: Rollout): Rollout {
+  const add = (source: string): string =>
+    `${source.replace("cluster c {", "cluster c { firewall = nftables ")}client app at 10.9.0.1 { zk = main/app }\n`;
+  return { ...rollout, name: `firewall, ${rollout.name}`, before: add(rollout.before), after: add(rollout.after) };
+}
+
+function resync(rollout: Rollout): Rollout {
+  return { ...rollout, name: `resync, ${rollout.name}`, start: "forced-resync" };
 }
 
 function agents(count: number, options: string, masters = ""): string {
@@ -242,6 +262,12 @@ export const typicalRollouts: readonly Rollout[] = [
   imported(membership("a setting", 3, 0, 0)),
   imported(membership("servers", 2, 1, 1)),
   imported(membership("masters", 1, 2, 0)),
+  withBackup(membership("an upgrade from 3.4", 3, 0, 0)),
+  withBackup(membership("a data move", 1, 0, 0)),
+  withBackup(membership("masters", 3, 2, 0)),
+  withBackup(imported(membership("servers", 2, 1, 1))),
+  resync(membership("servers", 3, 0, 0)),
+  resync(membership("masters", 3, 0, 0)),
   {
     name: "agents: 3 change, 1 joins",
     service: "mesos-slave",
@@ -282,4 +308,22 @@ export const typicalRollouts: readonly Rollout[] = [
     ),
     after: agents(2, ""),
   },
+  withFirewall(membership("servers", 3, 2, 0)),
+  withFirewall(membership("servers", 2, 1, 1)),
+  withFirewall(membership("another port", 3, 0, 0)),
 ];
+
+function withCa(directory: "old" | "new", servers: number): string {
+  return `cluster c { os = debian12  certificates { directory = "${directory}" } }
+node s[1..${servers}] at 10.0.0.[1..${servers}]
+ensemble main on s* { tls = true }
+`;
+}
+
+/** The certificates are issued once per directory, so each of these needs its own simulation. */
+export const caRotations: readonly Rollout[] = [3, 5].map((servers) => ({
+  name: `a new CA: ${servers} servers`,
+  service: "zookeeper",
+  before: withCa("old", servers),
+  after: withCa("new", servers),
+}));

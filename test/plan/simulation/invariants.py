@@ -9,6 +9,7 @@ from mesosc_rollout.connection import Reply
 from mesosc_rollout.plan import Step
 from mesosc_rollout.records import differences
 
+from . import firewall
 from .host import HEALTHY, Host, Service
 from .quorum import Quorum
 
@@ -28,7 +29,9 @@ def announces_downtime(step: Step) -> bool:
 
 
 def records_in(state: str) -> dict[tuple[str, str], dict]:
-    return {(each["address"], each["service"]["name"]): each for each in map(json.loads, state.splitlines())}
+    """The records of services."""
+    records = [each for each in map(json.loads, state.splitlines()) if "service" in each]
+    return {(each["address"], each["service"]["name"]): each for each in records}
 
 
 class Watch:
@@ -51,6 +54,7 @@ class Watch:
         self.is_cut_off = False
         """Whether a connection has failed after the facts were gathered."""
         self.state = run.project.state
+        self.acknowledged = self.world.ensemble.acknowledged
         self.quorums = [model for model in (self.world.ensemble, self.world.masters) if model.has_quorum()]
 
     def stop(self, session: Session, service: Service) -> None:
@@ -60,8 +64,12 @@ class Watch:
         if not session.has_stopped:
             session.was_healthy = service.is_healthy
             self._check_permission(session, service)
+            self.world.backups.stopped(session)
         if model is self.world.agents and model.is_listed(service):
             model.stopped(service)
+        if model is self.world.ensemble and step and service.host.name in step.resync:
+            # It may have acknowledged writes since the last probe.
+            model.check_partitions()
         had_quorum = isinstance(model, Quorum) and model.has_quorum()
         if session.shell.predecessor_pid(service) and service.predecessor.is_disabled:
             service.kill()
@@ -103,6 +111,7 @@ class Watch:
         if (
             compiled.plan.is_known
             and service.deployed
+            and service.host.name not in step.resync
             and all(differences(service.deployed.record, each) for each in known)
         ):
             violate("unplanned change", f"{subject} had settings that the plan didn't mention")
@@ -128,6 +137,9 @@ class Watch:
         host, files = session.host, session.shell.files
         if session.name in ("gather", "probe", "change", "revert") and reply.status == 0:
             self.observed[host] = self.clock.now
+        if reply.status == 0:
+            self.world.backups.finished(session)
+            firewall.check(session)
         if session.name == "gather":
             self.found_unhealthy |= any(" status " in line and not line.endswith(HEALTHY) for line in reply.lines)
         if session.name == "probe" and host.lock != str(self.run.holder) and host.lock:
@@ -164,6 +176,7 @@ class Watch:
             violate("state file", f"a run that changed nothing removed {sorted(removed)}")
         if run.status is None:
             return
+        self.world.backups.ended(run)
         for host in self.world.hosts.values():
             if host.lock == str(run.holder) and host not in self.unreached:
                 violate("lock", f"the run has ended, and kept its lock on {host.name}")
@@ -187,8 +200,22 @@ class Watch:
                 continue
             for name in sorted({*host.services, *(name for address, name in planned if address == host.address)}):
                 problem = self._problem(host.service(name), planned.get((host.address, name)))
-                if problem:
+                if problem and name in (self.run.flags.tags or (name,)):
                     self.world.violate("false success", f"exit status 0, but {name} on {host.name} {problem}")
+            self._check_bundles(host)
+
+    def _check_bundles(self, host: Host) -> None:
+        compiled = self.run.compiled
+        node = next((name for name, address in compiled.plan.nodes.items() if address == host.address), "")
+        planned = {
+            name: compiled.bundle_scripts[f"{node}/.services/{name}.sh"].digests
+            for name in compiled.bundles.get(node, ())
+        }
+        if {
+            name: None if each.is_interrupted or each.temporary_rules else each.files.digests
+            for name, each in host.bundles.items()
+        } != planned:
+            self.world.violate("false success", f"exit status 0, but {host.name} doesn't have its planned bundles")
 
     def _problem(self, service: Service, files: object) -> str:
         if service.predecessor and service.predecessor.starts_at_boot:

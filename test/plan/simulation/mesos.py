@@ -163,6 +163,7 @@ class Agents:
         self.world = world
         self.drains: dict[str, float] = {}
         """When the drain of each agent ends, by ID."""
+        self.reported_drained: set[str] = set()
         self.retired: set[str] = set()
         """The IDs of the agents that have killed their tasks."""
         self._stops: dict[str, float] = {}
@@ -185,6 +186,8 @@ class Agents:
     def _entry(self, agent: Service) -> dict[str, object]:
         end = self.drains.get(agent.identity)
         drain = {} if end is None else {"state": "DRAINED" if self.world.clock.now >= end else "DRAINING"}
+        if drain.get("state") == "DRAINED":
+            self.reported_drained.add(agent.identity)
         return {
             "id": agent.identity,
             "hostname": agent.host.address,
@@ -197,7 +200,9 @@ class Agents:
     def drain(self, identity: str) -> None:
         self.drains.setdefault(identity, self.world.clock.now + DRAIN_SECONDS)
 
-    def retire(self, agent: Service) -> None:
+    def retire(self, agent: Service, counts_as_drained: bool) -> None:
+        if counts_as_drained and agent.identity not in self.reported_drained:
+            self.world.violate("undrained", f"the masters never reported the agent on {agent.host.name} as drained")
         is_drained = self.drains.get(agent.identity, float("inf")) <= self.world.clock.now
         if self.is_listed(agent) and not is_drained and not self.world.has_other_faults:
             self.world.violate("undrained", f"the agent on {agent.host.name} got SIGUSR1 before it was drained")

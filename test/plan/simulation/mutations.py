@@ -7,8 +7,23 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
 
-from mesosc_rollout import checkpoint, drain, gate, goal, host, preflight, prepare, progress, registration, start_tasks
+from mesosc_rollout import (
+    backups,
+    checkpoint,
+    drain,
+    firewall,
+    gate,
+    goal,
+    host,
+    preflight,
+    prepare,
+    progress,
+    registration,
+    start_tasks,
+    turn,
+)
 from mesosc_rollout.connection import Command, Reply
+from mesosc_rollout.task import Call
 
 from .campaign import Campaign
 from .scenario import Fault, Scenario
@@ -39,6 +54,12 @@ def _without_imports(self: host.Host, original=host.Host._common) -> dict[str, s
     return {**original(self), "imported": ""}
 
 
+def _without_second_probes(self: turn.Batch, original=turn.Batch.calls) -> list[Call]:
+    calls = original(self)
+    stops = [index for index, call in enumerate(calls) if call.do == "stop_for_resync"]
+    return [*calls[: stops[-1] + 1], calls[-1]] if stops else calls
+
+
 def _accept_drift(project, group, name, facts, original=progress._progress):
     unchecked = patch.object(type(project), "plan", replace(project.plan, is_known=False))
     with unchecked:
@@ -50,7 +71,7 @@ MUTATIONS: dict[str, Disable] = {
     "checkpoint": lambda: patch.object(checkpoint, "_problem", lambda *_: None),
     "agents_are_back": lambda: patch.object(goal, "_missing_agents", lambda *_: []),
     "registration_deadline": lambda: patch.object(registration, "_allowance", lambda run, _: run.options.timeout),
-    "drain": lambda: patch.object(drain, "_await_drained", lambda *_: None),
+    "drain": lambda: patch.object(drain, "_await_drained", lambda _, ids: list(ids)),
     "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
     "handover": lambda: patch.object(host.Host, "_common", _without_imports),
     "leavers_are_down": lambda: patch.object(start_tasks, "_require_leavers_down", lambda *_: None),
@@ -58,12 +79,17 @@ MUTATIONS: dict[str, Disable] = {
     "preflight": lambda: patch.object(preflight.Preflight, "refusal", lambda _: []),
     "host_is_ready": lambda: patch.object(preflight, "require_ready", lambda _: None),
     "intent": lambda: patch.object(prepare, "_records_intent", lambda *_: False),
+    "backup": lambda: patch.object(backups.BackupSurvey, "_risk_to", lambda *_: ""),
+    "backup_is_kept": lambda: patch.object(backups.BackupSurvey, "_is_kept", lambda *_: False),
+    "firewall_opens": lambda: patch.object(firewall.FirewallSurvey, "staged", lambda _, changes: changes),
+    "probes_after_stop": lambda: patch.object(turn.Batch, "calls", _without_second_probes),
 }
 
 RESTART = "a setting: 3 stay, 0 join, 0 leave"
 GROWTH = "servers: 3 stay, 2 join, 0 leave"
 REPLACEMENT = "servers: 2 stay, 1 join, 1 leave"
 MASTERS = "another limit: 3 stay, 0 join, 0 leave"
+UPGRADE = "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave"
 FIVE = "a setting: 5 stay, 0 join, 0 leave"
 
 WITNESSES: dict[str, Witness] = {
@@ -92,6 +118,10 @@ WITNESSES: dict[str, Witness] = {
     "preflight": Witness(REPLACEMENT, ("s2 lacks-software at 0",)),
     "host_is_ready": Witness(RESTART, ("s1 is-stopped at 0", "s2 lacks-software at 0")),
     "intent": Witness(GROWTH, ("controller-is-killed",), "stale-revert"),
+    "backup": Witness(UPGRADE, ()),
+    "backup_is_kept": Witness(UPGRADE, ("controller-is-killed at 60",)),
+    "firewall_opens": Witness(f"firewall, {GROWTH}", ()),
+    "probes_after_stop": Witness("resync, servers: 3 stay, 0 join, 0 leave", (), start="forced-resync"),
 }
 
 
@@ -103,10 +133,10 @@ def _scenarios(campaign: Campaign, witness: Witness) -> Iterator[Scenario]:
         yield replace(base, faults=tuple(map(Fault.parse, texts)))
 
 
-def detect(campaign: Campaign, name: str) -> str:
+def detect(campaign: Campaign, name: str, disable: Disable, witness: Witness) -> str:
     """The invariants that are violated in the first scenario that passes with the rule, and fails without it."""
-    for scenario in _scenarios(campaign, WITNESSES[name]):
-        with MUTATIONS[name]():
+    for scenario in _scenarios(campaign, witness):
+        with disable():
             violations = campaign.simulate(scenario).world.violations
         if violations and not campaign.simulate(scenario).world.violations:
             return ", ".join(violations)

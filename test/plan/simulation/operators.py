@@ -59,12 +59,15 @@ class Operator:
         for service in services:
             name, process = service.host.name, service.process
             is_resynced = name in variables.get("mesosc_resync", "").split(",") and f"{service.name}" in text
+            is_missed = (f"{name} is not running" in text and not variables) or (
+                "is not serving clients" in text and not service.is_ended
+            )
             if is_resynced or (f"{name}: " in text and f"stop {service.name} on this host" in text):
                 service.kill()
             elif process and process.is_manual and re.search(f"[Oo]n ({name}|{service.host.address}), port", text):
                 service.kill()
                 service.start()
-            elif service.predecessor and not service.placed and f"{name} is not running" in text and not variables:
+            elif service.predecessor and not service.placed and is_missed:
                 service.start_predecessor()
             elif f"{name} is stopped" in text and not variables and not (service.data and service.data.is_foreign):
                 service.start()

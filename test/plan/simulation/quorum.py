@@ -68,6 +68,10 @@ class Quorum:
         hosts = set_of(services)
         self.holders = {each | hosts for each in self.holders}
 
+    def emptied(self, service: Service) -> None:
+        """A resync has moved the member's data aside."""
+        self.holders = {each & ~set_of([service]) for each in self.holders}
+
     def check_partitions(self) -> None:
         """The simulated network is reliable, so this checks slow followers and partitions for every leader."""
         members = [each for each in self.members() if not each.data.is_foreign]

@@ -14,6 +14,8 @@ export const regressions: readonly string[] = [
   // The masters gave up on an agent while the playbook was waiting for it.
   "agents: 3 change, 1 joins / plan / leader 0 / files-hang at 0 / repeat",
   "agents: 3 change, 1 joins / plan / leader 0 / files-prevent-registration at 0 / repeat",
+  // An agent that the masters dropped during its drain counted as drained.
+  "agents: 2 are replaced / plan / leader 0 / a1 crashes at 20 / repeat",
   // Masters that refuse all agents passed the health check.
   "masters with agents / plan / leader 0 / files-prevent-registration at 0 / repeat",
   "masters with agents / plan / leader 0 / files-prevent-registration at 0 / controller-is-killed at 90 / repeat",

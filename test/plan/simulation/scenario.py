@@ -11,6 +11,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from .ansible import Flags, Invocation
+from .backups import BackupWatch
 from .clock import Fork
 from .compiler import CompileError, compile_cached
 from .faults import FAULTS, FROM_THE_START, OF_ONE_HOST, repair
@@ -33,6 +34,16 @@ class Change:
     after: str
     imported: bool = False
     """Whether `before` runs without mesosc, and was imported."""
+    disaster: str = ""
+    upgrade: str = ""
+    """These two are for restores; see restore-inputs.ts."""
+    start: str = "plan"
+    """How its first run is usually started."""
+
+    @property
+    def has_backup(self) -> bool:
+        """Only risky changes are simulated with `backup`."""
+        return "backup {" in self.after
 
 
 @dataclass(frozen=True)
@@ -120,6 +131,9 @@ class Simulation:
         self.operator = self.checkout(
             "alice", change.after, "" if scenario.start == "no-state" else self.committed_state
         )
+        if change.has_backup:
+            members = {(each.host.name, each.name) for each in self.world.services() if each.data}
+            self.world.backups = BackupWatch(self.operator.project.plan.change, members)
         self.injected = 0
         self.first_points: list[str] = []
 
@@ -141,6 +155,9 @@ class Simulation:
             inject()
             world.clock.sleep(25)
         first = self.operator.run(self._first_flags())
+        # The steps after a stop for clients get faults too.
+        if not self.injected and "run this playbook again to resume" in first.output:
+            first = self.operator.run(self._first_flags())
         self.first_points = list(world.points)
         self._await_rival()
         if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "tags"):
@@ -178,7 +195,12 @@ class Simulation:
     def _first_flags(self) -> Flags:
         nodes = list(self.operator.project.plan.nodes)
         emptied = [host.name for host in self.world.hosts.values() if host.has_lost_data]
+        groups = self.operator.project.plan.groups
+        members = next((each.members for each in groups if each.service == self.change.service), nodes)
+        # The favorite is the leader, which is only sometimes the one to resync.
+        resynced = members[(2 * self.scenario.favorite + 1) % len(members)]
         return {
+            "forced-resync": Flags({"mesosc_resync": f"{resynced}:{self.change.service}"}),
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
             "tags": Flags(tags=("zookeeper",)),
@@ -265,6 +287,8 @@ class Simulation:
     def _check_state_file(self) -> None:
         project = self.operator.project
         recorded = {key: each["service"] for key, each in records_in(project.state).items()}
+        # Only the state file has the order in which the servers joined.
+        recorded = {key: {name: each[name] for name in each if name != "joined"} for key, each in recorded.items()}
         planned = {key: files.record.service for key, files in project.compiled.final_files().items()}
         # Without a plan, a run doesn't contact the hosts that a colleague has removed. The next one does.
         keys = {*recorded, *planned} if project.plan.is_known else planned

@@ -9,8 +9,9 @@ from mesosc_rollout.errors import UnreachableError
 from mesosc_rollout.plan import Step
 
 from .clock import Waiter
-from .commands import DISRUPTIVE, PHASE, Shell
+from .commands import DISRUPTIVE, PHASE
 from .host import Host, Service
+from .restore_commands import RestoreShell
 
 if TYPE_CHECKING:
     from .ansible import Invocation
@@ -28,7 +29,8 @@ class Session:
         self.name = command.words[0]
         self.label = f"{self.name} on {host.name}"
         self.is_disruptive = self.name in DISRUPTIVE
-        self.shell = Shell(host, command, run.compiled.scripts.get(command.script), self._stop_service)
+        self.shell = RestoreShell(host, command, run.compiled.scripts.get(command.script), self._stop_service)
+        self.shell.bundle = run.compiled.bundle_scripts.get(command.script)
         self.waiter, self.is_dropped = Waiter(), False
         self.reply: Reply | None = None
         self.has_stopped = False

@@ -10,11 +10,15 @@ from unittest.mock import patch
 
 from mesosc_rollout import state_file
 from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.records import Record
 
+from . import firewall
 from .ansible import Flags, Invocation
 from .compiler import LoadedProject, compile_in
 from .operators import holder_for
 from .world import World
+
+BUNDLE_COMMANDS = ("deliver", "remove_bundle", "open_ports", "close_ports")
 
 
 def read_state_file(path: str) -> dict[str, object]:
@@ -47,22 +51,36 @@ class Case:
         for host in event.get("stopped", ()):
             world.host(host).service("zookeeper").stop()
         world.clock.sleep(event.get("after", 0))
-        flags = Flags(event.get("variables", {}), tuple(event.get("limit", ())), check=event.get("check", False))
+        flags = Flags(
+            event.get("variables", {}),
+            tuple(event.get("limit", ())),
+            tuple(event.get("tags", ())),
+            check=event.get("check", False),
+        )
         run = Invocation(name, world, self.projects[name], holder_for(name, world), flags)
         if "killedAt" in event:
             world.faults[len(world.points) + event["killedAt"]] = [run.kill]
         # File permissions would not stop root.
         with patch.object(state_file, "write", _refuse) if event.get("isReadOnly") else nullcontext():
             run.run()
-        if "exception" in world.violations:
-            raise RuntimeError(world.violations["exception"])
+        for violation in {"exception", "firewall"} & world.violations.keys():
+            raise RuntimeError(world.violations[violation])
         changed = [f"{session.name} {host}" for host, session in run.sessions if session.is_disruptive]
+        hosts = world.hosts.values()
         return {
             "status": run.status,
             "output": run.output,
             "changed": sorted(changed),
+            "bundles": sorted(f"{each.name} {host}" for host, each in run.sessions if each.name in BUNDLE_COMMANDS),
+            "recordedBundles": [
+                each.fields["node"]
+                for each in map(Record.parse, self.projects[name].state.splitlines())
+                if each.kind == "bundle"
+            ],
+            "archives": [f"{host.name} {each.service} {each.reason}" for host in hosts for each in host.archives],
+            "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
             "installed": run.installed,
-            "locked": [host.name for host in world.hosts.values() if host.lock],
+            "locked": [host.name for host in hosts if host.lock],
             "keptState": self.projects[name].state == run.watch.state,
         }
 

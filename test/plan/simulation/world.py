@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from .backups import BackupWatch
 from .clock import Clock
 from .compiler import Files
 from .host import Host, Service
@@ -18,6 +19,7 @@ class World:
         self.hosts: dict[str, Host] = {}
         self.add_hosts(nodes)
         self.ensemble, self.masters, self.agents = Ensemble(self), Masters(self), Agents(self)
+        self.backups = BackupWatch()
         self.violations: dict[str, str] = {}
         """The first violation of each invariant."""
         self.excused = ""

@@ -25,6 +25,8 @@ class Server:
     voters: frozenset[int]
     uses_tls: bool
     accepts_both: bool
+    issuer: bytes
+    trusted: frozenset[bytes]
     sends_address: bool
     """Since 3.5, a server sends its address when it connects to another."""
 
@@ -41,6 +43,8 @@ class Server:
         return len(self.voters) // 2 + 1
 
     def accepts(self, other: Server) -> bool:
+        if self.issuer and other.issuer and not (other.issuer in self.trusted and self.issuer in other.trusted):
+            return False
         return self.uses_tls == other.uses_tls or self.accepts_both
 
     def finds(self, other: Server) -> bool:
@@ -62,6 +66,8 @@ def server_of(files: Files) -> Server:
         voters=frozenset(number for number, each in lines.items() if not each["ports"].endswith(":observer")),
         uses_tls=options.get("sslQuorum") == "true",
         accepts_both=options.get("portUnification") == "true",
+        issuer=files.issuer,
+        trusted=files.trusted,
         sends_address=not service["release"].startswith("3.4."),
     )
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from shlex import join, quote
 from types import FrameType
 
@@ -21,6 +21,7 @@ KEEPALIVE = "-o ServerAliveInterval=10 -o ServerAliveCountMax=3"
 """Ends the connection to a host that has gone silent, long before the deadline of a command that waits for a service."""
 
 SSH_FAILED = 255
+UPLOAD = "mesosc-upload"
 
 
 class DeadlinePassed(BaseException):
@@ -33,6 +34,8 @@ class AnsibleConnection:
     controller: AnsibleController
 
     def run(self, command: Command) -> Reply:
+        if command.upload:
+            return self._run_with_upload(command)
         stream = _stream(command, self.controller.read(command.script))
         bash = f"{self.action._compute_environment_string()} bash -s"
         with self._guarded(command.seconds), self._without_log(command.has_secret_output):
@@ -53,6 +56,19 @@ class AnsibleConnection:
         """Runs the line like Ansible's `raw` module."""
         with self._guarded(seconds):
             return _reply(self.action._low_level_execute_command(line, executable=False))
+
+    def _run_with_upload(self, command: Command) -> Reply:
+        """Only root and the SSH user can read Ansible's temporary directory."""
+        with self._guarded(command.seconds):
+            directory = self.action._make_tmp_path()
+            file = self.action._connection._shell.join_path(directory, UPLOAD)
+            # A run that was killed has left its copy behind.
+            self.action._low_level_execute_command(f"rm -f {quote(directory)}/../*/{UPLOAD}")
+            self.action._transfer_file(command.upload, file)
+        reply = self.run(replace(command, words=(*command.words, file), upload=""))
+        with self._guarded(command.seconds), suppress(AnsibleError):
+            self.action._remove_tmp_path(directory, force=True)
+        return reply
 
     def _can_pipe(self) -> bool:
         """Piping takes one round trip instead of five. sudo can require a terminal, which rules it out."""

@@ -46,12 +46,14 @@ class Checkpoint:
 
     @cached_property
     def finished(self) -> int | None:
-        """The step before the checkpoint, if any host has taken it."""
-        return self.index - 1 if self.index > 0 and self.run.done(self.index - 1).names() else None
+        """The step before the checkpoint, if it has changed any host."""
+        index = self.index - 1
+        return index if index >= 0 and self.run.done(index).names() and self.run.step(index).kind.disrupts else None
 
     @cached_property
     def last_change(self) -> float | None:
-        times = [done.time for index in range(self.index) for done in self.run.done(index).all().values()]
+        changes = [index for index in range(self.index) if self.run.step(index).kind.disrupts]
+        times = [done.time for index in changes for done in self.run.done(index).all().values()]
         return max(times, default=None)
 
     @cached_property
@@ -109,8 +111,9 @@ class Checkpoint:
         return self.index == len(self.run.rollout.steps)
 
     def _affects_others(self) -> bool:
-        group = self.run.plan.group(self.run.step(self.index).group)
-        return bool(group.voters or group.registers_as)
+        step = self.run.step(self.index)
+        group = self.run.plan.group(step.group)
+        return step.kind.disrupts and bool(group.voters or group.registers_as)
 
     def _patience_for_mesos(self) -> float:
         return self.run.options.timeout if self.finished is None else self._patience()
@@ -154,7 +157,7 @@ class Checkpoint:
         """Finds the leader of the next step's group, unless the gathered facts still show it."""
         run, step = self.run, self.run.step(self.index)
         group = run.plan.group(step.group)
-        if group.is_batched or not step.service or not schedule.hosts_for(run, self.index):
+        if group.is_batched or not step.service or not step.kind.disrupts or not schedule.hosts_for(run, self.index):
             return {}
         joining = schedule.joining_hosts(run, group.name)
         found = {}
@@ -264,7 +267,8 @@ def _failure(
     services = ",".join(problems) or "SERVICE"
     advice = (
         f"Repair or start the service. -e mesosc_restart={services} restarts it on one host at a time, "
-        f"and -e mesosc_full_restart={services} on all hosts at once, if none of them is healthy."
+        f"and -e mesosc_full_restart={services} on all hosts at once, if none of them is healthy. "
+        "If a member's data is damaged, see `mesosc explain resync`."
     )
     return RolloutError("\n".join(["Some services have the planned files, but are not healthy.", *lines, advice]))
 

@@ -19,6 +19,8 @@ class Command:
     """The deadline."""
     input: bytes = b""
     has_secret_output: bool = False
+    upload: str = ""
+    """A file on the controller that is too large to be input. The path of a temporary copy becomes the last word."""
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, timezone
 
-from . import schedule, state_file
+from . import clients, schedule, state_file
 from .facts import Facts
 from .ownership import Ownership
 from .records import Record
@@ -20,8 +20,12 @@ def save(run: Run, *, prune: bool = False) -> None:
     state = state_file.read(state_file.path_for(run.project.directory))
     _add_facts(state, run, facts, run.rollout.ownership)
     _add_steps(state, run)
+    _add_bundle_changes(state, run)
     if prune:
+        _mark_left_out(state, run)
         _prune(state, run, facts)
+        if not schedule.pending_groups(run) and not run.remaining_bundles():
+            clients.mark_updated(state, run)
     _write(run, state)
 
 
@@ -76,6 +80,31 @@ def _add_facts(state: State, run: Run, facts: Mapping[str, Facts], ownership: Ow
                 _put(state, run, host, record)
         for service in [service for service, files in found.files.items() if files == "new"]:
             _mark_files_missing(state, run.plan.address(host), service)
+        _add_bundles(state, run, host, found, ownership)
+
+
+def _add_bundles(state: State, run: Run, host: str, facts: Facts, ownership: Ownership) -> None:
+    """`_prune` removes the records of bundles that are neither on the host nor in the cluster file."""
+    planned = run.project.bundles(host)
+    for name, bundle in facts.bundles.items():
+        record = planned.get(name) if bundle.state == "same" else bundle.record
+        if record is not None and (host, name) not in ownership.foreign_bundles:
+            record = record if bundle.temporary_rules is None else record.with_temporary_rules()
+            _put(state, run, host, record.with_drift() if bundle.state == "drifted" else record)
+    for name in planned.keys() - facts.bundles.keys():
+        _mark_files_missing(state, run.plan.address(host), name)
+
+
+def _add_bundle_changes(state: State, run: Run) -> None:
+    for change in run.finished_bundles():
+        planned = run.project.bundles(change.host).get(change.bundle)
+        if change.action == "remove":
+            for record in state.find(run.plan.address(change.host), change.bundle):
+                state.remove(record)
+        elif planned is not None:
+            _put(
+                state, run, change.host, planned.with_temporary_rules() if change.is_early and change.rules else planned
+            )
 
 
 def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
@@ -96,19 +125,30 @@ def _add_steps(state: State, run: Run) -> None:
     for index, step in enumerate(run.rollout.steps):
         rolled_back = run.done(ROLLBACK).names() if index == run.failed_step() else []
         for host in [host for host in run.done(index).names() if host not in rolled_back]:
-            if step.action == "stop":
+            if step.kind.shrinks:
                 for service in step.leftovers.get(host, (step.service,)):
                     for stopped in state.find(run.plan.address(host), service):
                         state.remove(stopped)
             record = run.project.record(host, step.service, step.files) if step.starts_service else None
             if record is not None:
                 _put(state, run, host, record)
+            if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
+                clients.mark_joined(state, run.plan.address(host), step.service)
+
+
+def _mark_left_out(state: State, run: Run) -> None:
+    """The next plan then has a restart for a server that missed a restore, which after_restore.py turns into a resync."""
+    for host, service in run.rollout.left_out:
+        planned, records = run.project.record(host, service), state.find(run.plan.address(host), service)
+        # The handover of an imported server needs its record.
+        if planned and records and not any("predecessor" in each.service for each in records):
+            _put(state, run, host, planned.with_drift())
 
 
 def _prune(state: State, run: Run, facts: Mapping[str, Facts]) -> None:
     plan, foreign = run.plan, set(run.rollout.ownership.foreign)
     hosts = {address: name for name, address in plan.nodes.items()}
-    is_complete = not schedule.pending_groups(run)
+    is_complete = not schedule.pending_groups(run) and not run.remaining_bundles()
     for record in state:
         host = hosts.get(record.address, record.address)
         planned = run.project.record(host, record.name)
@@ -128,7 +168,7 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
     for earlier in state.find(record.address, record.name) if run.project.record(host, record.name) is None else ():
         if "unreached" in earlier.fields:
             record = record.with_fields(unreached=str(earlier.fields["unreached"]))
-    state.put(record)
+    state.put(clients.with_history(record, state))
 
 
 def _mark_ended(state: State, address: str, services: set[str]) -> None:

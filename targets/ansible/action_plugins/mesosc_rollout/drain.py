@@ -59,10 +59,13 @@ def drain(task: Task) -> Result:
     own = task.host.probe(run.plan.masters.service)
     permit = gate.permit(replace(turn, reports={task.host.name: own, **turn.reports}), task.host.name)
     accepted = _request(task, permit, ids)
-    _await_drained(task, accepted)
+    confirmed = _await_drained(task, accepted)
     for host in accepted:
-        drained(run).put(True, host)
-    return {"changed": True, "msg": [f"Drained {listed(accepted)}."]} if accepted else {}
+        if host in confirmed:
+            drained(run).put(True, host)
+        else:
+            run.warnings.put(f"The masters lost {host} during its drain. Check it for leftover tasks.", host)
+    return {"changed": True, "msg": [f"Drained {listed(confirmed)}."]} if confirmed else {}
 
 
 def _has_api(roster: Roster, identity: str) -> bool:
@@ -97,14 +100,15 @@ REFUSALS = {
 }
 
 
-def _await_drained(task: Task, ids: Mapping[str, str]) -> None:
+def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
+    """Returns the hosts whose agents the masters report as drained."""
     run, timeout = task.run, task.run.options.drain_timeout
     remaining, shown = "", 0.0
     for elapsed in run.polls(timeout):
         roster = list_agents(task, task.step, "The drain continues. Run the playbook again.", "frameworks")
         remaining = ", ".join(_describe(host, roster, each) for host, each in ids.items() if _is_draining(roster, each))
         if not remaining:
-            return
+            return [host for host, each in ids.items() if each in roster.agents]
         if elapsed >= shown:
             run.controller.show(f"draining {remaining}; {round(elapsed)} of {timeout} s")
             shown = elapsed + PROGRESS_SECONDS

@@ -2,12 +2,46 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from .lock import Lock
 from .records import Record
 from .report import Report, parse_report, words_after
+from .restores import RestoreProgress
+
+
+@dataclass(frozen=True)
+class DeployedBundle:
+    state: str
+    """`same` as in the project, `changed`, or `drifted`, which includes an interrupted change."""
+    owner: str
+    record: Record | None
+    temporary_rules: str | None = None
+    """For a firewall: the rules that an unfinished rollout has added, as JSON."""
+
+
+@dataclass(frozen=True)
+class Backup:
+    """An archive from before a change that isn't complete. tasks/backup.sh lists it."""
+
+    host: str
+    service: str
+    change: str
+    time: int
+    """When the run that ordered it began its steps."""
+    reason: str
+    origin: str
+    path: str
+
+    @property
+    def id(self) -> str:
+        return f"{self.change}.{self.time}"
+
+    @property
+    def location(self) -> str:
+        return f"{self.host}:{self.path}"
 
 
 @dataclass(frozen=True)
@@ -43,6 +77,13 @@ class Facts:
     obstacles: tuple[str, ...] = ()
     """Why imported daemons can't be handed over. Each begins with the name of its service."""
     reports: Mapping[str, Report] = field(default_factory=dict)
+    bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
+    restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
+    held: frozenset[str] = frozenset()
+    """The services that a restore has stopped, and that the start guard blocks."""
+    missed_restore: frozenset[str] = frozenset()
+    """The services whose data is from before a restore. after_restore.py infers that from all members."""
+    backups: tuple[Backup, ...] = ()
 
 
 def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
@@ -60,11 +101,13 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
     if "end" not in lines:
         return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
     try:
-        deployed, pending = records("deployed"), records("pending")
+        deployed, pending, bundles = records("deployed"), records("pending"), records("bundle-record")
+        restores = {each[0]: RestoreProgress.parse(*each[1:]) for each in words("restore") if len(each) == 4}
     except ValueError as error:
         return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
     files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}
     reports = {service: parse_report(service, lines, time) for service in files}
+    temporary = {name: " ".join(rules) for name, *rules in words("temporary-rules")}
     locks = [Lock(holder, since, int(age)) for since, holder, age in words("locked")]
     return Facts(
         machine=next(iter(names("here")), ""),
@@ -81,7 +124,19 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         intended=_by_owner(words("intended")),
         obstacles=tuple(words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
+        restores=restores,
+        held=names("held"),
+        bundles={
+            name: DeployedBundle(state, " ".join(owner), bundles.get(name), temporary.get(name))
+            for name, state, *owner in words("bundle")
+        },
+        backups=tuple(parse_backups(host, lines)),
     )
+
+
+def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
+    matches = (re.fullmatch(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)", line) for line in lines)
+    return [Backup(host, each[1], each[2], int(each[3]), each[4], each[5], each[6]) for each in matches if each]
 
 
 def _by_owner(entries: Sequence[Sequence[str]]) -> dict[str, frozenset[str]]:

@@ -29,6 +29,7 @@ class RequirementJson(TypedDict, total=False):
     failures: dict[str, FailureJson]
     service: str
     framework: str
+    isForFirewall: bool
     location: str
     tolerance: int
 
@@ -44,6 +45,7 @@ class Finding:
     """The framework whose tasks are affected."""
     is_error: bool = False
     may_change_by_installing: bool = False
+    blocks_firewall: bool = False
 
 
 @dataclass(frozen=True)
@@ -120,4 +122,5 @@ def _findings(requirement: RequirementJson, outcome: str, detail: str) -> Iterat
             framework=requirement.get("framework", ""),
             is_error=failure["severity"] == "error",
             may_change_by_installing=failure["software"],
+            blocks_firewall=requirement.get("isForFirewall", False) and outcome != UNKNOWN,
         )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from . import deployed
+from . import backup_tasks, deployed
 from .errors import RolloutError, UnreachableError
 from .run import Run
 from .step_tasks import forget_copied_data
@@ -23,6 +23,7 @@ def release(task: Task) -> Result:
             owner = run.rollout.ownership.owner
             for service in sorted(facts.outdated) if host.name in run.rollout.selected else ():
                 host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
+            backup_tasks.close(task)
             hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
             words = [owner, *(word for entry in hosts.items() for word in entry)]
     finally:
@@ -65,8 +66,12 @@ def report(task: Task) -> Result:
             run.fail(task.host.name, error, None)
     if run.survey.get() is None and not run.has_failed:
         run.fail(task.host.name, RolloutError(START_AT_THE_TOP), None)
-    would_change = run.is_check_mode and not run.has_failed and any(step.hosts for step in run.rollout.steps)
+    would_change = run.is_check_mode and not run.has_failed and _has_changes(run)
     return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": would_change, "msg": summary(run)}
+
+
+def _has_changes(run: Run) -> bool:
+    return any(step.hosts for step in run.rollout.steps) or bool(run.rollout.bundles)
 
 
 def _has_succeeded(run: Run) -> bool:
@@ -83,8 +88,9 @@ def _release(task: Task, words: list[str]) -> None:
 
 
 def _still_departed(run: Run) -> list[str]:
-    """The departed hosts that may have services. Later runs don't contact the others."""
+    """The departed hosts that may have services or bundles. Later runs don't contact the others."""
     rollout = run.rollout
     unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
+    unfinished.update(change.host for change in run.remaining_bundles())
     unreached = [each for each in rollout.ownership.departed if each not in rollout.reached | rollout.ownership.aliases]
     return [each for each in rollout.ownership.departed if each in unfinished or each in unreached]

@@ -14,6 +14,8 @@ from .plan import Group, Step
 from .report import NOT_RUNNING, Report
 from .wording import COMPILE_AGAIN, listed
 
+RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA), compile"
+
 MAX_AGE = 45
 """How many seconds a probe stays valid."""
 
@@ -76,7 +78,7 @@ class Turn:
 
     def holds_history(self, host: str) -> bool:
         """Whether the host's data is meant to be the group's."""
-        is_discarded = host in self.batch and self.step.action == "stop"
+        is_discarded = host in self.batch and self.step.kind.shrinks
         return host not in self.joining and host not in self.step.resync and not is_discarded
 
     @property
@@ -117,7 +119,8 @@ def hosts_are_ready(turn: Turn) -> str | None:
         if report.status == "refused" and is_rolling:
             return (
                 f"{service} on {report.describe(host)}, so its health is unknown. "
-                f"If its certificates have expired, restart all members at once with -e mesosc_full_restart={service}. "
+                f"If its certificates have expired, {RENEW}, and "
+                f"restart all members at once with -e mesosc_full_restart={service}. "
                 f"To restart it without health checks, add -e mesosc_unchecked={service}"
             )
     return None
@@ -136,17 +139,17 @@ def previous_hosts_are_healthy(turn: Turn) -> str | None:
 def data_is_in_place(turn: Turn) -> str | None:
     """A member that had data and has none now is not a new member."""
     step = turn.step
-    for host in turn.hosts if step.starts_service or step.action == "copy" else ():
+    for host in turn.hosts if step.starts_service or step.source else ():
         report, subject = turn.report(host), f"{step.service} on {host}"
         if report.data == "unmounted":
             return f"{subject} keeps its data on {report.data_detail}, which is not mounted. Mount it."
         if report.data == "unknown":
             return f"The data of {subject} can't be checked: {report.data_detail}"
-        is_fresh = step.is_fresh(host) or (step.action == "copy" and host != step.source)
+        is_fresh = step.is_fresh(host) or (bool(step.source) and host != step.source)
         if not is_fresh and (report.data == "lost" or (report.data == "none" and not report.is_empty)):
             return (
                 f"{subject} is a member, but has no data in {report.data_detail}. If its disk is missing, restore it. "
-                f"If the data is lost, stop the service and add -e mesosc_resync={host} to copy it from the other members."
+                f"If the data is lost, add -e mesosc_resync={host} to copy it from the other members."
             )
     return None
 
@@ -155,11 +158,14 @@ def no_empty_majority(turn: Turn) -> str | None:
     """Members without data must not be able to elect a leader, if another member has data."""
     step, group = turn.step, turn.group
     for host in [host for host in turn.hosts if host in step.resync]:
-        if len(turn.healthy(group.voters, without=host)) < group.quorum:
-            others = [each for each in group.voters if each != host and each not in turn.joining]
+        waiting = [each for each in step.resync if each == host or each not in turn.previous]
+        sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
+        if len(turn.healthy(sources)) < group.quorum:
+            also = [f"{each} is in mesosc_resync too" for each in waiting if each != host and each in group.voters]
+            found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
             return (
-                f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters. "
-                f"{turn.describe(others) or 'It has no peers'}."
+                f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}. "
+                "If no healthy majority is left, see `mesosc explain restore`."
             )
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
     holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
@@ -228,7 +234,7 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
 
 def quorum_remains(turn: Turn) -> str | None:
     step, group = turn.step, turn.group
-    if step.action == "pause" or (step.wait == "together" and not step.changes_membership):
+    if step.kind.leaves_stopped or (step.wait == "together" and not step.changes_membership):
         return None
     for host in turn.hosts:
         healthy = turn.healthy(step.needs_of, without=host)
@@ -239,7 +245,7 @@ def quorum_remains(turn: Turn) -> str | None:
             f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
             f"but {turn.describe(others)}."
         )
-        if step.changes_membership or step.action != "restart" or turn.healthy(group.members):
+        if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
             return " ".join([problem, *_advice_for_members(turn, others)])
         if any(turn.report(each).is_serving is None for each in others):
             return (
@@ -278,7 +284,7 @@ def host_can_rejoin(turn: Turn) -> str | None:
     """Open connections outlive an expired certificate or a wrong host name. A restart ends them."""
     step = turn.step
     override = f"To skip the health checks, add -e mesosc_unchecked={step.service}"
-    for host in turn.hosts if step.action == "restart" else ():
+    for host in turn.hosts if step.kind.restarts_in_place else ():
         report = turn.report(host)
         if report.blocker:
             return (
@@ -289,9 +295,11 @@ def host_can_rejoin(turn: Turn) -> str | None:
         # A member that is down has nothing to lose, unless it is certain to fail.
         if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
             peer = blocked[0]
+            is_expired = report.peer_blockers[peer].endswith("has expired")
+            condition = f"To recover, {RENEW}, and" if is_expired else "If this rollout corrects that,"
             return (
                 f"{step.service} on {host} couldn't rejoin {peer} after a restart: {report.peer_blockers[peer]}. "
-                f"If this rollout corrects that, restart all members at once with -e mesosc_full_restart={step.service}"
+                f"{condition} restart all members at once with -e mesosc_full_restart={step.service}"
             )
     return None
 
@@ -359,9 +367,9 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
 def _is_expendable(turn: Turn, host: str) -> bool:
     """Whether the host is known to serve no clients, so that the step can only help."""
     step, group, report = turn.step, turn.group, turn.report(host)
-    if step.action == "stop":
+    if step.kind.shrinks:
         return report.status in NOT_RUNNING
     if step.changes_membership or report.is_serving is not False:
         return False
     # Among members that are all down, it can't become healthy on its own.
-    return step.action == "rollback" or len(group.voters) < 2 or bool(turn.healthy(group.voters))
+    return step.kind.undoes or len(group.voters) < 2 or bool(turn.healthy(group.voters))

@@ -37,7 +37,7 @@ class Host:
         """Takes the lock, unless a run other than `replaces` holds it."""
         plan = self.run.plan
         own = self.run.controller.read(f"{self.name}/.services/gather").decode() if self.name in plan.nodes else ""
-        stopping = sorted({step.service for step in plan.steps if step.action == "stop"})
+        stopping = sorted({step.service for step in plan.steps if step.kind.shrinks})
         words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
         variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
         command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
@@ -75,6 +75,10 @@ class Host:
         variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
         return self.connection.run(replace(command, variables=variables))
 
+    def run_locked(self, command: Command) -> Reply:
+        """For a command that needs no permit, and has its own input or deadline."""
+        return self.connection.run(replace(command, variables={**self._common(), **command.variables}))
+
     def install(self, _permit: Permit, line: str) -> None:
         """Some packages restart their service."""
         self.checked(self.connection.shell(line, INSTALL_SECONDS), "The installation failed")
@@ -92,9 +96,13 @@ class Host:
         return reply.lines
 
     def script(self, service: str, files: str = "") -> str:
-        """The project has no script for a service that leaves a host. The host's stored facts apply instead."""
+        """The project has no script for a service or a bundle that leaves a host. The host's stored facts apply instead."""
         is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
-        return f"{self.name}/.services/{files}{service}.sh" if is_member else ANY_SERVICE
+        return (
+            f"{self.name}/.services/{files}{service}.sh"
+            if is_member or service in self.run.project.bundles(self.name)
+            else ANY_SERVICE
+        )
 
     def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
         """The script is sent as input, because a requirement can contain the password of a key store."""

@@ -20,7 +20,7 @@ class Options:
         self._variable = variable
 
     def names(self, name: str) -> tuple[str, ...]:
-        """For adopt, down, full_restart, gone, ignore_preflight, restart, resync and unchecked."""
+        """For adopt, clients_updated, down, full_restart, gone, ignore_preflight, restart, resync, skip_backup and unchecked."""
         return self._read(name, (), _names, "names separated by commas, or a list", _split)
 
     def flag(self, name: str) -> bool:

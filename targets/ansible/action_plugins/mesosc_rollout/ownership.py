@@ -23,6 +23,7 @@ class Ownership:
     """The addresses of hosts that are not in the cluster file, and may still have its services."""
     removed: frozenset[str]
     """The addresses of hosts that the plan removes, and that an earlier run has already cleaned up. They aren't contacted."""
+    foreign_bundles: frozenset[tuple[str, str]] = frozenset()
 
 
 def ownership(
@@ -42,6 +43,7 @@ def ownership(
         return is_adopted or stored == owner or (stored == "" and plan.address(host) in listed)
 
     services = [(host, *each) for host in facts if host not in aliases for each in facts[host].owners.items()]
+    bundles = [(host, name, each.owner) for host in facts for name, each in facts[host].bundles.items()]
     return Ownership(
         owner=owner,
         aliases=frozenset(aliases),
@@ -49,6 +51,7 @@ def ownership(
         foreign=tuple((host, service) for host, service, stored in services if not is_own(host, stored)),
         departed=tuple(sorted({*listed, *plan.left.values()} - {*plan.nodes.values(), *removed})),
         removed=frozenset(removed),
+        foreign_bundles=frozenset((host, name) for host, name, stored in bundles if not is_own(host, stored)),
     )
 
 
@@ -57,13 +60,17 @@ def conflicts(plan: Plan, facts: Mapping[str, Facts], found: Ownership) -> list[
     messages = []
     for host, service in found.foreign:
         if service in facts[host].files:
-            name = facts[host].owners[service].split(" ")[0]
-            other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
-            messages.append(
-                f"{service} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
-                f"of the two cluster files. If it belongs to {plan.cluster} now, add -e mesosc_adopt={host}"
-            )
+            messages.append(describe_conflict(plan, host, service, facts[host].owners[service]))
     return messages
+
+
+def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
+    name = owner.partition(" ")[0]
+    other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
+    return (
+        f"{subject} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
+        f"of the two cluster files. If it belongs to {plan.cluster} now, add -e mesosc_adopt={host}"
+    )
 
 
 def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
@@ -74,6 +81,7 @@ def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
         [owner for each in nodes for owner in each.owners.values()],
         [owner for each in removed for owner in each.owners.values()],
         [owner for each in nodes for owner in each.intended],
+        [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
     ):
         counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
         if counts:

@@ -6,7 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal, TypedDict
 
-Action = Literal["start", "restart", "replace", "copy", "pause", "stop", "rollback"]
+from .kinds import KINDS, Action, Kind
+
 Wait = Literal["each", "together", "later"]
 
 
@@ -56,15 +57,32 @@ class GroupJson(TypedDict):
     files: list[str]
     watched: list[str]
     watchedOn: dict[str, list[str]]
+    backupNodes: list[str]
+    protects: list[str]
+    risk: str
+    dataSettings: list[str]
     inAdvance: dict[str, list[StepJson]]
 
 
-class PlanJson(TypedDict):
+class ClientChange(TypedDict):
+    client: str
+    text: str
+    stop: int
+    confirm: str
+    blocks: int
+
+
+class OptionalPlanJson(TypedDict, total=False):
+    clientChanges: list[ClientChange]
+
+
+class PlanJson(OptionalPlanJson):
     cluster: str
     inventory: str
     nodes: dict[str, str]
     left: dict[str, str]
     isKnown: bool
+    change: str
     registrar: str
     mayDisconnect: bool
     problems: list[str]
@@ -107,13 +125,20 @@ class Step:
     """For the last step, which has no service: the services to remove, by host."""
 
     @property
+    def kind(self) -> Kind:
+        return KINDS[self.action]
+
+    @property
     def starts_service(self) -> bool:
-        return self.action in ("start", "restart", "replace", "rollback")
+        return self.kind.starts
 
     @property
     def ends_healthy(self) -> bool:
         """Whether the plan promises a working service after the step."""
-        return self.wait != "later" and self.action not in ("copy", "pause")
+        return self.wait != "later" and not self.kind.leaves_stopped
+
+    def describe(self, verb: str, hosts: str) -> str:
+        return f"{verb} {self.service or 'leftover services'} {self.kind.preposition} {hosts}"
 
     def installs_on(self, host: str) -> bool:
         """Whether the operator's install command runs there first."""
@@ -169,6 +194,10 @@ class Group:
     files: tuple[str, ...] = ()
     watched: tuple[str, ...] = ()
     watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    backup_nodes: tuple[str, ...] = ()
+    protects: tuple[str, ...] = ()
+    risk: str = ""
+    data_settings: tuple[str, ...] = ()
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
 
     @property
@@ -196,6 +225,10 @@ class Group:
             files=tuple(group["files"]),
             watched=tuple(group["watched"]),
             watched_on=group["watchedOn"],
+            backup_nodes=tuple(group["backupNodes"]),
+            protects=tuple(group["protects"]),
+            risk=group["risk"],
+            data_settings=tuple(group["dataSettings"]),
             in_advance={counts: tuple(map(Step.parse, steps)) for counts, steps in group["inAdvance"].items()},
         )
 
@@ -209,6 +242,7 @@ class Plan:
     left: Mapping[str, str]
     """The same for nodes that were removed from the cluster file. Their hosts are named by address."""
     is_known: bool
+    change: str
     registrar: str
     may_disconnect: bool
     problems: tuple[str, ...]
@@ -216,6 +250,7 @@ class Plan:
     """By node: facts about its imported services, which only the scripts read."""
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
+    client_changes: tuple[ClientChange, ...] = ()
 
     def group(self, name: str) -> Group:
         """A group that was removed from the cluster file has no members."""
@@ -240,10 +275,12 @@ class Plan:
             nodes=plan["nodes"],
             left=plan["left"],
             is_known=plan["isKnown"],
+            change=plan["change"],
             registrar=plan["registrar"],
             may_disconnect=plan["mayDisconnect"],
             problems=tuple(plan["problems"]),
             imported=plan["imported"],
             steps=tuple(map(Step.parse, plan["steps"])),
             groups=tuple(map(Group.parse, plan["groups"])),
+            client_changes=tuple(plan.get("clientChanges", ())),
         )

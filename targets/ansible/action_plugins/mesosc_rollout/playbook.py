@@ -1,10 +1,24 @@
-"""The two entry points that rollout.yml uses: its tasks, and the lookups that give its plays their hosts."""
+"""The two entry points that rollout.yml and restore.yml use: the tasks, and the lookups that give the plays their hosts."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from . import checkpoint, drain, finish_tasks, prepare, registration, schedule, start_tasks, step_tasks, turn
+from . import (
+    bundle_tasks,
+    checkpoint,
+    drain,
+    finish_tasks,
+    prepare,
+    registration,
+    restore_summary,
+    restore_survey,
+    restore_tasks,
+    schedule,
+    start_tasks,
+    step_tasks,
+    turn,
+)
 from .checkpoint import Checkpoint
 from .errors import RolloutError, UnreachableError
 from .run import Run
@@ -18,6 +32,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "gather_late": start_tasks.gather_late,
     "survey": start_tasks.survey,
     "prepare": prepare.prepare,
+    "open_ports": lambda task: bundle_tasks.update(task, is_early=True),
 }
 IN_STEPS: dict[str, Function] = {
     "probe": turn.probe,
@@ -27,6 +42,7 @@ IN_STEPS: dict[str, Function] = {
     "drain": drain.drain,
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,
+    "stop_for_resync": step_tasks.stop_for_resync,
     "announce": lambda _: {},
     "act": step_tasks.act,
 }
@@ -35,12 +51,22 @@ BETWEEN_STEPS: dict[str, Function] = {
     "check_registered": checkpoint.check_registered,
     "evaluate": checkpoint.evaluate,
 }
+AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
 AT_THE_END: dict[str, Function] = {
     "release": finish_tasks.release,
     "note_release": finish_tasks.note_release,
     "report": finish_tasks.report,
 }
-TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AT_THE_END}
+TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
+IN_RESTORE: dict[str, Function] = {
+    **TASKS,
+    "gather": restore_survey.gather,
+    "gather_late": lambda task: restore_survey.gather(task, has_seen_others=True),
+    "survey": restore_survey.survey,
+    "restore": restore_tasks.act,
+    "release": restore_tasks.release,
+    "report": restore_summary.report,
+}
 
 
 def perform(name: str, task: Task) -> Result:
@@ -52,8 +78,9 @@ def perform(name: str, task: Task) -> Result:
     run, host = task.run, task.host.name
     if name not in AT_THE_END and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
         return {}
+    is_restore = run.controller.variable("mesosc_playbook") == "restore"
     try:
-        return TASKS[name](task)
+        return (IN_RESTORE if is_restore else TASKS)[name](task)
     except UnreachableError as error:
         failure = RolloutError(
             f"The connection to {host} was lost ({error}). The state of its services is unknown. "
@@ -67,7 +94,8 @@ def perform(name: str, task: Task) -> Result:
         return {"failed": True, "msg": str(failure).splitlines()}
     step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
     run.fail(host, failure, step)
-    return {"msg": ["FAILED. The rollout stops; its summary has the details.", str(failure).partition("\n")[0]]}
+    title = f"FAILED. The {'restore' if is_restore else 'rollout'} stops; its summary has the details."
+    return {"msg": [title, str(failure).partition("\n")[0]]}
 
 
 def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:
@@ -78,6 +106,7 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "departed_hosts": lambda run, _: start_tasks.departed_hosts(run),
     "gather_calls": lambda run, _: _calls(start_tasks.gather_calls(run)),
     "prepare_hosts": lambda run, _: prepare.hosts(run),
+    "opening_hosts": lambda run, _: bundle_tasks.hosts(run, is_early=True),
     "checkpoint_hosts": lambda run, index: Checkpoint(run, index).hosts(),
     "checkpoint_calls": lambda run, index: _calls(Checkpoint(run, index).calls()),
     "step_hosts": schedule.hosts_for,
@@ -86,5 +115,7 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "step_calls": lambda run, index: _calls(Batch(run, index).calls()),
     "step_title": lambda run, index: [step_tasks.title(run, index)],
     "is_halted": lambda run, index: [run.is_halted(index)],
+    "restore_hosts": restore_tasks.hosts,
+    "bundle_hosts": lambda run, _: bundle_tasks.hosts(run),
     "release_calls": lambda run, _: _calls(finish_tasks.release_calls(run)),
 }

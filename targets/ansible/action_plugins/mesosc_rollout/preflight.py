@@ -1,4 +1,4 @@
-"""Decides which preflight findings stop a run: only errors of a service that the run is about to start on that host."""
+"""Decides which preflight findings stop a run: those of a service that it is about to start, or a firewall that it changes."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import Literal
 
 from .errors import RolloutError
 from .findings import Finding, Results, skewed_clocks
+from .firewall import is_firewall
 from .plan import Step
 from .run import Rollout, Run
 from .task import Task
@@ -42,7 +43,7 @@ class Preflight:
 
     def blockers(self, step: Step, host: str) -> Found:
         """The findings that keep a host from taking a step. In a full restart, the others' quorum doesn't depend on this host."""
-        is_exempt = not step.starts_service or step.action == "rollback" or step.is_full_restart
+        is_exempt = not step.starts_service or step.kind.undoes or step.is_full_restart
         return [] if is_exempt else self._errors(step, host)
 
     def warnings(self, *, with_blockers: bool) -> list[str]:
@@ -59,7 +60,14 @@ class Preflight:
         steps = enumerate(self.rollout.steps)
         return {index: step for index, step in steps if step.starts_service and (step.service in tags or not tags)}
 
+    @cached_property
+    def _changes_firewall(self) -> bool:
+        return any(is_firewall(each.bundle) and each.action in ("install", "update") for each in self.rollout.bundles)
+
     def _verdict(self, host: str, results: Results, finding: Finding) -> Verdict:
+        # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
+        if finding.blocks_firewall and self._changes_firewall and not self._is_ignored(host, finding):
+            return "blocks"
         own = {index: step for index, step in self._steps.items() if host in step.hosts}
         starts = [index for index, step in own.items() if finding.service in ("", step.service)]
         starts = starts or [
@@ -85,7 +93,7 @@ class Preflight:
 
     def _repairs(self, step: Step) -> list[str]:
         """The hosts on which the step restarts a service that is down. One agent that is down is not an outage."""
-        if step.action != "restart" or self.run.plan.group(step.group).is_batched:
+        if not step.kind.restarts_in_place or self.run.plan.group(step.group).is_batched:
             return []
         reports = {host: self.run.report(host, step.service) for host in step.hosts if host in self.rollout.selected}
         serving = {host: report.is_serving for host, report in reports.items() if report}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .errors import RolloutError
-from .records import incomparable_secrets
+from .records import BUNDLE, incomparable_secrets
 from .report import words_after
 from .run import Run
 from .task import Difference, Result, Task
@@ -33,21 +33,33 @@ def prepare(task: Task) -> Result:
         nodes = [node for node in run.plan.nodes.items() if node[0] in run.rollout.reached]
         words = [run.rollout.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
-    if not services or not _shows_changes(run):
+    removed = _bundles(run, host.name, are_removed=True)
+    if not (services or removed) or not _shows_changes(run):
         return {}
-    shown = {service: host.checked(host.call(service, "lines"), "Comparing files failed") for service in services}
-    return {"changed": True, "diff": [_difference(service, each) for service, each in shown.items()]}
+    replies = {service: host.call(service, "lines") for service in services}
+    replies.update({bundle: host.call("", "removed_lines", bundle) for bundle in removed})
+    shown = {name.replace(BUNDLE, ""): host.checked(each, "Comparing files failed") for name, each in replies.items()}
+    return {"changed": True, "diff": [_difference(title, lines) for title, lines in shown.items()]}
 
 
 def _has_work(run: Run, host: str) -> bool:
     is_compared = _shows_changes(run) or _shares_host(run, host)
+    if _shows_changes(run) and _bundles(run, host, are_removed=True):
+        return True
     return _records_intent(run, host) or any(
         is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host)
     )
 
 
 def _changing(run: Run, host: str) -> list[str]:
-    return sorted({step.service for step in run.rollout.steps if step.starts_service and host in step.hosts})
+    """The services and bundles that get new files."""
+    services = {step.service for step in run.rollout.steps if step.starts_service and host in step.hosts}
+    return [*sorted(services), *_bundles(run, host, are_removed=False)]
+
+
+def _bundles(run: Run, host: str, *, are_removed: bool) -> list[str]:
+    own = [each for each in run.rollout.bundles if each.host == host]
+    return [each.bundle for each in own if (each.action == "remove" if are_removed else each.delivers)]
 
 
 def _shows_changes(run: Run) -> bool:
@@ -66,7 +78,9 @@ def _records_intent(run: Run, host: str) -> bool:
 
 def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:
     facts, planned = run.facts.get(host), run.project.record(host, service)
-    record = facts.records.get(service) if facts else None
+    if facts is None:
+        return []
+    record = facts.bundles[service].record if service in facts.bundles else facts.records.get(service)
     if record is None or planned is None or run.options.flag("replace_secrets"):
         return []
     return incomparable_secrets(record, planned)
@@ -80,9 +94,9 @@ def _compare_secrets(task: Task, service: str) -> None:
     lines = task.host.checked(task.host.call(service, "compare_secrets"), "Comparing secrets failed")
     different = [name for name in names if name not in words_after("equal", lines) and "all-equal" not in lines]
     if different:
-        verb = "may differ" if "incomparable" in lines else "differs"
+        verb, title = "may differ" if "incomparable" in lines else "differs", service.replace(BUNDLE, "")
         raise RolloutError(
-            f"The secret in {listed(different)} of {service} on {task.host.name} {verb} from yours, which `mesosc plan` "
+            f"The secret in {listed(different)} of {title} on {task.host.name} {verb} from yours, which `mesosc plan` "
             "couldn't see. A colleague may have rotated it. Update your secrets and compile again. "
             "To replace the host's secret, add -e mesosc_replace_secrets=true\nNothing was changed."
         )

@@ -28,6 +28,9 @@ class Project:
         """The record that goes with the files of a phase, such as `round1/`; by default, with the final files."""
         return self._records_in(host, f"{files}records").get(service)
 
+    def bundles(self, host: str) -> dict[str, Record]:
+        return {name: each for name, each in self._records_in(host, "records").items() if each.kind == "bundle"}
+
     def former_record(self, host: str, service: str) -> Record | None:
         """The record that the plan starts from, if it differs from the final one."""
         return self._records_in(host, "former").get(service)

@@ -1,4 +1,4 @@
-"""Records: the configuration of one service on one host, as a line of JSON. docs/records.md describes the format."""
+"""Records: the configuration of one service or bundle on one host, as a line of JSON. docs/records.md describes the format."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ from dataclasses import dataclass
 
 Test = Callable[[object], bool]
 
-FORMAT = 2
+FORMATS = {"service": 2, "bundle": 3}
+BUNDLE = "bundle@"
+"""The prefix of a bundle's name wherever bundles and services are listed together."""
 SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
 """The digest of a secret, in two parts: the fingerprint of the key, and the digest itself."""
 
@@ -18,10 +20,12 @@ SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
 class Record:
     fields: Mapping[str, object]
     service: Mapping[str, object]
+    """The fields of the service, or of the bundle."""
+    kind: str = "service"
 
     @property
     def name(self) -> str:
-        return str(self.service["name"])
+        return f"{BUNDLE if self.kind == 'bundle' else ''}{self.service['name']}"
 
     @property
     def address(self) -> str:
@@ -34,14 +38,25 @@ class Record:
 
     @property
     def line(self) -> str:
-        return json.dumps({**self.fields, "service": self.service}, separators=(",", ":"), ensure_ascii=False)
+        return json.dumps({**self.fields, self.kind: self.service}, separators=(",", ":"), ensure_ascii=False)
 
     def with_fields(self, **fields: str) -> Record:
-        return Record({**self.fields, **fields}, self.service)
+        return Record({**self.fields, **fields}, self.service, self.kind)
+
+    def with_service(self, **fields: object) -> Record:
+        """None removes a field."""
+        service = {name: value for name, value in {**self.service, **fields}.items() if value is not None}
+        return Record(self.fields, service, self.kind)
 
     def with_drift(self) -> Record:
         """Makes `mesosc plan` report the restart that corrects the files."""
-        return Record(self.fields, {**self.service, "files": "drifted"})
+        return Record(self.fields, {**self.service, "files": "drifted"}, self.kind)
+
+    def with_temporary_rules(self) -> Record:
+        """Makes `mesosc plan` report the step that closes a firewall's ports."""
+        settings = self.service.get("settings")
+        marked = {**(settings if isinstance(settings, dict) else {}), "temporary rules": "loaded"}
+        return Record(self.fields, {**self.service, "settings": marked}, self.kind)
 
     @staticmethod
     def parse(line: str) -> Record:
@@ -53,22 +68,26 @@ class Record:
             raise ValueError("unresolved merge conflict" if is_conflict else "not a complete line of JSON") from None
         if "\ufffd" in line:
             raise ValueError("not text in UTF-8, or in UTF-16 with a byte-order mark")
-        _validate(fields)
-        return Record({name: value for name, value in fields.items() if name != "service"}, fields["service"])
+        kind = _validate(fields)
+        return Record({name: value for name, value in fields.items() if name != kind}, fields[kind], kind)
 
 
-def _validate(fields: object) -> None:
-    """Ignores unknown fields."""
+def _validate(fields: object) -> str:
+    """Returns the kind of the record. Ignores unknown fields."""
     if not isinstance(fields, dict):
         raise ValueError("not a JSON object")
-    version, service = fields.get("format", FORMAT), fields.get("service")
-    if isinstance(version, int) and version > FORMAT:
+    kind = "bundle" if "bundle" in fields else "service"
+    version, body = fields.get("format"), fields.get(kind)
+    if isinstance(version, int) and version > FORMATS[kind]:
         raise ValueError("written by a newer version of mesosc")
-    if not isinstance(service, dict) or "node" not in fields or "name" not in service or "program" not in service:
-        raise ValueError("the node, the service or its daemon is missing")
-    for values, types in ((fields, LINE_FIELDS), (service, SERVICE_FIELDS)):
+    if not isinstance(body, dict) or "node" not in fields or "name" not in body:
+        raise ValueError(f"the node or the {kind} is missing")
+    if kind == "service" and "program" not in body:
+        raise ValueError("the daemon of the service is missing")
+    for values, types in ((fields, LINE_FIELDS), (body, BUNDLE_FIELDS if kind == "bundle" else SERVICE_FIELDS)):
         for name in [name for name in types if name in values and not types[name](values[name])]:
             raise ValueError(f"`{name}` has a wrong value")
+    return kind
 
 
 def _is_string(value: object) -> bool:
@@ -111,12 +130,20 @@ SERVICE_FIELDS: dict[str, Test] = {
     **dict.fromkeys(
         ("name", "program", "role", "instance", "release", "packaging", "init", "user", "files"), _is_string
     ),
+    "ca": _is_string,
     "id": _is_integer,
+    "joined": _is_integer,
+    "clients": lambda value: _is_list(value, lambda each: isinstance(each, dict)),
+    "access": lambda value: _is_map(value, lambda parts: _is_map(parts, _is_text)),
     "limits": _is_map,
     "options": lambda value: _is_map(value, _is_option),
     "environment": lambda value: _is_map(value, _is_text),
     "jvm": _is_list,
     "predecessor": lambda value: isinstance(value, dict) and _is_string(value.get("kind")),
+}
+BUNDLE_FIELDS: dict[str, Test] = {
+    **dict.fromkeys(("name", "service", "files"), _is_string),
+    "settings": lambda value: _is_map(value, _is_text),
 }
 
 
@@ -133,7 +160,9 @@ def incomparable_secrets(left: Record, right: Record) -> list[str]:
 def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """Leaves out the fields that only one version of mesosc writes, and those that aren't settings."""
     pairs: list[tuple[str, object, object]] = []
-    for field in sorted((left.service.keys() & right.service.keys()) - {"role", "files"}):
+    for field in sorted(
+        (left.service.keys() & right.service.keys()) - {"role", "files", "clients", "access", "joined"}
+    ):
         old, new = left.service[field], right.service[field]
         if isinstance(old, dict) and isinstance(new, dict):
             pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]

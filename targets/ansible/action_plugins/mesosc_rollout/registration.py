@@ -17,7 +17,7 @@ REGISTRATION_SECONDS = 10
 
 def registrar_for(run: Run, step: Step) -> str:
     """The master to query about the agents of this step; empty if there is none."""
-    is_start = run.plan.group(step.group).registers and step.action in ("start", "restart")
+    is_start = run.plan.group(step.group).registers and step.starts_service and not step.kind.undoes
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
@@ -87,7 +87,7 @@ def _is_registered(done: Done, roster: Roster, since: int) -> bool:
 def _allowance(run: Run, step: Step) -> int:
     """An agent that can't reach the masters appears unresponsive to them. A new agent has no tasks to lose."""
     group = run.plan.group(step.group)
-    limit = group.silent_deadline if step.action == "restart" else 0
+    limit = group.silent_deadline if step.kind.restarts_in_place else 0
     return min(limit or run.options.timeout, run.options.timeout) + group.backoff
 
 

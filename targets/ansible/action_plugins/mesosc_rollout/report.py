@@ -47,6 +47,8 @@ class Report:
     """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
     data_detail: str = ""
     data_id: str = ""
+    epoch: int | None = None
+    """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     intruder: str = ""
     """A process outside the service that holds its port."""
     blocker: str = ""
@@ -104,6 +106,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         data=data or "unknown",
         data_detail=detail,
         data_id=fact("data-id"),
+        epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         intruder=fact("intruder"),
         blocker=fact("blocker"),
         peer_blockers={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},

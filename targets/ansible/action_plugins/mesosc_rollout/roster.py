@@ -103,9 +103,9 @@ def _roster(lines: Sequence[str], time: float) -> Roster:
         recovering=frozenset(str(each["id"]) for each in _objects(agents, "recovered_slaves")),
         frameworks=frameworks,
         agents_hidden=" ".join(words_after("hidden agents", lines)),
-        active_agents=round(_number(metrics, "master/slaves_active")),
-        hidden_frameworks=max(0, round(_number(metrics, "master/frameworks_active")) - len(frameworks)),
-        running_tasks=round(_number(metrics, "master/tasks_running")),
+        active_agents=_count(metrics, "master/slaves_active"),
+        hidden_frameworks=max(0, _count(metrics, "master/frameworks_active") - len(frameworks)),
+        running_tasks=_count(metrics, "master/tasks_running"),
     )
 
 
@@ -140,6 +140,14 @@ def _page(name: str, lines: Sequence[str]) -> Json:
 def _objects(page: Json, name: str) -> list[Json]:
     items = page.get(name)
     return [each for each in items if isinstance(each, dict)] if isinstance(items, list) else []
+
+
+def _count(metrics: Json, name: str) -> int:
+    """Every version has these metrics, so a missing one is unknown, not zero."""
+    value = metrics[name]
+    if not isinstance(value, (int, float)):
+        raise TypeError(name)
+    return round(value)
 
 
 def _number(fields: Json, name: str) -> float:

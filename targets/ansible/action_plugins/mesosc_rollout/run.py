@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Protocol
 
+from .backups import BackupOrder
+from .bundles import BundleChange
 from .errors import RolloutError
 from .facts import Facts
 from .findings import Results
@@ -58,6 +60,10 @@ class Rollout:
     warnings: tuple[str, ...]
     refusal: tuple[str, ...] = ()
     """The preflight findings that stop the rollout. --check reports them at its end, after the differences."""
+    bundles: tuple[BundleChange, ...] = ()
+    left_out: tuple[tuple[str, str], ...] = ()
+    """The hosts and services that miss this restore."""
+    backups: BackupOrder = field(default_factory=BackupOrder)
 
 
 @dataclass(frozen=True)
@@ -106,6 +112,9 @@ class Run:
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
         self.released: Table[bool] = Table(store, "released")
+        self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
+        """The index of the step, and the service."""
+        self.updated_bundles: Table[bool] = Table(store, "bundles")
 
     @property
     def plan(self) -> Plan:
@@ -156,6 +165,19 @@ class Run:
         done = set(self.done(index).names())
         return [host for host in self.step(index).hosts if host not in done]
 
+    def remaining_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key not in done]
+
+    @cached_property
+    def unopened_hosts(self) -> list[str]:
+        """The hosts whose firewall may still drop connections that the steps need."""
+        return [change.host for change in self.remaining_bundles() if change.blocks_steps]
+
+    def finished_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key in done]
+
     def report(self, host: str, service: str) -> Report | None:
         return self._health.get((host, service))
 
@@ -205,4 +227,4 @@ class Run:
 
 
 def _is_reversible(step: Step) -> bool:
-    return step.action == "restart" and step.wait == "each" and not step.changes_membership and not step.installs
+    return step.kind.restarts_in_place and step.wait == "each" and not step.changes_membership and not step.installs

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from . import clients
 from .plan import Group
 from .preflight import Preflight
 from .report import Report
@@ -13,7 +14,7 @@ MAX_DRAINS = 5
 
 
 def hosts_for(run: Run, index: int) -> list[str]:
-    """Hosts that are known to be down go first, and the leader goes last. Empty if the step can't run."""
+    """Hosts that are known to be down go first, then resyncs, and the leader goes last. Empty if the step can't run."""
     if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
         return []
     step = run.step(index)
@@ -28,6 +29,7 @@ def hosts_for(run: Run, index: int) -> list[str]:
         host: 0.5 if verdicts.blockers(step, host) else rank[each.is_serving] + each.is_leader
         for host, each in reports.items()
     }
+    ranks.update({host: min(ranks[host], 0.25) for host in step.resync if host in ranks})
     return sorted(ranks, key=ranks.__getitem__)
 
 
@@ -36,7 +38,7 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
     if run.survey.get() is None:
         return [1]
     step = run.step(index)
-    if step.wait == "together" or step.action == "copy":
+    if step.wait == "together" or step.source:
         return ["100%"]
     group = run.plan.group(step.group)
     if step.drains:
@@ -49,13 +51,18 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
 
 def waits_for(run: Run, index: int) -> str:
     """Why a step is left for a later run; empty if it isn't."""
+    if run.unopened_hosts:
+        hosts = listed(run.unopened_hosts)
+        return (
+            f"--limit or --tags left out {hosts}, where ports have to open first. Run the playbook again without them."
+        )
     for earlier, step in enumerate(run.rollout.steps[:index]):
         remaining = run.remaining(earlier)
         if remaining:
             return f"--limit or --tags left out {listed(remaining)}. Run the playbook again without them."
         if step.clients and step.hosts:
             return f"Now {step.clients}. Reconfigure them, and run this playbook again to resume."
-    return ""
+    return clients.awaited(run, index)
 
 
 def pending_groups(run: Run) -> set[str]:
@@ -79,7 +86,7 @@ def undrained_agents(run: Run, host: str) -> list[str]:
 def joining_hosts(run: Run, group: str) -> frozenset[str]:
     """The members whose first start is still to come."""
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]
-    starts = [(index, step) for index, step in steps if step.action == "start"]
+    starts = [(index, step) for index, step in steps if step.kind.grows]
     # Hosts that start together join together.
     joining = {host for index, step in starts for host in run.remaining(index) if step.wait != "together"}
     joining.update(

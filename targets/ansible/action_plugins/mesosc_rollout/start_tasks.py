@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from . import deployed, preflight, state_file
+from . import after_restore, clients, deployed, preflight, state_file
+from .backups import BackupSurvey
+from .bundles import BundleChange, around, bundle_changes, describe_planned
 from .errors import RolloutError
 from .facts import Facts
+from .firewall import FirewallSurvey
 from .lock import Lock
 from .ownership import Ownership, conflicts, ownership
 from .plan import Step
@@ -76,40 +79,67 @@ def survey(task: Task) -> Result:
     except RolloutError as error:
         raise RolloutError(f"{error}\nNothing was changed.") from error
     run.survey.put(rollout)
-    todo = [f"To do: {step.text}" for step in rollout.steps if step.hosts]
+    steps = [step.text for step in rollout.steps if step.hosts]
+    todo = [f"To do: {text}" for text in around(steps, rollout.bundles, describe_planned)]
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
+    notes = [*clients.planned_lines(run), *warnings]
     # Without a step to wait for, the summary follows at once.
     is_early = todo and not run.is_check_mode
-    return {"msg": [*health_lines(run), *(todo or ["No changes."]), *(warnings if is_early else ())]}
+    return {"msg": [*health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
 
 
-def _survey(run: Run) -> Rollout:
+def inspect_hosts(run: Run) -> tuple[dict[str, Facts], Ownership]:
+    """The hosts that were reached, and what belongs to the cluster. Raises RolloutError if no playbook may change them."""
     if not run.facts.names():
         raise RolloutError(START_AT_THE_TOP)
     _check_variables(run)
     state_file.read(state_file.path_for(run.project.directory))
+    after_restore.mark_late_members(run)
     plan, facts, found = run.plan, deployed.reached_facts(run), _ownership(run)
     if not any(host in facts for host in plan.nodes):
         raise RolloutError("No host can be reached.")
     for problem in [*_host_problems(facts), *conflicts(plan, facts, found)]:
         raise RolloutError(problem)
     deployed.save_facts(run, found)
-    found = replace(found, departed=tuple(_departed(run, found)))
-    steps = Survey(run.project, facts, found, run.options).steps()
-    _require_leavers_down(run, steps, _unrecorded_leavers(run, facts, found))
-    _require_handovers_possible(run, facts)
-    blockers = _blockers(run, steps)
     run.health.put({(host, service): report for host in facts for service, report in facts[host].reports.items()})
-    nodes = set(plan.nodes.values())
-    rollout = Rollout(
+    return facts, replace(found, departed=tuple(_departed(run, found)))
+
+
+def rollout_of(
+    run: Run,
+    facts: Mapping[str, Facts],
+    found: Ownership,
+    steps: Sequence[Step],
+    warnings: Sequence[str],
+    bundles: Sequence[BundleChange],
+) -> Rollout:
+    nodes = set(run.plan.nodes.values())
+    return Rollout(
         ownership=found,
         steps=tuple(steps),
         reached=frozenset(facts) - found.aliases,
         # Ansible also lists the departed hosts that the play has added, whatever --limit says.
-        selected=tuple(host for host in run.names("ansible_play_hosts_all") if host in plan.nodes),
+        selected=tuple(host for host in run.names("ansible_play_hosts_all") if host in run.plan.nodes),
         unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
-        warnings=(*([f"A rollout would stop: {blockers}"] if blockers else []), *_warnings(run, facts, found)),
+        warnings=tuple(warnings),
+        bundles=tuple(bundles),
     )
+
+
+def _survey(run: Run) -> Rollout:
+    facts, found = inspect_hosts(run)
+    after_restore.require_finished(run, facts, found)
+    steps = Survey(run.project, facts, found, run.options).steps()
+    _require_leavers_down(run, steps, _unrecorded_leavers(run, facts, found))
+    _require_handovers_possible(run, facts)
+    blockers = "\n".join(filter(None, [_blockers(run, steps), clients.blocker(run, steps)]))
+    warnings = [*([f"A rollout would stop: {blockers}"] if blockers else []), *_warnings(run, facts, found)]
+    bundles = FirewallSurvey(run.project, facts, found, steps).staged(bundle_changes(run.project, facts, found))
+    rollout = rollout_of(run, facts, found, steps, warnings, bundles)
+    steps, backups = BackupSurvey(
+        run.project, facts, steps, run.options, rollout.selected, run.controller.now()
+    ).result()
+    rollout = replace(rollout, steps=tuple(steps), backups=backups)
     preflight.compare_clocks(run)
     verdicts = Preflight(run, rollout)
     refusal = verdicts.refusal()
@@ -139,15 +169,17 @@ def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
 def _check_variables(run: Run) -> None:
     """A misspelled name would have no effect. Variables without the prefix may be another playbook's."""
     plan = run.plan
+    members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
     known = {
         "restart": [group.service for group in plan.groups],
         "full_restart": [group.service for group in plan.groups if not group.is_batched],
-        "resync": [host for group in plan.groups if group.voters for host in group.members],
+        "resync": [*(host for host, _ in members), *map(":".join, members)],
+        "skip_backup": ["all", *(host for group in plan.groups for host in group.backup_nodes)],
     }
     for variable, names in known.items():
         given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
         if given and not any(name in names for name in given):
-            choices = listed(dict.fromkeys(names)) or "nothing"
+            choices = listed(dict.fromkeys(name for name in names if (":" in name) == (":" in given[0]))) or "nothing"
             raise RolloutError(f"mesosc_{variable} is {', '.join(given)}, but in this cluster it applies to {choices}.")
     # These raise for a value of the wrong type.
     _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
@@ -177,7 +209,7 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
     for index, step in enumerate(steps):
         follows = any(each.group == step.group and each.hosts for each in steps[index:])
         hosts = [host for host in step.unreachable if host not in confirmed]
-        if step.action == "stop" and step.changes_membership and follows and hosts:
+        if step.kind.shrinks and step.changes_membership and follows and hosts:
             raise RolloutError(
                 f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
                 f"If it is powered off or disconnected, add -e mesosc_down={','.join(hosts)}"
@@ -203,7 +235,7 @@ def _require_handovers_possible(run: Run, facts: Mapping[str, Facts]) -> None:
 def _blockers(run: Run, steps: Sequence[Step]) -> str:
     """Why the change requires manual action; empty if it doesn't."""
     is_changing = any(host in run.plan.nodes for step in steps if step.service for host in step.hosts)
-    unplanned = [step for step in steps[len(run.plan.steps) :] if step.hosts and step.action == "restart"]
+    unplanned = [step for step in steps[len(run.plan.steps) :] if step.hosts and step.kind.restarts_in_place]
     downtime = [problem for step in unplanned for problem in run.plan.group(step.group).restart_problems]
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
@@ -219,10 +251,18 @@ def _warnings(run: Run, facts: Mapping[str, Facts], found: Ownership) -> list[st
             f"{listed(nodes)} can't be reached, and was skipped. Run the playbook again after the repair. "
             "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
         )
+    for host in [host for host in run.options.names("resync") if host in facts]:
+        services = [group.service for group in run.plan.groups if group.voters and host in group.members]
+        if services and all(each in facts[host].reports and facts[host].reports[each].is_serving for each in services):
+            flags = " or ".join(f"-e mesosc_resync={host}:{service}" for service in services)
+            warnings.append(f"{host} is healthy, so it keeps its data. To resync it anyway, use {flags}")
+    return [*warnings, *departed_warnings(facts, found)]
+
+
+def departed_warnings(facts: Mapping[str, Facts], found: Ownership) -> list[str]:
     departed = [address for address in found.departed if address not in facts]
-    if departed:
-        warnings.append(
-            f"{listed(departed)} has left the cluster and can't be reached, so its services may come back. "
-            f"If it is permanently gone, add -e mesosc_gone={','.join(departed)}"
-        )
-    return warnings
+    warning = (
+        f"{listed(departed)} has left the cluster and can't be reached, so its services may come back. "
+        f"If it is permanently gone, add -e mesosc_gone={','.join(departed)}"
+    )
+    return [warning] if departed else []

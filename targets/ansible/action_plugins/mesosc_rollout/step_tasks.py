@@ -6,11 +6,11 @@ import base64
 from collections.abc import Callable
 from hashlib import sha256
 
-from . import drain, gate, preflight, registration, schedule
+from . import backup_tasks, drain, gate, preflight, registration, schedule
 from .connection import Command, Reply
 from .errors import RolloutError
 from .host import ANY_SERVICE
-from .plan import Action
+from .kinds import TaskName
 from .report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from .run import Done, Run
 from .store import Table
@@ -37,8 +37,7 @@ def title(run: Run, index: int) -> str:
         return "the rollout has stopped"
     batch = Batch(run, index)
     step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
-    verb = {"copy": "copy the data of", "pause": "stop", "rollback": "roll back"}.get(step.action, step.action)
-    text = f"next: {verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}"
+    text = f"next: {step.describe(step.kind.verb, hosts)}"
     probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
     known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
     leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")
@@ -52,15 +51,17 @@ def title(run: Run, index: int) -> str:
 def act(task: Task) -> Result:
     """Takes the step on one host."""
     run, batch = task.run, Batch(task.run, task.step)
+    if batch.step.kind.task == "back_up":
+        return backup_tasks.back_up(task)
     install(task, probes_host=not batch.is_probed_together)
     began = run.controller.now()
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
-    done, lines = ACTIONS[batch.step.action](task, batch, permit)
+    done, lines = TASKS[batch.step.kind.task](task, batch, permit)
     run.done(task.step).put(done, task.host.name)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
     outcome = done.report.describe(task.host.name) if done.report else f"{task.host.name} is done"
-    if batch.step.starts_service and batch.step.wait == "each" and batch.step.action != "rollback":
+    if batch.step.starts_service and batch.step.wait == "each" and not batch.step.kind.undoes:
         run.controller.sleep(run.options.pause)
     return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
 
@@ -76,6 +77,18 @@ def install(task: Task, *, probes_host: bool = False) -> Result:
     installed.put(True, host.name)
     preflight.check_again(task)
     preflight.require_ready(task)
+    return {"changed": True}
+
+
+def stop_for_resync(task: Task) -> Result:
+    """A running member may hold writes that only the leader has too. The probes that follow its stop show that a majority has them."""
+    run, batch, host = task.run, Batch(task.run, task.step), task.host
+    preflight.require_ready(task)
+    permit = _pass_gate(task, batch, probes_host=False)
+    if permit.status in NOT_RUNNING:
+        return {}
+    run.stopped_for_resync.put((task.step, batch.step.service), host.name)
+    _pause(task, batch, permit)
     return {"changed": True}
 
 
@@ -108,7 +121,7 @@ Outcome = tuple[Done, list[str]]
 def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     """Puts the new files in place, or those from before the step, and restarts the service."""
     run, host, step = task.run, task.host, batch.step
-    owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.action == "rollback"
+    owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.kind.undoes
     new_id = sha256(f"{owner} {step.group}".encode()).hexdigest()[:12]
     variables = {
         "probed": permit.status,
@@ -129,10 +142,16 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
     seconds += run.options.drain_timeout if step.drains else 0
     began = run.controller.now()
-    reply = host.disrupt(permit, Command(host.script(step.service, step.files), words, variables, seconds))
+    command = Command(host.script(step.service, step.files), words, variables, seconds)
+    # Servers have taken their backups in an earlier step.
+    saves_log = step.group == run.plan.registrar and not is_rollback and not step.is_fresh(host.name)
+    reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if saves_log else command)
     now = run.controller.now()
+    backup_tasks.record(task, reply.lines)
     report = parse_report(step.service, reply.lines, now)
-    messages = [line for line in reply.lines if line and not line.startswith("report ")]
+    messages = [line for line in reply.lines if line and not line.startswith(("report ", "backup "))]
+    if any(line.endswith(f"The backup of {step.service} has failed.") for line in messages):
+        messages.append(backup_tasks.skip_advice(host.name))
     if reply.status != 0 or report is None:
         unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
         raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
@@ -182,12 +201,9 @@ def _copied_data(run: Run) -> Table[bytes]:
     return Table(run.store, "copied-data")
 
 
-ACTIONS: dict[Action, Callable[[Task, Batch, gate.Permit], Outcome]] = {
-    "start": _change,
-    "restart": _change,
-    "replace": _change,
-    "rollback": _change,
-    "copy": _take_over,
+TASKS: dict[TaskName, Callable[[Task, Batch, gate.Permit], Outcome]] = {
+    "change": _change,
+    "take_over": _take_over,
     "pause": _pause,
     "stop": _stop,
 }

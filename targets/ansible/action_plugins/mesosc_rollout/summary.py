@@ -2,20 +2,11 @@
 
 from __future__ import annotations
 
-from . import deployed, schedule
+from . import backup_tasks, clients, deployed, schedule
+from .bundles import around, describe_done, describe_planned
 from .preflight import Preflight
 from .run import ROLLBACK, Run
 from .wording import listed
-
-PAST = {
-    "start": "Started",
-    "restart": "Restarted",
-    "replace": "Replaced",
-    "copy": "Copied the data of",
-    "pause": "Stopped",
-    "stop": "Removed",
-    "rollback": "Rolled back",
-}
 
 
 def health_lines(run: Run) -> list[str]:
@@ -30,39 +21,64 @@ def health_lines(run: Run) -> list[str]:
     return lines
 
 
-def summary(run: Run) -> list[str]:
+def failure_lines(run: Run) -> list[str]:
     failures = sorted(run.failures.all().values(), key=lambda each: each.time)
     # The hosts of a batch can fail for one reason.
-    messages = [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
-    if run.survey.get() is None:
-        return messages
-    seconds = round(run.controller.now() - min(run.began.all().values()))
+    return [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+
+
+def warning_lines(run: Run) -> list[str]:
     warnings = [
         *run.rollout.warnings,
-        *Preflight(run, run.rollout).warnings(with_blockers=not failures and not run.rollout.refusal),
+        *Preflight(run, run.rollout).warnings(with_blockers=not run.has_failed and not run.rollout.refusal),
         *run.warnings.all().values(),
         *deployed.write_error(run).all().values(),
         *_lock_warnings(run),
     ]
-    notes = [f"Warning: {warning}" for warning in warnings]
-    if failures:
+    return [f"Warning: {warning}" for warning in warnings]
+
+
+def elapsed_seconds(run: Run) -> int:
+    return round(run.controller.now() - min(run.began.all().values()))
+
+
+def summary(run: Run) -> list[str]:
+    messages = failure_lines(run)
+    if run.survey.get() is None:
+        return [*messages, *backup_tasks.describe(run)]
+    seconds, notes = elapsed_seconds(run), warning_lines(run)
+    if run.has_failed:
         return [
             f"The rollout has failed after {seconds} s.",
             *messages,
             *_completed(run),
             *_not_rolled_back(run),
+            *_not_resynced(run),
+            *backup_tasks.describe(run),
             *notes,
         ]
     if run.is_check_mode:
-        todo = [f"Would do: {step.text}" for step in run.rollout.steps if step.hosts]
-        return [*(todo or ["No changes."]), *run.rollout.refusal, *notes]
+        steps = [step.text for step in run.rollout.steps if step.hosts]
+        todo = [f"Would do: {text}" for text in around(steps, run.rollout.bundles, describe_planned)]
+        return [*(todo or ["No changes."]), *clients.planned_lines(run), *run.rollout.refusal, *notes]
+    notes = [*backup_tasks.describe(run), *notes]
     pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
-    if pending:
-        reason = schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
-        todo = [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
+    if pending or run.remaining_bundles():
+        reason = _pause_reason(run, pending)
+        todo = clients.pause_lines(run, pending[0]) if pending else []
+        todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
+        todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
         return [f"The rollout has paused after {seconds} s.", *_completed(run), *filter(None, [reason]), *todo, *notes]
     title = f"The rollout has finished in {seconds} s." if _completed(run) else "No changes."
-    return [title, *_completed(run), *health_lines(run), *notes]
+    return [title, *_completed(run), *health_lines(run), *clients.final_lines(run), *notes]
+
+
+def _pause_reason(run: Run, pending: list[int]) -> str:
+    if not pending and (request := clients.awaited(run)):
+        return request
+    if not pending:
+        return "--limit or --tags left out some node-level files. Run the playbook again without them."
+    return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
 
 
 def _completed(run: Run) -> list[str]:
@@ -71,18 +87,25 @@ def _completed(run: Run) -> list[str]:
         step, done = run.step(index), run.done(index).all()
         if done:
             hosts = listed(sorted(done, key=lambda host: done[host].time))
-            verb = f"Drained and {PAST[step.action].lower()}" if step.drains else PAST[step.action]
-            lines.append(
-                f"{verb} {step.service or 'leftover services'} {'to' if step.action == 'copy' else 'on'} {hosts}."
-            )
+            verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
+            lines.append(f"{step.describe(verb, hosts)}.")
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
-    return lines
+    return around(lines, run.finished_bundles(), describe_done)
 
 
 def _not_rolled_back(run: Run) -> list[str]:
     hosts = run.remaining(ROLLBACK)
     return [f"Not rolled back: {listed(hosts)}."] if hosts else []
+
+
+def _not_resynced(run: Run) -> list[str]:
+    return [
+        f"{service} on {host} was stopped for its resync, which didn't finish. "
+        "To start it with its previous data instead, run the playbook without mesosc_resync."
+        for host, (index, service) in run.stopped_for_resync.all().items()
+        if host in run.remaining(index)
+    ]
 
 
 def _lock_warnings(run: Run) -> list[str]:

@@ -44,11 +44,14 @@ class Survey:
 
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
+        if step.kind.done_when == "backed_up":
+            # `BackupSurvey` decides that from the other steps.
+            return step
         hosts = [self.plan.left.get(node, node) for node in step.nodes]
         reached = [host for host in hosts if host in self.facts]
         settled = self.ownership.aliases | self.ownership.removed
         unreachable = [host for host in hosts if host not in self.facts and host not in settled]
-        todo = self._to_stop(step, reached) if step.action == "stop" else self._to_change(step, reached)
+        todo = {"deployed": self._to_change, "removed": self._to_stop}[step.kind.done_when](step, reached)
         return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
 
     def _to_stop(self, step: Step, hosts: Sequence[str]) -> list[str]:
@@ -68,7 +71,7 @@ class Survey:
         if step.source and self._phase(step.source, service) >= phase:
             return []
         # Equal settings can come with different files.
-        is_last_restart = step.action == "restart" and step.files == ""
+        is_last_restart = step.kind.restarts_in_place and step.files == ""
         return [
             host
             for host in hosts
@@ -87,10 +90,19 @@ class Survey:
         return [host for host in reached if self.facts[host].files.get(service) != "same" or host in resync]
 
     def _to_resync(self, group: Group) -> list[str]:
-        """A healthy service keeps its data, so the variable does no harm if it stays set."""
+        late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
+        return [host for host in group.members if host in late or host in self._requested_resyncs(group)]
+
+    def _requested_resyncs(self, group: Group) -> list[str]:
+        """`NODE:SERVICE` always applies. `NODE` spares healthy services, so it does no harm if it stays set."""
         requested = self.options.names("resync") if group.voters else ()
         reached = [host for host in group.members if host in self.facts]
-        return [host for host in reached if host in requested and not self._report(host, group).is_serving]
+        return [
+            host
+            for host in reached
+            if f"{host}:{group.service}" in requested
+            or (host in requested and not self._report(host, group).is_serving)
+        ]
 
     def _report(self, host: str, group: Group) -> Report:
         facts = self.facts.get(host, Facts())
@@ -100,7 +112,7 @@ class Survey:
         """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""
         own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
         first = steps[own[0]] if own else None
-        if first is None or first.action != "restart":
+        if first is None or not first.kind.restarts_in_place:
             return steps
         is_full = group.service in self.options.names("full_restart") and not first.changes_membership
         if first.files != "" or first.changes_membership:
@@ -110,7 +122,8 @@ class Survey:
         else:
             busy = {host for index in own for host in steps[index].hosts}
             idle = [host for host in self._to_restart(group) if host not in busy]
-            added = [host for host in idle if is_full or not self._report(host, group).is_serving]
+            resync = self._to_resync(group)
+            added = [host for host in idle if is_full or host in resync or not self._report(host, group).is_serving]
         return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
 
     def _unplanned(self, group: Group, busy: set[str]) -> list[Step]:
@@ -162,15 +175,15 @@ class Survey:
 
     def _as_requested(self, step: Step, earlier: Sequence[Step]) -> Step:
         """Applies `mesosc_resync` and `mesosc_full_restart`."""
-        if step.action != "restart":
+        if not step.kind.restarts_in_place:
             return step
         group = self.plan.group(step.group)
         restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
         step = replace(step, resync=tuple(host for host in self._to_resync(group) if host not in restarted))
-        if step.service not in self.options.names("full_restart") or step.changes_membership:
-            return step
-        text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
-        return replace(step, wait="together", is_full_restart=True, text=text)
+        if step.service in self.options.names("full_restart") and not step.changes_membership:
+            text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
+            step = replace(step, wait="together", is_full_restart=True, text=text)
+        return _with_resync_text(step)
 
     def _leftovers(self, covered: set[str]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""
@@ -181,14 +194,24 @@ class Survey:
         return Step("stop", text=text, hosts=tuple(hosts), leftovers=leftovers)
 
 
+def _with_resync_text(step: Step) -> Step:
+    hosts = [host for host in step.hosts if host in step.resync]
+    if not hosts:
+        return step
+    start = f"{step.service}:" if len(hosts) == len(step.hosts) and step.wait == "each" else f"{step.text};"
+    return replace(
+        step, text=f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
+    )
+
+
 def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
     """Replaces the placeholders in a step that was planned in advance."""
-    hosts = [host for part in step.nodes for host in parts[part] if host in todo or step.action != "restart"]
+    hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
     needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]
     text = step.text_for_one if len(hosts) == 1 else step.text
     return replace(
         step,
-        text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.action == "copy" else hosts), text),
+        text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.source else hosts), text),
         hosts=tuple(hosts),
         needs_of=tuple(needed),
         # Only voters were counted when the step was planned.

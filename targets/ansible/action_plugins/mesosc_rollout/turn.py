@@ -34,7 +34,7 @@ class Batch:
     def previous(self) -> dict[str, Report | None]:
         """The earlier hosts of the step that the gate probes. The masters vouch for registered agents."""
         step = self.step
-        if not step.starts_service or step.wait != "each" or step.action == "rollback":
+        if not step.starts_service or step.wait != "each" or step.kind.undoes:
             return {}
         if registration.registrar_for(self.run, step):
             return {}
@@ -45,16 +45,20 @@ class Batch:
     @property
     def is_probed_together(self) -> bool:
         """Voters that change at the same time get one verdict, from before the first of them stops."""
-        return bool(self.group.voters) and (len(self.hosts) > 1 or self.step.action == "copy")
+        return bool(self.group.voters) and (len(self.hosts) > 1 or bool(self.step.source))
 
     def calls(self) -> list[Call]:
         """Everything that runs before the batch's hosts take the step."""
         if self.run.is_halted(self.index):
             return []
+        if not self.step.kind.disrupts:
+            return [Call("announce", self.turn)]
         calls = [*registration.calls_before_batch(self.run, self.index, self.turn), *self._drain_calls()]
         installs = self.step.installs_on(self.turn) and self.run.options.install_command(self.step.service)
         if installs and not self.group.is_batched:
             calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
+        if resynced := [host for host in self.hosts if host in self.step.resync]:
+            calls += [*self._probes(with_batch=True), *(Call("stop_for_resync", host) for host in resynced)]
         calls += self._probes(with_batch=self.is_probed_together)
         if self.step.source:
             calls.append(Call("hand_over", self.step.source))
@@ -66,7 +70,7 @@ class Batch:
 
     def probe(self, host: Host) -> Report:
         is_own_turn = host.name in self.hosts
-        rejoin = is_own_turn and self.step.action == "restart"
+        rejoin = is_own_turn and self.step.kind.restarts_in_place
         # For the step that removes leftovers, any of them shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
         report = host.probe(
@@ -76,7 +80,7 @@ class Batch:
             **self.identity_variables(host.name),
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
-        is_discarded = host.name in self.joining or (is_own_turn and self.step.action == "stop")
+        is_discarded = host.name in self.joining or (is_own_turn and self.step.kind.shrinks)
         return replace(report, position=None) if is_discarded else report
 
     def facts(self, host: str, own: Report | None = None) -> Turn:
@@ -143,7 +147,7 @@ class Batch:
         end = None if self.step.changes_membership else self.index + 1
         steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
         changes = [each for each in steps if each.group == self.step.group and each.changes_membership]
-        unreached = {host for each in changes if each.action != "stop" for host in each.unreachable}
+        unreached = {host for each in changes if not each.kind.shrinks for host in each.unreachable}
         return sorted(unreached)
 
     def _downtime(self) -> list[Step]:

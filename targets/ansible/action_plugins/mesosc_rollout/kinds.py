@@ -1,0 +1,50 @@
+"""The kinds of steps: the task of each, how to tell that it is done, and its effect on the services.
+
+src/operations/plan/step-kinds.ts has the planner's side.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+Action = Literal["start", "restart", "replace", "copy", "pause", "stop", "rollback", "backup"]
+TaskName = Literal["change", "take_over", "pause", "stop", "back_up"]
+Evidence = Literal["deployed", "removed", "backed_up"]
+
+
+@dataclass(frozen=True)
+class Kind:
+    verb: str
+    past: str
+    task: TaskName
+    """What each host runs; see `TASKS` in step_tasks.py."""
+    done_when: Evidence = "deployed"
+    """What shows a later run that a host has taken the step; see `Survey._remaining` and `BackupSurvey`."""
+    preposition: str = "on"
+    disrupts: bool = True
+    """It can stop a service or change its data, so it passes the gate, and a health check follows."""
+    starts: bool = False
+    """The service runs with different files afterwards."""
+    leaves_stopped: bool = False
+    """The service stays down until a later step."""
+    restarts_in_place: bool = False
+    """The hosts remain the same members, with their data and their IDs."""
+    grows: bool = False
+    """The hosts are added to their group."""
+    shrinks: bool = False
+    """The hosts leave their group."""
+    undoes: bool = False
+    """The files are those from before a failed step."""
+
+
+KINDS: dict[Action, Kind] = {
+    "start": Kind("start", "Started", "change", starts=True, grows=True),
+    "restart": Kind("restart", "Restarted", "change", starts=True, restarts_in_place=True),
+    "replace": Kind("replace", "Replaced", "change", starts=True),
+    "copy": Kind("copy the data of", "Copied the data of", "take_over", preposition="to", leaves_stopped=True),
+    "pause": Kind("stop", "Stopped", "pause", leaves_stopped=True),
+    "stop": Kind("stop", "Removed", "stop", done_when="removed", shrinks=True),
+    "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
+    "backup": Kind("back up", "Backed up", "back_up", done_when="backed_up", disrupts=False),
+}

@@ -1,0 +1,127 @@
+# Delivers and removes bundles of node-level files. No service is stopped, so these commands require the lock, but no permit.
+#
+# A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Its facts have three lines of shell code,
+# which may be empty: $activate, $deactivate and $verify. While it changes, its .change directory is as in change.sh.
+
+# Compares the bundles on the host with $planned_bundles, which has a line `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each.
+list_bundles() {
+  local file facts owner
+  for file in bundle@*.owner; do
+    [ -e "$file" ] || continue
+    service=${file%.owner} facts=${file%.owner}.facts
+    [ -e "$facts" ] || facts=$service.change/facts
+    read -r owner <"$file"
+    echo "bundle $service $(with_facts "$facts" bundle_state) $owner"
+    with_facts "$facts" print_record bundle-record
+    list_temporary_rules
+  done
+}
+
+bundle_state() {
+  if [ -e "$service.change" ] || [ ! -e "$service.tar" ] || [ ! -e "$service.files" ]; then echo drifted
+  elif [ -n "$(drifted_files "$service.tar" "$(<"$service.files")")" ] || ! run_hook "${verify-}" 10 >/dev/null; then echo drifted
+  elif grep -qxF "$service $(sha256sum <"$service.tar" | cut -d ' ' -f 1) ${digest-}" <<<"$planned_bundles"; then echo same
+  else echo changed
+  fi
+}
+
+# Runs the shell code $1 for at most $2 seconds. A process that it starts must not keep the file lock.
+run_hook() {
+  [ -n "$1" ] || return 0
+  timeout "${2:-60}" bash -c "$1" 2>&1 9>&- </dev/null || { echo "\`$1\` failed with exit status $?."; return 1; }
+}
+
+open_bundle() {
+  trap '' HUP PIPE
+  open_records
+  holds_lock || { echo "This run has lost its lock: another run has taken over. Nothing was changed here."; exit 2; }
+}
+
+# Puts the new files in place and activates them, or restores the previous ones. The exit status is as for `change`.
+deliver() {
+  open_bundle
+  replace_bundle "$1"
+}
+
+replace_bundle() {
+  local problem owner=$1 work=$service.change resumed="" began
+  began=$(date +%Y%m%d-%H%M%S)
+  [ ! -e "$work" ] || resumed=yes
+  if ! problem=$(save_bundle 2>&1); then
+    [ -n "$resumed" ] || forget_delivery
+    explain "${service#bundle@} was not changed, because its current files could not be saved:" "$problem"
+    exit 4
+  fi
+  if problem=$({ deactivate_other "$service.facts" && place "new/$service.tar" && run_hook "$activate"; } 2>&1); then
+    commit_bundle && return
+    echo "${service#bundle@} has its new files, but $records could not be updated. Run this playbook again."
+    exit 4
+  fi
+  explain "The new files of ${service#bundle@} could not be put into effect:" "$problem"
+  problem=$(restore_bundle 2>&1) || { explain "Its previous files could not be restored either:" "$problem"; exit 3; }
+  echo "Rolled back; no service was restarted."
+  exit 1
+}
+
+save_bundle() {
+  mkdir -p "$work" && deactivate_other "$work/facts" || return
+  store "new/$service.tar" archive && store "$work/facts" facts || return
+  # If the delivery is interrupted, the next run finds the bundle by its owner.
+  [ -e "$service.owner" ] || store "$service.owner" echo "$owner" || return
+  [ ! -e "$work/former.tar" ] || return 0
+  store "$work/new.files" contents "new/$service.tar" && store "$work/own" own_paths &&
+    store "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all"
+}
+
+# Runs a hook from the facts in file $1, if that exists.
+run_stored_hook() {
+  [ ! -e "$1" ] || run_hook "$(stored_hook "$@")"
+}
+
+stored_hook() {
+  with_facts "$1" print_variable "$2"
+}
+
+print_variable() {
+  printf %s "${!1-}"
+}
+
+# Deactivates another version only if the new one doesn't take its place, as when a cron entry replaces a timer.
+deactivate_other() {
+  [ "$(stored_hook "$1" deactivate)" = "$deactivate" ] || run_stored_hook "$1" deactivate
+}
+
+commit_bundle() {
+  keep_replaced && store "$service.owner" echo "$owner" && store "$service.facts" cat "$work/facts" &&
+    mv -f "$work/new.files" "$service.files" && mv -f "new/$service.tar" "$service.tar" && sync && rm -rf "$work"
+}
+
+restore_bundle() {
+  # The activation has failed, so a failure to undo it must not prevent the rollback.
+  if [ ! -e "$service.facts" ] || [ "$(stored_hook "$service.facts" deactivate)" != "$deactivate" ]; then run_hook "$deactivate"; fi
+  place "$work/former.tar" && run_stored_hook "$service.facts" activate && forget_delivery
+}
+
+forget_delivery() {
+  rm -rf "$work" "new/$service.tar" && { [ -e "$service.facts" ] || rm -f "$service.owner"; }
+}
+
+# The lines of a bundle that is about to be removed, as `lines` prints them.
+removed_lines() {
+  print "$records/$1.lines" | sed 's/^/old /'
+}
+
+remove_bundle() {
+  local problem service=$1 work=$1.change resumed=""
+  open_bundle
+  [ ! -e "$work" ] || resumed=yes
+  problem=$(end_bundle 2>&1) && return
+  explain "${service#bundle@} is still on this host, because it could not be removed:" "$problem"
+  exit 4
+}
+
+end_bundle() {
+  mkdir -p "$work" && run_stored_hook "$work/facts" deactivate && run_stored_hook "$service.facts" deactivate && remove_files || return
+  # The owner is deleted last, so that the next run resumes an interrupted removal.
+  sync && rm -rf "$work" "new/$service.tar" "$service".{tar,files,facts} && rm -f "$service.owner"
+}

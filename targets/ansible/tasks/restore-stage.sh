@@ -1,0 +1,102 @@
+# Unpacks and verifies a backup next to the data directories, while the server still runs.
+
+restore_stage() {
+  open_restore "$1" "$2"
+  case $phase in
+    started | finished) end_restore_command ;;
+    # Until the first start, a lost copy can be replaced.
+    ?*) ! require_restored_data >/dev/null || end_restore_command ;;
+  esac
+  refuse_later_epoch
+  problem=$(check_targets 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
+  if ! problem=$(stage_backup "${3:--}" 2>&1); then
+    remove_staged
+    refuse_restore "The backup can't be unpacked on this host:" "$problem"
+  fi
+  advance_to staged
+}
+
+check_targets() {
+  local now target
+  now=$(data_state "$(data_directories)")
+  case $now in
+    unmounted*) echo "${now#* } is not mounted."; return 1 ;;
+    unknown*) echo "Its mounts can't be checked: ${now#* }"; return 1 ;;
+  esac
+  for target in "$snapshots" "$logs"; do
+    if [[ $(mount_holding "$target") == *" $target" ]]; then
+      echo "$target is a mount point, so it can't be moved aside. Mount the disk at ${target%/*} instead."
+      return 1
+    fi
+  done
+}
+
+# $1 is the archive, or `-`.
+stage_backup() {
+  local listed=$records/$restoring/archive highest=0
+  # This replaces the staged files of any other restore.
+  rm -rf "$restoring" && mkdir -p "$listed" && flush "$records" && remove_staged || return
+  mkdir -p "$snapshots$staged" "$logs$staged" && check_space || return
+  # The members lose their directories, so none can be written elsewhere. The checksums decide instead of the exit status, because
+  # tar fails if a pattern matches nothing, and a server without clients has no log.
+  tar -x -b 2048 -f "$1" --no-same-owner --transform 's|.*/||' --wildcards -C "$listed" backup.properties SHA256SUMS \
+    -C "$snapshots$staged" 'data/version-2/?*' -C "$logs$staged" 'log/version-2/?*' 2>"$listed/errors"
+  verify_staged || { head -n 2 "$listed/errors"; return 1; }
+  if ! raise_to_epoch_of_part "$snapshots$staged" || ! raise_to_epoch_of_part "$logs$staged" || [ "$highest" -ge "$epoch" ]; then
+    echo "The backup's own epoch isn't below $epoch. Check the controller's clock."
+    return 1
+  fi
+  begin_epoch "$snapshots$staged" "$logs$staged" || return
+  echo "$epoch" >"$snapshots$staged/$restored_mark" && echo "$epoch" >"$logs$staged/$restored_mark" || return
+  flush "$snapshots$staged"/* "$logs$staged"/* "$snapshots$staged" "$logs$staged" "${snapshots%/*}" "${logs%/*}"
+}
+
+# After its start, the server writes a snapshot and preallocates a log.
+check_space() {
+  local for_snapshots=$((2 * ${snapshot_bytes:-0})) for_logs=$((${log_bytes:-0} + (64 << 20)))
+  if [ "$(stat -c %d "$snapshots$staged")" = "$(stat -c %d "$logs$staged")" ]; then
+    has_space "$snapshots$staged" $((for_snapshots + for_logs))
+  else
+    has_space "$snapshots$staged" $for_snapshots && has_space "$logs$staged" $for_logs
+  fi
+}
+
+has_space() {
+  local free
+  free=$(stat -f -c '%a * %S' "$1") || return
+  [ $((free)) -lt "$2" ] || return 0
+  echo "${1%/*} has $((free >> 20)) MB free, but the restore needs $((($2 >> 20) + 1)) MB, because it keeps the current data."
+  return 1
+}
+
+verify_staged() {
+  local sum member file count=0
+  [ -f "$listed/SHA256SUMS" ] || { echo "The archive is incomplete."; return 1; }
+  [ "$(sha256sum <"$listed/SHA256SUMS")" = "$backup  -" ] || { echo "The archive is not the one that was confirmed."; return 1; }
+  while read -r sum member; do
+    case $member in
+      data/version-2/*) file=$snapshots$staged/${member##*/} count=$((count + 1)) ;;
+      log/version-2/*) file=$logs$staged/${member##*/} count=$((count + 1)) ;;
+      *) continue ;;
+    esac
+    if [ -L "$file" ] || [ ! -f "$file" ] || [ "$(sha256sum <"$file")" != "$sum  -" ]; then
+      echo "The archive is damaged: $member doesn't match its checksum."
+      return 1
+    fi
+  done <"$listed/SHA256SUMS"
+  if [ $count = 0 ] || [ "$(find "$snapshots$staged" "$logs$staged" -mindepth 1 | sort -u | wc -l)" != $count ]; then
+    echo "The archive is damaged: its checksums don't list the data that it contains."
+    return 1
+  fi
+}
+
+remove_staged() {
+  rm -rf "$snapshots$staged" "$logs$staged"
+}
+
+restore_discard() {
+  open_restore "$1" "$2"
+  [ -n "$phase" ] || exit 0
+  require_phase staged
+  rm -rf "$restoring" && sync && remove_staged
+}

@@ -1,0 +1,261 @@
+# Replaces the data of a ZooKeeper server with a backup. commands.sh describes the commands and their order.
+#
+# /var/lib/mesosc/SERVICE.restore has:
+#
+#   progress   the backup, the epoch and the phase of the last restore
+#   archive    the backup's properties and checksums
+#   aside      the suffix of the directories with the previous data, and then the paths that they came from
+#
+# From `stopped` until `started`, SERVICE.paused contains `restore`. The start guard blocks the service, and `change` refuses it.
+
+# The suffix of the directories with the unpacked backup.
+staged=.mesosc-restore
+# This file in each of them has the epoch. Without it, the disk was replaced since the backup was unpacked.
+restored_mark=mesosc.restored
+
+# Sets $phase, which is empty unless this host has begun the restore of the backup $1 into the epoch $2.
+open_restore() {
+  local last parts
+  backup=$1 epoch=$2 restoring=$service.restore work=$service.change phase=""
+  # The command finishes even if the playbook is killed.
+  trap '' HUP PIPE
+  has_epochs || refuse_restore "$service can't be restored from a backup."
+  # A zxid is a signed number, with the epoch in its upper half.
+  if [[ ! $backup =~ ^[0-9a-f]{64}$ || ! $epoch =~ ^[1-9][0-9]{0,9}$ ]] || [ "$epoch" -gt 2147000000 ]; then
+    refuse_restore "A restore needs the checksum of a backup and an epoch up to 2147000000, not '$backup' and '$epoch'."
+  fi
+  open_records
+  mapfile -t parts < <(each_part print_real_part "$directories" "$directories")
+  snapshots=${parts[0]} logs=${parts[1]}
+  last=$(restore_progress)
+  [ "${last% *}" != "$backup $epoch" ] || phase=${last##* }
+}
+
+# If the data directory is a symbolic link, the link stays, and its target is replaced.
+print_real_part() {
+  readlink -m -- "$1"
+}
+
+# Prints the backup, the epoch and the phase of the last restore, if there is one.
+restore_progress() {
+  local backup epoch phase
+  read -r backup epoch phase 2>/dev/null <"$records/$service.restore/progress" || return 0
+  # The operator has overridden the start guard.
+  [ "$phase" != stopped ] || is_held_for_restore || phase=staged
+  echo "$backup $epoch $phase"
+}
+
+is_held_for_restore() {
+  [ -s "$records/$service.paused" ] && [ "$(<"$records/$service.paused")" = restore ]
+}
+
+list_restores() {
+  local file service
+  for file in *.restore/progress; do
+    service=${file%.restore/*}
+    [ ! -e "$file" ] || echo "restore $service $(restore_progress)"
+  done
+  for file in *.paused; do
+    service=${file%.paused}
+    ! is_held_for_restore || echo "held $service"
+  done
+}
+
+report_restore() {
+  local progress
+  has_epochs || return 0
+  report_fact epoch "$(highest_epoch "$(data_directories)")"
+  progress=$(restore_progress)
+  [ -z "$progress" ] || report_fact restore "$progress"
+}
+
+refuse_restore() {
+  if [ $# = 1 ]; then echo "$1"; else explain "$@"; fi
+  echo "The data of $service was not changed here."
+  exit 2
+}
+
+fail_restore() {
+  explain "$@"
+  echo "Fix the problem on this host, and run the restore again."
+  exit 4
+}
+
+require_phase() {
+  [[ -n $phase && " $* " == *" $phase "* ]] || refuse_restore "The restore is ${phase:-not staged} on this host, but it must be $1."
+}
+
+# Such a server has joined the restored ensemble by itself, and may hold writes that only one other server has.
+refuse_later_epoch() {
+  local highest
+  highest=$(highest_epoch "$(data_directories)")
+  # A damaged epoch file keeps the server from starting, so it hasn't joined.
+  if [ "$highest" = unknown ]; then ! is_healthy "$(current_state)" || refuse_restore "The epoch of $service can't be read."; return; fi
+  # Restored data that has never served is in the epoch itself. Every leader begins a later one.
+  [ "$highest" -le "$epoch" ] || refuse_restore "$service is already in epoch $highest, so a restore into epoch $epoch would discard later writes."
+}
+
+# A file that was renamed before its content is on the disk is empty after a power cut.
+store_durably() {
+  "${@:2}" >"$1.part" && flush "$1.part" && mv -f "$1.part" "$1" && flush "$(dirname "$1")"
+}
+
+# Flushing everything would also write the uploaded archive to the disk. Before coreutils 8.24, sync does that anyway.
+flush() {
+  sync -- "$@" 2>/dev/null || sync
+}
+
+record_phase() {
+  problem=$(store_durably "$restoring/progress" echo "$backup $epoch $1" 2>&1) || fail_restore "$records can't be written:" "$problem"
+  phase=$1
+}
+
+advance_to() {
+  record_phase "$1"
+  end_restore_command
+}
+
+end_restore_command() {
+  report_fact restore "$backup $epoch $phase"
+  report_host
+  exit 0
+}
+
+restore_stop() {
+  local highest
+  open_restore "$1" "$2"
+  require_phase staged stopped swapping swapped started finished
+  [ "$phase" = staged ] || end_restore_command
+  refuse_later_epoch
+  problem=$(store_durably "$service.paused" echo restore 2>&1) || fail_restore "$records can't be written:" "$problem"
+  stop_for_restore
+  # It may have joined in the meantime.
+  highest=$(highest_epoch "$(data_directories)")
+  if [ "$highest" != unknown ] && [ "$highest" -gt "$epoch" ]; then
+    rm -f "$service.paused" && enable_predecessor && start_as_before >/dev/null 2>&1
+    refuse_later_epoch
+  fi
+  advance_to stopped
+}
+
+# A package that was installed since the last command may have started the service again, or one under another name.
+stop_for_restore() {
+  local before="" stopped=""
+  [ -e "$service.files" ] || before=new
+  problem=$(stop_and_wait 2>&1) || fail_restore "$service could not be stopped:" "$problem"
+  stop_others
+  # A process outside the service could be writing to the data.
+  is_port_freed_within 30 || fail_restore "$service is stopped, but:" "Its $(describe_port_holder)."
+}
+
+restore_swap() {
+  local owner=$3 began before who joined resumed=""
+  open_restore "$1" "$2"
+  require_phase stopped swapping swapped started finished
+  [[ $phase == stopped || $phase == swapping ]] || end_restore_command
+  problem=$(check_targets 2>&1 && require_restored_data 2>&1) || refuse_restore "The backup can't be put in place:" "$problem"
+  is_held_for_restore || store_durably "$service.paused" echo restore || exit 4
+  stop_for_restore
+  if [ "$phase" = stopped ]; then
+    refuse_later_epoch
+    problem=$(store_durably "$restoring/aside" list_previous_data 2>&1) || fail_restore "$records can't be written:" "$problem"
+    record_phase swapping
+  fi
+  # The files come first, because they include the start guard.
+  deploy_planned_files
+  problem=$(swap_data 2>&1) || fail_restore "The data of $service could not be replaced:" "$problem"
+  record_phase swapped
+  print_previous_data
+  end_restore_command
+}
+
+# The restored data must be staged, or else in place.
+require_restored_data() {
+  local target
+  for target in "$snapshots" "$logs"; do
+    if [[ $phase == staged || $phase == stopped ]] || [ -d "$target$staged" ]; then target=$target$staged; fi
+    [ "$(print "$target/$restored_mark")" = "$epoch" ] && continue
+    echo "The unpacked backup is missing from $target."
+    return 1
+  done
+}
+
+# Includes the directories of the deployed files and of an interrupted data move.
+list_previous_data() {
+  local each
+  date +.before-restore-%Y%m%d-%H%M%S || return
+  for each in "$directories" "$(data_directories)" "$(as_deployed print_directories)" "$(print "$work/switch/from")" "$(print "$work/switch/to")"; do
+    [ -z "$each" ] || each_part print_real_part "$each" "$each"
+  done | sort -u
+}
+
+# Like `change`, but there is no rollback: the previous files may belong to a version or a membership that the data doesn't fit.
+deploy_planned_files() {
+  local path
+  [ ! -e "$work/former.tar" ] || resumed=yes
+  problem=$(probed=paused begin 2>&1 && save 2>&1 && place "new/$service.tar" 2>&1) ||
+    fail_restore "The new files of $service could not be put in place:" "$problem"
+  # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
+  for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$restoring/" || exit 4; done
+  read_beginning
+  inherit_boot_start
+  keep_replaced || exit 4
+  problem=$(commit_records 2>&1 && rm "$work/former.tar" 2>&1 && rm -rf "$work" 2>&1) || fail_restore "$records can't be written:" "$problem"
+}
+
+# All previous data leaves before any restored data arrives, so the directories never hold a mixture of both.
+swap_data() {
+  local suffix path
+  [ -z "${data_id-}" ] || [ ! -d "$snapshots$staged" ] || echo "$data_id" >"$snapshots$staged/$stamp" || return
+  for path in "$snapshots" "$logs"; do [ ! -d "$path$staged" ] || chown -R -- "$user:" "$path$staged" || return; done
+  {
+    read -r suffix
+    while IFS= read -r path; do
+      if [ ! -e "$path" ] || { [ ! -d "$path$staged" ] && [[ $path == "$snapshots" || $path == "$logs" ]]; }; then continue; fi
+      mv -T --backup=numbered "$path" "$path$suffix" || return
+    done
+  } <"$restoring/aside"
+  sync
+  for path in "$snapshots" "$logs"; do [ ! -d "$path$staged" ] || mv -T "$path$staged" "$path" || return; done
+  # The start guard writes a new marker with the planned directories.
+  forget_marker && sync
+}
+
+print_previous_data() {
+  local suffix path
+  {
+    read -r suffix
+    while IFS= read -r path; do
+      [ ! -e "$path$suffix" ] || echo "The previous data was moved to $path$suffix. Remove it when you no longer need it."
+    done
+  } <"$restoring/aside"
+}
+
+restore_start() {
+  local since outcome="" reached down_since=$SECONDS
+  open_restore "$1" "$2"
+  require_phase swapped started finished
+  if [ "$phase" = swapped ]; then
+    problem=$(check_targets 2>&1 && require_restored_data 2>&1) || refuse_restore "$service can't be started:" "$problem"
+    record_phase started
+  fi
+  if is_held_for_restore; then rm "$service.paused" && sync || exit 4; fi
+  since=$(log_position)
+  if ! { is_running || restart_cleanly; } || ! await ""; then
+    echo "$service is not healthy with the restored data. $outcome"
+    explain_if_any "Its first errors:" "$(first_errors "$since")"
+    exit 3
+  fi
+  report_process "$reached"
+  end_restore_command
+}
+
+restore_finish() {
+  local outcome=""
+  open_restore "$1" "$2"
+  require_phase started finished
+  [ "$phase" = started ] || end_restore_command
+  runs_planned_version || { echo "$service has the restored data. $outcome"; exit 3; }
+  describe_handover
+  advance_to finished
+}

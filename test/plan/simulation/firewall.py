@@ -1,0 +1,52 @@
+"""The invariant of firewalls: no command leaves a running voter unable to reach a running peer's election port."""
+
+from __future__ import annotations
+
+import re
+from ipaddress import ip_address, ip_network
+from typing import TYPE_CHECKING
+
+from .host import Host
+
+if TYPE_CHECKING:
+    from .session import Session
+
+NAME = "bundle@c-firewall"
+
+
+def is_restricted(host: Host) -> bool:
+    return NAME in host.bundles
+
+
+def admitted(host: Host, port: int) -> list[str]:
+    """The hosts that can connect. Reads the rules without the executor's code."""
+    hosts, bundle = host.world.hosts.values(), host.bundles[NAME]
+    settings = "\n".join(bundle.files.record.service["settings"].values())
+    lists = [
+        *re.findall(rf"\b{port}/tcp.* from (.*)", settings),
+        *re.findall(rf"tcp dport {port} ip saddr {{ (.*) }} accept", bundle.temporary_rules),
+    ]
+    sources = [each for text in lists for each in text.split(", ") if each != "nowhere"]
+    return [each.name for each in hosts if not lists or any(_contains(source, each.address) for source in sources)]
+
+
+def _contains(source: str, address: str) -> bool:
+    ends = source.split("-")
+    return ip_network(ends[0])[0] <= ip_address(address) <= ip_network(ends[-1])[-1]
+
+
+def check(session: Session) -> None:
+    """Ignores the hosts that the run couldn't reach: one that has left is meant to be shut out."""
+    world = session.world
+    if session.name not in ("change", "revert", "deliver", "open_ports", "close_ports") or world.has_rival:
+        return
+    if not any(map(is_restricted, world.hosts.values())):
+        return
+    reached = map(world.host, session.run.store.get("survey", "value").reached)
+    servers = {host.address: host.services["zookeeper"] for host in reached if "zookeeper" in host.services}
+    running = {address: each for address, each in servers.items() if each.pid and each.deployed}
+    for source in running.values():
+        for _, address, port in source.deployed.peers:
+            peer = running[address].host if address in running else None
+            if peer and is_restricted(peer) and source.host.name not in admitted(peer, int(port)):
+                world.violate("firewall", f"{peer.name} drops {source.host.name} after {session.label}")

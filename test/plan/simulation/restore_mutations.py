@@ -1,0 +1,44 @@
+"""Disables one safety rule of a restore at a time, like mutations.py."""
+
+from __future__ import annotations
+
+from unittest.mock import patch
+
+from mesosc_rollout import after_restore, restore_tasks
+from mesosc_rollout.old_servers import OldServers
+from mesosc_rollout.restore_survey import RestoreSurvey
+
+from .mutations import Disable, Witness
+
+
+def _returning(target: object, name: str, result: object = None) -> Disable:
+    return lambda: patch.object(target, name, lambda *_: result)
+
+
+SAME, MOVED = "restore: the same hosts", "restore: new hosts, and the old ones run"
+
+RULES: dict[str, tuple[Disable, Witness]] = {
+    "confirmation": (_returning(RestoreSurvey, "require_request"), Witness(SAME, (), start="unconfirmed")),
+    "resume": (_returning(RestoreSurvey, "resumed_epoch"), Witness(SAME, ())),
+    "new_epoch": (_returning(RestoreSurvey, "new_epoch", 2), Witness(SAME, ())),
+    "late_server": (_returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies at 0",))),
+    "old_quorum": (
+        _returning(OldServers, "require_no_quorum"),
+        Witness(MOVED, ("l1 loses-ssh at 0", "l2 loses-ssh at 0")),
+    ),
+    "same_voters": (
+        _returning(OldServers, "require_harmless_returns"),
+        Witness("restore: more servers", ("s2 dies at 0",)),
+    ),
+    "unknown_servers": (_returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
+    "retire": (lambda: patch.dict(restore_tasks.ACTIONS, retire=lambda *_: []), Witness(MOVED, ())),
+    "preflight": (
+        lambda: patch.object(RestoreSurvey, "_checked", lambda _, rollout: rollout),
+        Witness(SAME, ("s2 lacks-software at 0",)),
+    ),
+    "rollout_refuses": (
+        _returning(after_restore, "require_finished"),
+        Witness(SAME, ("killed-at-first-stop at 0",), "rollout", "one-fork"),
+    ),
+    "resync": (_returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies at 0",))),
+}

@@ -1,0 +1,242 @@
+"""A restore: the disaster, faults during the restore, the operator's reaction, and the rollout that follows."""
+
+from __future__ import annotations
+
+import json
+import random
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+from .ansible import Flags, Invocation
+from .campaign import Campaign
+from .compiler import CompileError, LoadedProject, compile_cached
+from .faults import FAULTS, is_reinstalled, repair
+from .operators import LOCK_LEASE
+from .restore_invariants import RestoredEnsemble, RestoreWatch
+from .scenario import MAX_RUNS, Change, Fault, Scenario, Simulation
+
+OF_ONE_HOST = (
+    *("dies", "reboots", "loses-ssh", "drops-connection", "hangs", "loses-data", "is-reinstalled", "loses-mount"),
+    *("fills-disk", "crashes", "lacks-software"),
+)
+WITHOUT_VICTIM = ("controller-is-killed", "power-fails", "command-is-slow", "command-is-stuck", "rival-runs")
+STARTS = ("plan", "no-state", "one-fork", "check", "unconfirmed", "limit")
+REACTIONS = ("repeat", "rollout", "wait")
+"""Before anything is repaired, the operator repeats the command, runs an ordinary rollout, or does nothing."""
+
+
+class RestoreSimulation(Simulation):
+    """`change.before` is deployed and backed up. The backup is restored with the cluster file `change.after`."""
+
+    def __init__(self, folder: Path, change: Change, scenario: Scenario, *, is_traced: bool = False) -> None:
+        super().__init__(folder, change, scenario, is_traced=is_traced)
+        world = self.world
+        self.ensemble = world.ensemble = RestoredEnsemble(world, backup=world.ensemble.acknowledged)
+        # The rollout after a restore is no risky change, so it takes no backup.
+        world.backups.change = ""
+        self.variables: dict[str, str] = {}
+        """What the operator has added to the command."""
+        self.destroyed: list[str] = []
+
+    def begin(self) -> Invocation:
+        """The disaster, and the first run."""
+        world, start = self.world, self.scenario.start
+        self._suffer_disaster()
+        for fault in self.scenario.faults:
+            world.faults.setdefault(fault.point, []).append(lambda fault=fault: self._inject(fault))
+        for inject in world.faults.pop(0, ()):
+            inject()
+        world.clock.sleep(1)
+        nodes = tuple(self.operator.project.plan.nodes)
+        flags = {"one-fork": Flags(forks=1), "check": Flags(check=True), "limit": Flags(limit=nodes[:1])}
+        return self._restore(flags.get(start, Flags()), is_confirmed=start not in ("check", "unconfirmed"))
+
+    def run(self) -> None:
+        world, first = self.world, self.begin()
+        # A run that asks for a flag has changed nothing, so the faults are still to come.
+        for _ in range(2):
+            first = self._restore(Flags(forks=first.flags.forks)) if self._add_advised_flag(first) else first
+        self.first_points = list(world.points)
+        self._await_rival()
+        world.clock.sleep(5)
+        if self.scenario.reaction == "repeat":
+            self._repeat(3)
+        elif self.scenario.reaction == "rollout":
+            self._try_rollout()
+        self._repair()
+        if self._repeat(MAX_RUNS):
+            self._roll_out()
+        else:
+            world.violate("no end", self.operator.runs[-1].output)
+
+    def _suffer_disaster(self) -> None:
+        world, disaster = self.world, self.change.disaster
+        servers = [each.host for each in self.ensemble.members()]
+        # Writes and elections follow the backup.
+        for _ in range(3):
+            FAULTS["power-fails"](self, None)
+            world.clock.sleep(40)
+        if disaster == "failed-upgrade":
+            self._fail_upgrade()
+        for host in servers if disaster in ("wiped", "destroyed") else ():
+            is_reinstalled(self, host)
+            host.has_lost_data = False
+        world.clock.sleep(70)
+        for host in servers if disaster == "destroyed" else ():
+            host.power_off()
+            self.destroyed.append(host.address)
+        world.points = []
+
+    def _fail_upgrade(self) -> None:
+        """The new version stops working after the first server, and the run is killed on the second one."""
+        world, operator = self.world, self.operator
+        operator.compile(self.change.upgrade)
+        stops: set[str] = set()
+
+        def kill_at_second_stop(service: object) -> None:
+            stops.add(service.host.name)
+            if len(stops) == 2:
+                operator.runs[-1].kill()
+                world.clock.after(0, service.host.power_off)
+
+        world.on_stop.append(kill_at_second_stop)
+        operator.run()
+        world.on_stop.remove(kill_at_second_stop)
+        world.clock.sleep(5)
+        for host in world.hosts.values():
+            host.power_on()
+            host.service(self.ensemble.name).stop()
+        operator.source = self.change.after
+
+    def _inject(self, fault: Fault) -> None:
+        host = self.world.host(fault.victim) if fault.victim else None
+        if host and host.address in self.destroyed:
+            return
+        if host:
+            host.disturb()
+        if fault.kind == "killed-at-first-stop":
+            self.world.on_stop.append(lambda _: self.operator.runs[0].kill())
+            return
+        if fault.kind == "returns":
+            host.power_on()
+            return
+        super()._inject(fault)
+        # The unpacked backup is on the data disk.
+        if fault.kind == "loses-data":
+            host.service(self.ensemble.name).restore.staged = None
+        for address in self.destroyed:
+            self.world.hosts[address].has_ssh = False
+
+    def start_rival(self, reverts: bool, unlocks: bool, unreachable: tuple[str, ...]) -> None:
+        """Before the restore has the lock, the colleague's rollout would be a scenario of its own."""
+        if any(host.lock for host in self.world.hosts.values()):
+            super().start_rival(reverts, unlocks, unreachable)
+
+    def _restore(self, flags: Flags, *, is_confirmed: bool = True) -> Invocation:
+        operator = self.operator
+        compiled = compile_cached(self.folder / "compiler", operator.source, operator.project.state, "restore")
+        operator.project = LoadedProject(operator.project.directory, compiled)
+        digest = json.loads(compiled.files["restore.json"])["archive"]["sha256"]
+        variables = {**self.variables, **({"mesosc_confirm_restore": digest[:12]} if is_confirmed else {})}
+        run = operator.prepare(replace(flags, variables=variables))
+        run.watch = RestoreWatch(run)
+        run.run()
+        return run
+
+    def _add_advised_flag(self, run: Invocation) -> bool:
+        """The operator declares any host down, even one that still serves, but only a destroyed one gone."""
+        advice = re.search(r"add -e (mesosc_(?:down|gone|restore_again))=([\w,.-]*\w)", run.output)
+        if advice is None or run.status != 2 or "Nothing was changed" not in run.output:
+            return False
+        name, value = advice.groups()
+        if name == "mesosc_gone" and not all(map(self._is_gone, value.split(","))):
+            if value == "unknown":
+                self.operator.project.state_file.write_text(self.committed_state)
+            return value == "unknown"
+        self.variables[name] = value
+        self.ensemble.may_rewind |= name == "mesosc_restore_again"
+        return True
+
+    def _is_gone(self, name: str) -> bool:
+        if name == "unknown":
+            return self.change.disaster in ("wiped", "destroyed")
+        return name in self.destroyed
+
+    def _repeat(self, times: int) -> bool:
+        """Whether the restore has ended."""
+        for _ in range(times):
+            run = self._restore(Flags())
+            if run.status == 0 or self.world.violations:
+                return True
+            self._add_advised_flag(run)
+            self.world.clock.sleep(LOCK_LEASE if "its lock expires" in run.output else 30)
+        return False
+
+    def _try_rollout(self) -> None:
+        """A rollout that precedes the first stop has nothing to do with the restore."""
+        restores = [host.service(self.ensemble.name).restore for host in self.world.hosts.values() if host.is_reachable]
+        if not any(each.phase in ("stopped", "swapping", "swapped") for each in restores):
+            return
+        try:
+            self.operator.compile()
+        except CompileError:
+            return
+        run = self.operator.run(Flags({"mesosc_unsafe": True, "mesosc_down": self.variables.get("mesosc_down", "")}))
+        if run.status == 0 or any(session.is_disruptive for _, session in run.sessions):
+            self.world.violate("rollout during restore", f"it wasn't refused: {run.output}")
+
+    def _repair(self) -> None:
+        repair(self.world)
+        for address in self.destroyed:
+            self.world.hosts[address].power_off()
+        self.world.clock.sleep(150)
+
+    def _roll_out(self) -> None:
+        """After an undisturbed restore, nothing is left to do. Otherwise, the rollout brings in the late servers."""
+        world, operator = self.world, self.operator
+        if world.violations or world.excused:
+            return
+        operator.compile()
+        steps = [step.text for step in operator.project.plan.steps if step.service == self.ensemble.name]
+        if steps and not self.injected:
+            world.violate("state file", f"after the restore, the plan has {steps}")
+        self._finish(Flags({"mesosc_gone": self.variables.get("mesosc_gone", "")}))
+        ids = {each.data.id for each in self.ensemble.members()}
+        if ids != {f"restore-{self.ensemble.generation}"}:
+            world.violate("old data", f"after the rollout, the servers have the data of {sorted(ids)}")
+
+
+class RestoreCampaign(Campaign):
+    def simulate(self, scenario: Scenario, *, is_traced: bool = False) -> Simulation:
+        simulation = RestoreSimulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
+        simulation.run()
+        return simulation
+
+    def run(self, change: Change, singles: int | None, pairs: int) -> None:
+        """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""
+        chance = random.Random(f"{self.seed} {change.name}")
+        base = Scenario(change.name, favorite=chance.randrange(14), reaction="wait")
+        faults = list(_single_faults(self.record(base)))
+        self.counts["changes"] += 1
+        samples = [[fault] for fault in (faults if singles is None else chance.sample(faults, singles))]
+        for _ in range(pairs):
+            first, second = chance.sample(faults, 2)
+            # A host that is down from the start, and may return at any moment, is a late server.
+            absent = chance.choice([each.victim for each in faults if each.victim])
+            late = [Fault("dies", 0, absent), Fault("returns", first.point, absent)]
+            samples.append([*late, second] if chance.random() < 0.5 else [first, second])
+        for sample in samples:
+            start = chance.choice(STARTS) if chance.random() < 0.3 else "plan"
+            ordered = tuple(sorted(sample, key=lambda each: each.point))
+            self.record(replace(base, start=start, faults=ordered, reaction=chance.choice(REACTIONS)))
+
+
+def _single_faults(plain: Simulation) -> Iterator[Fault]:
+    services = [host.service(plain.change.service) for host in plain.world.hosts.values()]
+    victims = [service.host.name for service in services if service.deployed is not None or service.is_ended]
+    for point in range(len(plain.first_points) + 1):
+        yield from (Fault(kind, point, victim) for kind in OF_ONE_HOST for victim in victims)
+        # Each of these is as likely as a fault of any host.
+        yield from (Fault(kind, point) for kind in WITHOUT_VICTIM for _ in victims if point)
