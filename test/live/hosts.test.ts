@@ -344,3 +344,12 @@ test("a generated container service is matched with its running container", asyn
   hosts.write("z1/mesosc/containers/docker-1", JSON.stringify([container, {}]));
   expect(await hosts.run("status", "c.mesos", "--from", "nodes")).toMatchObject({ exitCode: 0 });
 });
+
+test("a server that an unfinished restore has stopped is reported with the remedy", async () => {
+  const { write, run } = await deployed();
+  write("m1/var/lib/mesosc/zookeeper.paused", "restore\n");
+  write("m2/var/lib/mesosc/zookeeper.paused", "");
+  expect(details(await run("status", "c.mesos", "--from", "nodes"))).toEqual([
+    "m1 zookeeper an unfinished restore has stopped it; run the same `mesosc restore` again c.mesos:4",
+  ]);
+});

@@ -4,21 +4,34 @@ import { codes } from "../../compiler/codes.generated.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { allowsNode } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
+import { isKnownCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";
 import serviceDown from "../../compiler/record/codes/service-down.ts";
 import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
 
-/** Codes that only one source can produce: probes, or the files of hosts (such as a difference in a variable). */
+/** Codes with causes that only one source can detect: probes, or the files of hosts (such as a difference in a variable). */
 const codesFrom = {
   programs: ["agent-unknown", "data-diverged", "leader-missing", "service-unregistered", "status-unknown"],
-  files: ["file-overrides", "service-differs", "service-disabled", "service-unknown", "service-unmanaged"],
+  files: [
+    "backup-failed",
+    "backup-overdue",
+    "backup-unknown",
+    "bundle-differs",
+    "file-overrides",
+    "service-differs",
+    "service-disabled",
+    "service-unknown",
+    "service-unmanaged",
+  ],
 } as const;
 
 /** The codes that this kind of status can't produce. A comment that allows one of them isn't reported as unused. */
-function impossibleCodes({ from }: ClusterStatus): ReadonlySet<string> {
+function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string> {
   const unseen = codesFrom[from === "files" ? "programs" : "files"];
   const ofCheck = [...codes].filter(([, { layer }]) => layer !== "record").map(([code]) => code);
-  return new Set([...ofCheck, ...unseen, "way-unsafe"]);
+  const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
+  const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];
+  return new Set([...ofCheck, ...unseen, ...unread, "certificate-unknown", "way-unsafe"]);
 }
 
 export interface AnnotatedStatus {

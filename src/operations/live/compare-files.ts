@@ -1,9 +1,8 @@
 // Compares the files that were collected from a host with the files that mesosc generates for its services.
 import { fileDigests, serviceFiles } from "../../compiler/emit/service-files.ts";
-import { generateNode } from "../../compiler/generate/generate.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
-import type { TreeFile } from "../../compiler/generate/tree.ts";
+import type { NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { otherFiles, type FileDigests } from "../../compiler/record/record.ts";
 import { stripArtifacts } from "../../compiler/text/decode.ts";
@@ -18,12 +17,11 @@ import { hasOmittedKey } from "../arguments/omitted-keys.ts";
 export function collectedDigests(
   cluster: CheckedCluster,
   node: Node,
+  tree: NodeTree,
   collected: NodeFiles,
   overridden: readonly string[],
 ): FileDigests {
   const digests = new Map<string, string>();
-  const tree = ifKnown(() => generateNode(cluster, node));
-  if (tree === undefined) return digests;
   const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
   for (const service of tree.services) {
     const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path));
@@ -34,9 +32,13 @@ export function collectedDigests(
   return digests;
 }
 
-function compareFile({ kind, path, content }: TreeFile, collected: NodeFiles): "same" | "different" | "missing" {
+export function isCollected(path: string, collected: NodeFiles): boolean {
   const slash = path.lastIndexOf("/");
-  if (!collected.list(path.slice(0, slash)).includes(path.slice(slash + 1))) {
+  return collected.list(path.slice(0, slash)).includes(path.slice(slash + 1));
+}
+
+export function compareFile({ kind, path, content }: TreeFile, collected: NodeFiles): "same" | "different" | "missing" {
+  if (!isCollected(path, collected)) {
     // Earlier collectors left out private keys without a marker, and little outside of /etc is collected.
     return content instanceof Secret || !path.startsWith("/etc/") ? "same" : "missing";
   }

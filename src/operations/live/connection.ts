@@ -2,9 +2,19 @@
 import { Agent, request as requestHttp, type IncomingMessage } from "node:http";
 import { Agent as TlsAgent, request as requestHttps } from "node:https";
 import { connect, isIP, type Socket } from "node:net";
-import { checkServerIdentity, connect as connectTls, type ConnectionOptions } from "node:tls";
+import {
+  checkServerIdentity,
+  connect as connectTls,
+  createSecureContext,
+  type ConnectionOptions,
+  type DetailedPeerCertificate,
+  type SecureContext,
+  type TLSSocket,
+} from "node:tls";
 import type { HostPort } from "../../compiler/catalog/value.ts";
-import { reveal, type Text } from "../../support/secret.ts";
+import { readDer, type Certificate } from "../../support/pem.ts";
+import { ifKnown, reveal, type Text } from "../../support/secret.ts";
+import { tryTo } from "../../support/try-to.ts";
 
 /** Where a service listens, and how a client authenticates. */
 export interface Endpoint extends HostPort {
@@ -17,8 +27,8 @@ export interface Endpoint extends HostPort {
 export interface ClientTls {
   /** The certificate must match one of these names, or the address. */
   readonly names: readonly string[];
-  /** The service's own certificate and key in PEM format, which also serve as a client certificate. */
-  readonly certificate: Text | undefined;
+  /** The CAs that verify the certificate. Defaults to those of Node.js. */
+  readonly authorities?: readonly Certificate[] | undefined;
 }
 
 export interface Limits {
@@ -44,6 +54,10 @@ export interface ProbeFailure {
    * other's certificate or ciphers.
    */
   readonly proves?: "no listener" | "other protocol" | "tls server";
+  /** The request timed out, as it does when a firewall drops it. */
+  readonly isTimeout?: true;
+  /** No connection was established, and the host didn't refuse one. */
+  readonly isUnreachable?: true;
   /** The server ended the connection. */
   readonly isRejection?: true;
   /** What the operator can do to get a response. */
@@ -58,14 +72,16 @@ export interface Connection {
   readonly ask: (request: string, limits: Limits) => Promise<ProbeResponse | ProbeFailure>;
   /** The resolved IP address; undefined before the first response. */
   readonly reached: string | undefined;
+  /** Whether a TCP connection was established. */
+  readonly hasConnected: boolean;
   readonly close: () => void;
 }
 
-/** Throws `TextUnknown` if the certificate is missing. */
-export function openConnection(endpoint: Endpoint): Connection {
+/** `certificate` is a client certificate with its key, in PEM format. Throws `TextUnknown` if that secret is missing. */
+export function openConnection(endpoint: Endpoint, certificate?: Text): Connection {
   const { host, port, tls } = endpoint;
   const agent = new (tls === undefined ? Agent : TlsAgent)({ keepAlive: true, maxSockets: 1 });
-  const secure = tls === undefined ? {} : tlsOptions(host, tls);
+  const secure = tls === undefined ? {} : tlsOptions(host, tls, certificate);
   let reached: string | undefined;
   let credentials = "";
   // Credentials are sent only to a service whose certificate is verified.
@@ -75,6 +91,12 @@ export function openConnection(endpoint: Endpoint): Connection {
     ...secure,
     rejectUnauthorized: credentials !== "",
   });
+
+  let hasConnected = false;
+  const watch = (socket: Socket, limits: Limits, settle: Settle): void => {
+    if (socket.connecting) socket.once("connect", () => (hasConnected = true));
+    expectConnection(socket, host, limits, settle);
+  };
 
   const get = (path: string, limits: Limits): Promise<ProbeResponse | ProbeFailure> =>
     limited(limits, (settle) => {
@@ -87,7 +109,7 @@ export function openConnection(endpoint: Endpoint): Connection {
         collect(response, limits, (body) => settle({ status, body, location: responseHeaders.location }), settle);
       });
       request.on("error", (error: Error) => settle(reasonOf(error, limits)));
-      request.on("socket", (socket) => expectConnection(socket, host, limits, settle));
+      request.on("socket", (socket) => watch(socket, limits, settle));
       request.end();
       return request;
     });
@@ -103,7 +125,7 @@ export function openConnection(endpoint: Endpoint): Connection {
       });
       socket.on("error", (error: Error) => settle(reasonOf(error, limits)));
       collect(socket, limits, (body) => (body.length > 0 ? result(body) : settle(closed)), settle);
-      expectConnection(socket, host, limits, settle);
+      watch(socket, limits, settle);
       return socket;
     });
 
@@ -123,14 +145,64 @@ export function openConnection(endpoint: Endpoint): Connection {
     get reached(): string | undefined {
       return reached;
     },
+    get hasConnected(): boolean {
+      return hasConnected;
+    },
     close: (): void => agent.destroy(),
   };
 }
 
-function tlsOptions(address: string, { names, certificate }: ClientTls): ConnectionOptions {
+/** The certificates that a server presents, starting with its own. They aren't verified, and nothing is sent afterward. */
+export async function requestChain(
+  { host, port }: HostPort,
+  certificate: Text | undefined,
+  milliseconds: number,
+): Promise<readonly Certificate[] | ProbeFailure> {
+  const limits = { milliseconds, bytes: 0 };
+  // Without CAs, Node.js adds none of its own to the chain.
+  const secureContext = ifKnown(() => contextWith(certificate, [])) ?? contextWith(undefined, []);
+  let chain: readonly Certificate[] = [];
+  let hasConnected = false as boolean;
+  const result = await limited(limits, (settle) => {
+    const socket = connectTls({ host, port, secureContext, rejectUnauthorized: false });
+    socket.once("connect", () => (hasConnected = true));
+    // With TLS 1.2, a server that rejects the client aborts the handshake. Only this event occurs before that.
+    socket.once("keylog", () => (chain = chainOf(socket)));
+    socket.once("secureConnect", () => {
+      chain = chainOf(socket);
+      socket.end().resume();
+    });
+    socket.on("error", (error: Error) => settle(reasonOf(error, limits)));
+    socket.on("close", () => settle(closed));
+    expectConnection(socket, host, limits, settle);
+    return socket;
+  });
+  if (chain.length > 0 || !("why" in result)) return chain;
+  return !hasConnected && result.skipsRest ? { ...result, isUnreachable: true } : result;
+}
+
+function chainOf(socket: TLSSocket): readonly Certificate[] {
+  const chain = new Set<Buffer>();
+  let next: Partial<DetailedPeerCertificate> | null | undefined = socket.getPeerCertificate(true);
+  // A root is its own issuer.
+  for (; next?.raw !== undefined && !chain.has(next.raw); next = next.issuerCertificate) chain.add(next.raw);
+  return Array.from(chain, readDer);
+}
+
+/** Omits a certificate whose key is encrypted or damaged. */
+function contextWith(certificate: Text | undefined, authorities: ClientTls["authorities"]): SecureContext {
   const pem = certificate === undefined ? undefined : reveal(certificate);
+  const ca = authorities?.map(String);
+  return tryTo(() => createSecureContext({ ca, cert: pem, key: pem })) ?? createSecureContext({ ca });
+}
+
+function tlsOptions(
+  address: string,
+  { names, authorities }: ClientTls,
+  certificate: Text | undefined,
+): ConnectionOptions {
   return {
-    ...(pem === undefined ? {} : { cert: pem, key: pem }),
+    secureContext: contextWith(certificate, authorities),
     checkServerIdentity(_, shown) {
       const faults = [address, ...names].map((name) => checkServerIdentity(name, shown));
       return faults.includes(undefined) ? undefined : faults[0];
@@ -193,13 +265,23 @@ function expectConnection(socket: Socket, host: string, { milliseconds }: Limits
   const most = milliseconds * connectFraction;
   const check = (): void => {
     if (socket.connecting)
-      settle({ why: `no connection within ${String(most / 1000)} s`, skipsRest: true, remedy: checkNetwork });
+      settle({
+        why: `no connection within ${String(most / 1000)} s`,
+        skipsRest: true,
+        isTimeout: true,
+        remedy: checkNetwork,
+      });
   };
   setTimeout(() => setImmediate(check), most).unref();
 }
 
 function silent({ milliseconds }: Limits): ProbeFailure {
-  return { why: `no response within ${String(milliseconds / 1000)} s`, skipsRest: true, remedy: "raise `--timeout`" };
+  return {
+    why: `no response within ${String(milliseconds / 1000)} s`,
+    skipsRest: true,
+    isTimeout: true,
+    remedy: "raise `--timeout`",
+  };
 }
 
 const checkNetwork = "check the host and its firewall";

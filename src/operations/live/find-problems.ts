@@ -101,18 +101,27 @@ function itemsOf(value: RecordValue): readonly string[] {
   return isList(value) ? value.map(String) : Object.entries(value.parts).map((part) => part.join(":"));
 }
 
-/** Applies only to services that report whether they are the leader. */
 function leaderProblems(role: Role, members: readonly ServiceStatus[]): readonly Problem[] {
-  const { rollout, status } = role.target;
-  const elects = rollout.health?.leads !== undefined || status.asks.some(({ tells }) => tells.leader !== undefined);
+  const leaders = leadersOf(role, members);
+  if (leaders === undefined || leaders.length === 1) return [];
+  return [{ diagnostic: diagnose(leaderMissing, role.span, { role: role.name, leaders: leaders.join(", ") }) }];
+}
+
+/** Whether the role's services report which of them is the leader. */
+export function reportsLeader({ target: { rollout, status } }: Role): boolean {
+  return rollout.health?.leads !== undefined || status.asks.some(({ tells }) => tells.leader !== undefined);
+}
+
+/** The nodes of the role's leaders; undefined if they are unknown. */
+export function leadersOf(role: Role, members: readonly ServiceStatus[]): readonly string[] | undefined {
+  const { rollout } = role.target;
   const wereAllProbed = members.length >= role.members.length;
   const responding = members.filter(isResponding);
-  if (!elects || !wereAllProbed || responding.length === 0) return [];
+  if (!reportsLeader(role) || !wereAllProbed || responding.length === 0) return undefined;
   const leaders = responding.filter(({ probe }) => probe.leads).map(({ service }) => service.node.name);
   // The version has no endpoint that names the leader, or the service runs without elections.
   const isUnreported =
     rollout.health?.leads === undefined && responding.every(({ probe }) => probe.facts.leader === undefined);
   const mayHaveHiddenLeader = isUnreported || members.some(hasUnknownRole) || members.some(mayLeadSilently);
-  if (leaders.length === 1 || (leaders.length === 0 && mayHaveHiddenLeader)) return [];
-  return [{ diagnostic: diagnose(leaderMissing, role.span, { role: role.name, leaders: leaders.join(", ") }) }];
+  return leaders.length === 0 && mayHaveHiddenLeader ? undefined : leaders;
 }

@@ -1,13 +1,16 @@
 // Compares the files of hosts with the cluster file, as `probeCluster` does for running services.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { backupOf } from "../../compiler/model/backup.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
+import bundleDiffers from "../../compiler/record/codes/bundle-differs.ts";
 import fileOverrides from "../../compiler/record/codes/file-overrides.ts";
 import serviceDiffers from "../../compiler/record/codes/service-differs.ts";
 import serviceDown from "../../compiler/record/codes/service-down.ts";
 import serviceDisabled from "../../compiler/record/codes/service-disabled.ts";
 import serviceUnknown from "../../compiler/record/codes/service-unknown.ts";
 import serviceUnmanaged from "../../compiler/record/codes/service-unmanaged.ts";
+import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
 import {
   compareServices,
   isSameService,
@@ -18,24 +21,28 @@ import {
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { describePredecessor } from "../../compiler/record/predecessor.ts";
 import { emptyProbeResult, type ProbeResult } from "./probe-service.ts";
+import { collectedCertificates } from "./presented-certificates.ts";
 import { differencesIn } from "./find-problems.ts";
+import { backupProblems } from "./inspect-backups.ts";
 import type { CollectedHost, CollectedHosts } from "./read-hosts.ts";
-import { hostNameIn, servicesOf, type LiveService } from "./service.ts";
-import type { ClusterStatus, Problem, ServiceStatus } from "./status.ts";
+import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./service.ts";
+import { knownBackups, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
 
 /** `nodes` names the nodes to inspect; undefined means all. */
 export function inspectHosts(
   cluster: Cluster,
   { record, next, hosts, failures }: CollectedHosts,
   nodes: ReadonlySet<string> | undefined,
+  identity?: TlsIdentity,
 ): ClusterStatus {
   const hostName = hostNameIn(cluster);
   const appliesTo = ({ name }: { readonly name: string }): boolean => nodes?.has(name) ?? true;
   const files = { running: servicesByNode(record), starting: servicesByNode(next), hosts };
-  const desired = servicesOf(cluster);
+  const desired = servicesOf(cluster, identity);
   const services = desired
     .filter(({ node }) => appliesTo(node))
-    .map((service) => inspectService(service, files, hostName));
+    .map((service) => withBackups(inspectService(service, files, hostName), cluster, hosts))
+    .map((status) => withCertificates(status, hosts));
 
   const problems: Problem[] = [];
   for (const status of services) {
@@ -43,6 +50,7 @@ export function inspectHosts(
     const host = hosts.get(name) ?? failures?.get(name) ?? "no files from this host";
     for (const diagnostic of problemsOf(status, host)) problems.push({ status, diagnostic });
   }
+  problems.push(...bundleProblems(cluster, hosts, services, appliesTo));
   const writtenByNode = groupBy(desired, ({ node }) => node.name);
   for (const { name: node, services: found } of record.nodes.filter(appliesTo)) {
     for (const service of found) {
@@ -51,6 +59,27 @@ export function inspectHosts(
     }
   }
   return { cluster, services, problems, agents: undefined, from: "files" };
+}
+
+/** A problem counts for the bundle's service, or else for the first service of the node. */
+function* bundleProblems(
+  cluster: Cluster,
+  hosts: CollectedHosts["hosts"],
+  services: readonly ServiceStatus[],
+  appliesTo: (node: { readonly name: string }) => boolean,
+): Iterable<Problem> {
+  const byNode = groupBy(services, ({ service }) => service.node.name);
+  for (const [node, { bundles }] of hosts) {
+    for (const { name, service, problem, isUnknown } of appliesTo({ name: node }) ? bundles.problems : []) {
+      const own = byNode.get(node);
+      const status = own?.find((each) => each.service.desired.name === service) ?? own?.[0];
+      const span = (status?.service.member ?? cluster).span;
+      const diagnostic = isUnknown
+        ? diagnose(statusUnknown, span, { service: name, node, why: problem })
+        : diagnose(bundleDiffers, span, { service: name, node, problem });
+      yield status === undefined ? { diagnostic } : { status, diagnostic };
+    }
+  }
 }
 
 type ServicesByNode = ReadonlyMap<string, readonly ServiceRecord[]>;
@@ -90,6 +119,18 @@ function inspectService(service: LiveService, files: HostFiles, hostName: HostNa
   };
 }
 
+function withBackups(status: ServiceStatus, cluster: Cluster, hosts: CollectedHosts["hosts"]): ServiceStatus {
+  const { node, desired, member } = status.service;
+  if (member.role.kind !== "ensemble" || backupOf(member, cluster) === undefined) return status;
+  const result = { ...status, backups: hosts.get(node.name)?.backups(desired.name) };
+  return knownBackups(result) === undefined ? { ...result, notKnown: [...status.notKnown, "backups"] } : result;
+}
+
+function withCertificates(status: ServiceStatus, hosts: CollectedHosts["hosts"]): ServiceStatus {
+  const { service, probe } = status;
+  return { ...status, certificates: collectedCertificates(service, probe, hosts.get(service.node.name)?.chains) };
+}
+
 /** If no files were collected from the host, `host` is the reason. */
 function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Iterable<Diagnostic> {
   const { node, desired, member } = status.service;
@@ -98,8 +139,12 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
     yield diagnose(serviceDown, node.span, { ...names, at: undefined, why: host });
     return;
   }
-  if (status.probe.state === "down")
+  if (host.restoring.has(desired.name)) {
+    const why = "an unfinished restore has stopped it; run the same `mesosc restore` again";
+    yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
+  } else if (status.probe.state === "down") {
     yield diagnose(serviceDown, member.span, { ...names, at: undefined, why: "it isn't running" });
+  }
   const { predecessor } = status.record;
   if (predecessor !== undefined)
     yield diagnose(serviceUnmanaged, member.span, { ...names, predecessor: describePredecessor(predecessor) });
@@ -114,4 +159,5 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
   for (const { service, path, names: sets } of host.winning) {
     if (service === desired.name) yield diagnose(fileOverrides, member.span, { ...names, path, names: sets });
   }
+  yield* backupProblems(status);
 }

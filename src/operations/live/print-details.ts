@@ -2,8 +2,12 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { formatAgo } from "../backup/amounts.ts";
+import { lastBackup } from "../backup/listing.ts";
+import { formatDay, formatName } from "./certificate-problems.ts";
+import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import { epochOf, zxidOf } from "./history.ts";
-import { runningVersion, type ClusterStatus, type ServiceStatus } from "./status.ts";
+import { knownBackups, runningVersion, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
 export function printDetails(cluster: ClusterStatus, palette: Palette): string {
   return cluster.services.map((status) => printService(status, cluster, palette)).join("");
@@ -17,6 +21,8 @@ function printService(status: ServiceStatus, { services, agents }: ClusterStatus
     version: runningVersion(status),
     connections: probe.facts.connections as string | number | undefined,
     transaction: transactionOf(status, services),
+    "last backup": lastBackupOf(status),
+    ...Object.fromEntries((status.certificates ?? []).map((each) => [`port ${each.at.port}`, certificateOf(each)])),
     unreported: notKnown.map((name) => (name === "release" ? "version" : name)).join(", "),
   };
   const lines = [palette.strong(`${service.node.name} ${service.desired.name}`)];
@@ -32,6 +38,19 @@ function stateOf({ probe }: ServiceStatus, isRegistered: boolean): string {
   if (probe.leads) words.push("leader");
   if (isRegistered) words.push("registered");
   return words.join(", ");
+}
+
+function certificateOf(certificate: PresentedCertificate): string {
+  if (!isKnownCertificate(certificate)) return `certificate unknown: ${certificate.unknown}`;
+  const { subject, issuer } = certificate.leaf;
+  return `certificate expiry ${formatDay(certificate.expires)}; ${formatName(subject)}, issued by ${formatName(issuer)}`;
+}
+
+function lastBackupOf(status: ServiceStatus): string | undefined {
+  const listing = knownBackups(status);
+  if (listing === undefined) return undefined;
+  const last = lastBackup(listing);
+  return last === undefined ? "none" : `${formatAgo(last.ageSeconds)}, ${last.archive}`;
 }
 
 /** `0x1000004e, 12 behind m3` */

@@ -10,7 +10,19 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { DifferenceData } from "../../compiler/record/codes/service-differs.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { position } from "../../compiler/text/line-column.ts";
-import { openProblems, runningVersion, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
+import { formatAgo } from "../backup/amounts.ts";
+import { lastBackup } from "../backup/listing.ts";
+import { formatDay } from "./certificate-problems.ts";
+import { isKnownCertificate } from "./presented-certificates.ts";
+import {
+  isAdvisory,
+  knownBackups,
+  openProblems,
+  runningVersion,
+  type ClusterStatus,
+  type Problem,
+  type ServiceStatus,
+} from "./status.ts";
 
 export function printStatus(status: ClusterStatus, palette: Palette): string {
   const open = openProblems(status);
@@ -38,16 +50,17 @@ function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): read
     joinNames(members.map(({ service }) => service.node.name)),
     services.join(", "),
     [...new Set(versions)].sort().join(", ") || "-",
-    summaryOf(members, status),
+    [summaryOf(members, status), earliestExpiry(members)].filter((part) => part !== "").join(", "),
     verdictOn(members, status),
   ];
 }
 
-/** The leader, or the number of registered agents. */
+/** The leader, the number of registered agents, or the age of the newest backup. */
 function summaryOf(members: readonly ServiceStatus[], { agents, from }: ClusterStatus): string {
   const leaders = members.filter(({ probe }) => probe.leads).map(({ service }) => service.node.name);
   if (leaders.length > 0) return members.length === 1 ? "leader" : `leader ${leaders.join(", ")}`;
-  if (members[0]?.service.member.role.kind !== "agents" || from === "files") return "";
+  if (from === "files") return newestBackup(members);
+  if (members[0]?.service.member.role.kind !== "agents") return "";
   if (agents === undefined) return "registration unknown";
   const registered = members.flatMap((member) => agents.get(member) ?? []);
   const draining = registered.filter(({ isDraining }) => isDraining).length;
@@ -56,9 +69,20 @@ function summaryOf(members: readonly ServiceStatus[], { agents, from }: ClusterS
   return draining === 0 ? `${count} registered` : `${count} registered, ${draining} draining`;
 }
 
+function newestBackup(members: readonly ServiceStatus[]): string {
+  const listings = members.flatMap((member) => knownBackups(member) ?? []);
+  const ages = listings.flatMap((listing) => lastBackup(listing)?.ageSeconds ?? []);
+  return ages.length === 0 ? "" : `last backup ${formatAgo(Math.min(...ages))}`;
+}
+
+function earliestExpiry(members: readonly ServiceStatus[]): string {
+  const known = members.flatMap(({ certificates = [] }) => certificates.filter(isKnownCertificate));
+  return known.length === 0 ? "" : `certificate expiry ${formatDay(Math.min(...known.map(({ expires }) => expires)))}`;
+}
+
 function verdictOn(members: readonly ServiceStatus[], { problems, from }: ClusterStatus): string {
   const own = new Set(members);
-  const found = problems.filter(({ status }) => status !== undefined && own.has(status));
+  const found = problems.filter((each) => each.status !== undefined && own.has(each.status) && !isAdvisory(each));
   const open = found.filter(({ diagnostic }) => diagnostic.allowed === undefined);
   if (open.length > 0) return countServices(open);
   const unknown = found.filter(isUnknown);
@@ -81,7 +105,17 @@ function inSync(services: readonly ServiceStatus[], from: ClusterStatus["from"])
 }
 
 /** In the order in which they are printed. */
-const verdicts = ["unknown", "down", "unhealthy", "diverged", "not registered", "disabled", "out of sync"] as const;
+const verdicts = [
+  "unknown",
+  "down",
+  "unhealthy",
+  "diverged",
+  "not registered",
+  "disabled",
+  "with an expired certificate",
+  "out of sync",
+  "with backup errors",
+] as const;
 
 type Verdict = (typeof verdicts)[number];
 
@@ -92,6 +126,12 @@ const verdictsByCode: Readonly<Record<string, Verdict>> = {
   "service-disabled": "disabled",
   "service-differs": "out of sync",
   "file-overrides": "out of sync",
+  "bundle-differs": "out of sync",
+  "certificate-differs": "out of sync",
+  "certificate-expired": "with an expired certificate",
+  "backup-failed": "with backup errors",
+  "backup-overdue": "with backup errors",
+  "backup-unknown": "unknown",
   "status-unknown": "unknown",
 };
 
@@ -144,13 +184,15 @@ function summary(status: ClusterStatus, open: readonly Problem[], palette: Palet
   const allowed = status.problems.length - open.length;
   const more = allowed > 0 ? `; ${pluralize(allowed, "allowed difference")}` : "";
   const sentence = summarySentence(status);
-  return (open.length === 0 ? palette.strong(sentence) : palette.error(sentence)) + more;
+  const { length } = open.filter(isAdvisory);
+  const warnings = length > 0 ? `; ${palette.warning(pluralize(length, "certificate warning"))}` : "";
+  return (open.length === length ? palette.strong(sentence) : palette.error(sentence)) + warnings + more;
 }
 
 /** `2 of 12 services down, 1 out of sync, 1 unknown`. An unknown service never counts as in sync, even if a comment allows it. */
 export function summarySentence(status: ClusterStatus): string {
   const { services, problems, from } = status;
-  const open = openProblems(status);
+  const open = openProblems(status).filter((problem) => !isAdvisory(problem));
   const byVerdict = groupBy([...open, ...problems.filter(isUnknown)], summaryVerdict);
   const all = pluralize(services.length, "service");
   const parts: string[] = [];
@@ -166,7 +208,14 @@ export function summarySentence(status: ClusterStatus): string {
 }
 
 /** Each service counts once, under the first of these that applies. */
-const summaryVerdicts: readonly Verdict[] = ["down", "unhealthy", "out of sync", "unknown"];
+const summaryVerdicts: readonly Verdict[] = [
+  "down",
+  "unhealthy",
+  "with an expired certificate",
+  "out of sync",
+  "with backup errors",
+  "unknown",
+];
 
 function summaryVerdict(problem: Problem): Verdict {
   return summaryVerdicts.find((verdict) => verdict === verdictFor(problem)) ?? "out of sync";

@@ -2,12 +2,13 @@
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { compareServices } from "../../compiler/record/compare.ts";
 import { TextUnknown } from "../../support/secret.ts";
+import { probeCertificates } from "./presented-certificates.ts";
 import { probeService } from "./probe-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { findProblems } from "./find-problems.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
 import { runningService } from "./running-record.ts";
-import { hostNameIn, servicesOf } from "./service.ts";
+import { hostNameIn, servicesOf, type TlsIdentity } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
 
@@ -22,9 +23,10 @@ export async function probeCluster(
   cluster: Cluster,
   nodes?: ReadonlySet<string>,
   milliseconds = 2000,
+  identity?: TlsIdentity,
 ): Promise<ClusterStatus> {
   const hostName = hostNameIn(cluster);
-  const services = servicesOf(cluster).filter(({ node }) => nodes?.has(node.name) ?? true);
+  const services = servicesOf(cluster, identity).filter(({ node }) => nodes?.has(node.name) ?? true);
   const found: ServiceStatus[] = [];
   // All workers take their next service from this one iterator.
   const waiting = services.entries();
@@ -39,7 +41,8 @@ export async function probeCluster(
       if (probe === undefined) continue;
       const { record, notKnown } = runningService(service, probe);
       const { changes } = compareServices(record, service.desired, service.member.role.target, hostName);
-      found[index] = { service, probe, record, changes, notKnown };
+      const certificates = await probeCertificates(service, probe, milliseconds);
+      found[index] = { service, probe, record, changes, notKnown, certificates };
     }
   };
   await Promise.all(Array.from({ length: maxConcurrency }, work));

@@ -1,5 +1,7 @@
 // Probes one service for its health and configuration. The service's target defines the requests.
 import { isObject, parseJson } from "../../support/json.ts";
+import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { featureOf } from "../../compiler/model/cluster.ts";
 import { healthOf, type Health } from "../../compiler/model/health.ts";
 import type { QueryFacts, ReportedFact } from "../../compiler/targets/target.ts";
 import { openConnection, type ProbeResponse, type Connection, type Endpoint, type ProbeFailure } from "./connection.ts";
@@ -35,6 +37,8 @@ export interface ProbeResult {
   readonly reached: string | undefined;
   /** Whether it responded at its `otherEndpoint`: with TLS although the cluster file has none, or the reverse. */
   readonly hasOtherTls: boolean;
+  /** Whether its host neither accepted nor refused a connection. */
+  readonly isUnreachable?: boolean;
 }
 
 export const emptyProbeResult: ProbeResult = {
@@ -74,18 +78,26 @@ function isRecognized({ state }: ProbeResult): boolean {
   return state === "working" || state === "starting" || state === "closed";
 }
 
+/** If the service rejects a client certificate, tries the next one. */
 async function probeAt(
   service: LiveService & { readonly endpoint: Endpoint },
   milliseconds: number,
   asks: readonly QueryFacts[],
+  [certificate, ...others] = service.endpoint.tls === undefined ? [] : service.clientCertificates,
 ): Promise<{ readonly probe: ProbeResult; readonly isSilent: boolean }> {
-  const connection = openConnection(service.endpoint);
+  const connection = openConnection(service.endpoint, certificate);
   try {
     const health = probedHealth(service);
     const page = health?.request ?? "";
     const first = await connection.ask(page, { milliseconds, bytes: sizes.usual });
     const probe = { ...emptyProbeResult, ...stateOf(first, page, service), reached: connection.reached };
-    if ("why" in first) return { probe, isSilent: first.skipsRest };
+    if ("why" in first) {
+      if (first.isRejection === true && others.length > 0) return await probeAt(service, milliseconds, asks, others);
+      const isUnreachable = first.skipsRest && !connection.hasConnected;
+      const mayBeDropped = first.isTimeout === true && !connection.hasConnected && service.node.firewall !== undefined;
+      const remedy = mayBeDropped ? firewallRemedy(service) : probe.remedy;
+      return { probe: { ...probe, remedy, isUnreachable }, isSilent: first.skipsRest };
+    }
     if (!isRecognized(probe) || health === undefined) return { probe, isSilent: false };
     const read = pageReader(connection, new Map([[page, first]]), milliseconds);
     const leads = hasMatch(first, health.leads);
@@ -93,6 +105,10 @@ async function probeAt(
   } finally {
     connection.close();
   }
+}
+
+function firewallRemedy({ member }: LiveService): string {
+  return `if the host is up, its firewall may block you: use \`--ssh\`, or declare your address as a client with \`uses = [${member.role.name}]\``;
 }
 
 /** Undefined if a connection is the only probe. */
@@ -245,21 +261,28 @@ function stateOf(
 /** A service is down only if the failure proves it. */
 function stateAfter(
   { why, proves, isRejection, remedy }: ProbeFailure,
-  { endpoint }: LiveService,
+  service: LiveService,
 ): Pick<ProbeResult, "state" | "why"> & Partial<ProbeResult> {
   if (proves === "no listener") return { state: "down", why };
   if (proves === "other protocol") return { state: "strange", why };
   // A server that requires a client certificate either sends an alert, or just closes the connection.
-  const lacksCertificate = endpoint?.tls !== undefined && endpoint.tls.certificate === undefined;
-  const mayNeedCertificate = lacksCertificate && isRejection === true;
-  const advice = mayNeedCertificate ? certificateRemedy : remedy;
+  const mayNeedCertificate = service.endpoint?.tls !== undefined && isRejection === true;
+  const advice = mayNeedCertificate ? (certificateRemedy(service) ?? remedy) : remedy;
   return proves === "tls server"
     ? { state: "closed", why, refused: [why], remedy: advice }
     : { state: "unknown", why, remedy: advice };
 }
 
-const certificateRemedy =
-  "if it requires a client certificate, load its PEM key store with `secret(…)` instead of giving a path";
+function certificateRemedy({ member, clientCertificates }: LiveService): string | undefined {
+  if (featureOf(member, "tls") !== undefined) {
+    // `certs --check` passes in a checkout without keys.
+    if (clientCertificates.length === 0 && member.role.kind === "ensemble")
+      return `${certificateFiles.mesosc} is missing or unreadable: copy it to the certificate directory, or use \`--ssh\``;
+    return `check ${certificateFiles.mesosc} with \`mesosc certs --check\`, and the service's log`;
+  }
+  if (clientCertificates.length > 0) return undefined;
+  return "if it requires a client certificate, load its PEM key store with `secret(…)` instead of giving a path";
+}
 
 /** Parses JSON, or lines such as `tickTime=2000`, also inside a binary response. Undefined if there are no fields. */
 function fieldsOf(body: Buffer): Fields | undefined {

@@ -2,6 +2,8 @@
 import { createNodeFiles, type FileStore, type NodeFiles } from "../arguments/node-files.ts";
 import { runningProcesses } from "../arguments/processes.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { generateNode } from "../../compiler/generate/generate.ts";
+import { ifKnown } from "../../support/secret.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { nodeWithoutFiles, readNode, type ImportedNode, type NodeSource } from "../import/imported-node.ts";
@@ -15,19 +17,27 @@ import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, FileDigests } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
+import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
 import { collectedDigests } from "./compare-files.ts";
+import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
+import { collectedChains, type CollectedChains } from "./presented-certificates.ts";
 import { hasAllProcesses } from "../arguments/stopped-daemons.ts";
 
 /** Facts about a host that aren't part of its record. */
 export interface CollectedHost {
   /** The target names of the daemons that are known not to be running. */
   readonly stopped: ReadonlySet<string>;
+  /** The services that an unfinished restore has stopped. */
+  readonly restoring: ReadonlySet<string>;
   /** Files that have changed since a service read them. */
   readonly outdated: readonly { readonly service: string; readonly path: string }[];
   /** Files that take precedence over a service's generated files. */
   readonly winning: readonly (OverridingFile & { readonly service: string })[];
   /** See `collectedDigests`. */
   readonly files: FileDigests;
+  readonly bundles: CollectedBundles;
+  readonly backups: CollectedBackups;
+  readonly chains: CollectedChains;
 }
 
 export interface CollectedHosts {
@@ -75,11 +85,17 @@ export async function readHosts(
     found.push({ now: { ...host, name, address }, next: { ...next, name, address } });
     const winning = node === undefined ? [] : winningFilesOn(node, cluster, files);
     const overridden = winning.map(({ service }) => service);
+    const tree = node && ifKnown(() => generateNode(cluster, node));
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
+      restoring: restoringServices(files),
       outdated: outdatedFiles(host),
       winning,
-      files: node === undefined ? new Map() : collectedDigests(cluster, node, files, overridden),
+      files:
+        node === undefined || tree === undefined ? new Map() : collectedDigests(cluster, node, tree, files, overridden),
+      bundles: collectedBundles(cluster.name, tree, files),
+      backups: collectedBackups(name, files),
+      chains: collectedChains(files),
     });
   }
   if (unclear.length > 0) return { unclear };
@@ -101,6 +117,12 @@ function addressOf(host: ImportedNode, files: NodeFiles, node: Node | undefined)
   const own = addressesIn(files);
   const hasMoved = node.address.kind === "ipv4" && own.length > 0 && !own.includes(node.address.text);
   return hasMoved ? host.address : node.address.text;
+}
+
+function restoringServices(files: NodeFiles): ReadonlySet<string> {
+  const records = "/var/lib/mesosc";
+  const paused = files.list(records).flatMap((name) => /^(.+)\.paused$/.exec(name)?.[1] ?? []);
+  return new Set(paused.filter((service) => files.read(`${records}/${service}.paused`)?.trim() === "restore"));
 }
 
 function outdatedFiles({ daemons }: ImportedNode): CollectedHost["outdated"] {

@@ -3,17 +3,37 @@ import { inVersionRange } from "../../compiler/catalog/version.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { portsOf, portsOfAll } from "../../compiler/model/ports.ts";
 import { installationOf } from "../../compiler/generate/installation.ts";
-import { membersOn, type Cluster, type Member, type Node, type Setting } from "../../compiler/model/cluster.ts";
+import { tlsPortsOf } from "../../compiler/model/tls-ports.ts";
+import type { Certificate } from "../../support/pem.ts";
+import {
+  featureOf,
+  membersOn,
+  type Cluster,
+  type Member,
+  type Node,
+  type Setting,
+} from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
-import { endpointOf } from "../plan/endpoint.ts";
+import { endpointOf } from "../../compiler/generate/endpoint.ts";
 import type { HostName } from "../../compiler/record/compare.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
-import { ifKnown, matches, type Text } from "../../support/secret.ts";
+import { ifKnown, isKnown, matches, type Text } from "../../support/secret.ts";
 import type { Endpoint } from "./connection.ts";
 
-export interface LiveService {
+/** mesosc's own files from `mesosc certs`. Until a new CA is rolled out, services accept only the previous certificate. */
+export interface TlsIdentity {
+  /** Certificates with their keys, in the order in which they are tried. Undefined is an attempt without one. */
+  readonly clientCertificates: readonly (Text | undefined)[];
+  readonly authorities: readonly Certificate[];
+  /** The public copy of a node's certificate, which a checkout without keys has too. */
+  readonly issuedChain?: (node: string) => string | undefined;
+}
+
+const noIdentity: TlsIdentity = { clientCertificates: [], authorities: [] };
+
+export interface LiveService extends TlsIdentity {
   readonly node: Node;
   readonly member: Member;
   readonly desired: ServiceRecord;
@@ -26,16 +46,17 @@ export interface LiveService {
 }
 
 /** In the order of the nodes. */
-export function servicesOf(cluster: Cluster): readonly LiveService[] {
+export function servicesOf(cluster: Cluster, identity = noIdentity): readonly LiveService[] {
   const services: LiveService[] = [];
   for (const node of cluster.nodes) {
     for (const member of membersOn(cluster, node)) {
       const desired = serviceRecord(member);
       if (desired === undefined) continue;
       const names = new Set([...nodeNames(member), ...configuredNames(member)]);
-      const endpoint = probeEndpointOf(cluster, member, names);
+      const endpoint = probeEndpointOf(cluster, member, names, identity);
       const otherEndpoint = endpoint === undefined ? undefined : otherEndpointOf(cluster, member, endpoint, names);
-      services.push({ node, member, desired, endpoint, otherEndpoint, names });
+      const clientCertificates = clientCertificatesOf(member, endpoint, identity);
+      services.push({ node, member, desired, endpoint, otherEndpoint, names, ...identity, clientCertificates });
     }
   }
   return services;
@@ -58,7 +79,12 @@ function configuredNames({ settings }: Member): readonly string[] {
   return [...settings.values()].filter(({ option }) => hostTypes.has(option.type)).map(({ text }) => text);
 }
 
-function probeEndpointOf(cluster: Cluster, member: Member, names: ReadonlySet<string>): Endpoint | undefined {
+function probeEndpointOf(
+  cluster: Cluster,
+  member: Member,
+  names: ReadonlySet<string>,
+  { authorities }: TlsIdentity,
+): Endpoint | undefined {
   const health = endpointOf(installationOf(cluster, member));
   if (health === undefined) {
     const [port] = portsOf(member);
@@ -66,7 +92,9 @@ function probeEndpointOf(cluster: Cluster, member: Member, names: ReadonlySet<st
     return port === undefined ? undefined : { host, port: port.port, credentials: "", tls: undefined };
   }
   const { address, port, credentials, tls } = health;
-  const client = tls === undefined ? undefined : { names: [...names], certificate: certificateOf(member) };
+  if (tls === undefined) return { host: address, port, credentials, tls };
+  const secure = tlsPortsOf(member).find((each) => each.port === port);
+  const client = { names: [...names], authorities: secure?.store.isManaged === true ? authorities : undefined };
   return { host: address, port, credentials, tls: client };
 }
 
@@ -83,13 +111,27 @@ function otherEndpointOf(
   const isSecure = endpoint.tls !== undefined;
   const other: Endpoint = isSecure
     ? { ...endpoint, tls: undefined, credentials: "" }
-    : { ...endpoint, tls: { names: [...names], certificate: undefined } };
+    : { ...endpoint, tls: { names: [...names] } };
   if (facts.port === undefined) return other;
   const option = isSecure ? (health?.port ?? member.role.target.ports[0]?.setting ?? "") : facts.port;
   const port = Number(effectiveText(member, option) ?? (isSecure ? member.role.target.status.plainPort : undefined));
   const neighbors = membersOn(cluster, member.node).filter((each) => each !== member);
   const isTaken = portsOfAll(neighbors).some((each) => each.port === port);
   return port > 0 && !isTaken ? { ...other, port } : undefined;
+}
+
+/** Without `tls = true`, a TLS endpoint requires the service's own key. Otherwise, that key is an optional last resort. */
+function clientCertificatesOf(
+  member: Member,
+  endpoint: Endpoint | undefined,
+  identity: TlsIdentity,
+): TlsIdentity["clientCertificates"] {
+  const certificate = certificateOf(member);
+  const own = certificate === undefined ? [] : [certificate];
+  if (endpoint?.tls !== undefined && featureOf(member, "tls") === undefined) return own;
+  const known = [...identity.clientCertificates, ...own.filter(isKnown)];
+  // Only ZooKeeper requires a certificate by default. Mesos before 1.9 rejects one that doesn't name the client's host.
+  return member.role.kind === "ensemble" || known.length === 0 ? known : [undefined, ...known];
 }
 
 /** Undefined unless the cluster file contains the service's certificate and key, rather than only their paths on the host. */

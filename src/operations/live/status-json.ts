@@ -2,7 +2,10 @@
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { fileRange, type FileRange } from "../../compiler/diagnostics/file-range.ts";
 import type { DifferenceData } from "../../compiler/record/codes/service-differs.ts";
-import { runningVersion, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
+import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
+import { formatInstant, formatName } from "./certificate-problems.ts";
+import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
+import { knownBackups, runningVersion, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
 
 export interface StatusJson {
   readonly cluster: string;
@@ -33,9 +36,27 @@ interface ServiceJson {
   readonly connections: number | null;
   /** The last transaction ID (zxid) of a ZooKeeper server. Followers can lag behind the leader. */
   readonly transaction: string | null;
-  /** The settings in the cluster file that the service doesn't report: options, `release`, `environment`, `jvm`. */
+  /** The settings in the cluster file that the service doesn't report: options, `release`, `environment`, `jvm`, `backups`. */
   readonly notKnown: readonly string[];
+  /** The scheduled backups of a ZooKeeper server. Present only if the collector has listed them. */
+  readonly backup?: ScheduleJson;
+  /** The certificate at each TLS port. Present only if the service has such a port. */
+  readonly certificates?: readonly CertificateJson[];
   readonly problems: readonly ProblemJson[];
+}
+
+interface CertificateJson {
+  readonly port: number;
+  /** The earliest expiry in the chain, in ISO 8601 format; null if unknown. */
+  readonly expires: string | null;
+  /** Whether the cluster file has the same certificate; null if they couldn't be compared. */
+  readonly inSync: boolean | null;
+  readonly subject?: string;
+  readonly issuer?: string;
+  /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
+  readonly fingerprint?: string;
+  /** Why the certificate couldn't be read. */
+  readonly unknown?: string;
 }
 
 interface ProblemJson extends FileRange {
@@ -63,9 +84,10 @@ export function statusJson(status: ClusterStatus): StatusJson {
 }
 
 function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus): ServiceJson {
-  const { service, probe, notKnown } = status;
+  const { service, probe, notKnown, certificates = [] } = status;
   const { node, desired, member, endpoint } = service;
   const { connections, transaction } = probe.facts;
+  const backups = knownBackups(status);
   return {
     node: node.name,
     service: desired.name,
@@ -78,9 +100,25 @@ function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus)
     connections: connections === undefined ? null : Number(connections),
     transaction: typeof transaction === "string" ? transaction : null,
     notKnown,
+    ...(backups && { backup: scheduleJson(backups) }),
+    ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),
     draining: agents?.get(status)?.isDraining ?? false,
     problems: problems.filter((problem) => problem.status === status).map(problemJson),
+  };
+}
+
+function certificateJson(certificate: PresentedCertificate): CertificateJson {
+  const { port } = certificate.at;
+  if (!isKnownCertificate(certificate)) return { port, expires: null, inSync: null, unknown: certificate.unknown };
+  const { leaf, expires, isInSync } = certificate;
+  return {
+    port,
+    expires: formatInstant(expires),
+    inSync: isInSync ?? null,
+    subject: formatName(leaf.subject),
+    issuer: formatName(leaf.issuer),
+    fingerprint: leaf.fingerprint256,
   };
 }
 

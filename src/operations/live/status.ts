@@ -3,6 +3,8 @@ import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../compiler/record/compare.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
+import type { BackupListing, UnknownListing } from "../backup/listing.ts";
+import type { PresentedCertificate } from "./presented-certificates.ts";
 import type { ProbeResult } from "./probe-service.ts";
 import type { LiveService } from "./service.ts";
 
@@ -17,6 +19,10 @@ export interface ServiceStatus {
   readonly changes: readonly Change[];
   /** The differences that would remain after a restart. Undefined without collected files, or if the service is disabled. */
   readonly next?: readonly Change[] | undefined;
+  /** Undefined unless the service has scheduled backups, and the collector ran on its host. */
+  readonly backups?: BackupListing | UnknownListing | undefined;
+  /** One entry for each TLS port. */
+  readonly certificates?: readonly PresentedCertificate[];
 }
 
 /** A difference from the cluster file, or a health problem. */
@@ -58,7 +64,17 @@ export function openProblems({ problems }: ClusterStatus): readonly Problem[] {
   return problems.filter(({ diagnostic }) => diagnostic.allowed === undefined);
 }
 
+/** Whether the problem is only a warning, which doesn't change the exit code and has its own alert. */
+export function isAdvisory({ diagnostic }: Problem): boolean {
+  return ["certificate-expiring", "certificate-unknown"].includes(diagnostic.code.code);
+}
+
 /** Undefined if neither the service nor its files report a version. */
 export function runningVersion({ record, notKnown }: ServiceStatus): string | undefined {
   return notKnown.includes("release") ? undefined : record.release;
+}
+
+/** Undefined if the service has no scheduled backups, or they couldn't be listed. */
+export function knownBackups({ backups }: ServiceStatus): BackupListing | undefined {
+  return backups === undefined || "unknown" in backups ? undefined : backups;
 }

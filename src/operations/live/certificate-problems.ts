@@ -1,0 +1,86 @@
+// Finds the presented certificates that expire, differ from the cluster file, or couldn't be read.
+import { diagnose } from "../../compiler/diagnostics/code.ts";
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import certificateDiffers from "../../compiler/record/codes/certificate-differs.ts";
+import certificateExpired from "../../compiler/record/codes/certificate-expired.ts";
+import certificateExpiring from "../../compiler/record/codes/certificate-expiring.ts";
+import certificateUnknown from "../../compiler/record/codes/certificate-unknown.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
+import type { ClusterStatus, Problem } from "./status.ts";
+
+interface Finding {
+  readonly code: typeof certificateExpiring;
+  readonly subject?: string;
+  readonly predicate: string;
+  readonly remedy: string;
+}
+
+/** `now` is in milliseconds since 1970. */
+export function withCertificateProblems(status: ClusterStatus, now: number): ClusterStatus {
+  return { ...status, problems: [...status.problems, ...certificateProblems(status, now)] };
+}
+
+/** Ports with the same finding share a problem. */
+function* certificateProblems({ cluster, services }: ClusterStatus, now: number): Iterable<Problem> {
+  const due = now + 1000 * cluster.certificates.renewBeforeSeconds;
+  for (const status of services) {
+    const names = { service: status.service.desired.name, node: status.service.node.name };
+    const found = (status.certificates ?? []).flatMap((each) =>
+      Array.from(findingsOf(each, now, due), (finding) => ({ ...finding, at: each.at })),
+    );
+    for (const alike of groupBy(found, (each) => [each.subject, each.predicate, each.remedy].join()).values()) {
+      const [{ code, subject = "certificate", predicate, remedy, at }] = alike;
+      const ports = formatList(alike.map((each) => String(each.at.port)));
+      const problem = `${subject} at ${alike.length === 1 ? "port" : "ports"} ${ports} ${predicate}`;
+      yield { status, diagnostic: diagnose(code, at.store.span, { ...names, problem, remedy }) };
+    }
+  }
+}
+
+function* findingsOf(certificate: PresentedCertificate, now: number, due: number): Iterable<Finding> {
+  if (!isKnownCertificate(certificate)) {
+    const { unknown, remedy } = certificate;
+    if (remedy !== undefined) yield { code: certificateUnknown, predicate: `is unknown: ${unknown}`, remedy };
+    return;
+  }
+  const { leaf, earliest, expires, isInSync } = certificate;
+  const subject = earliest === leaf ? "certificate" : "CA certificate";
+  const [date, remedy] = [formatDay(expires), remedyFor(certificate)];
+  if (expires < now) yield { code: certificateExpired, subject, predicate: `expired on ${date}`, remedy };
+  else if (expires < due) yield { code: certificateExpiring, subject, predicate: `expires on ${date}`, remedy };
+  if (isInSync === false) yield { code: certificateDiffers, predicate: "differs from the issued one", remedy };
+}
+
+function remedyFor({ at: { store }, isInSync }: KnownCertificate): string {
+  if (isInSync === false) return "compile and roll out";
+  if (store.isManaged) return "run `mesosc certs`, and roll out";
+  return store.content === undefined ? "replace it on the host, and restart" : "replace it, and roll out";
+}
+
+let isoFormat: Intl.DateTimeFormat | undefined;
+
+/** `2027-01-05T12:00:00Z` */
+export function formatInstant(milliseconds: number): string {
+  isoFormat ??= new Intl.DateTimeFormat("en-US", {
+    year: "numeric",
+    month: "2-digit",
+    day: "2-digit",
+    hour: "2-digit",
+    minute: "2-digit",
+    second: "2-digit",
+    hourCycle: "h23",
+    timeZone: "UTC",
+  });
+  return isoFormat.format(milliseconds).replace(/(\d+)\/(\d+)\/(\d+)\D+(.+)/, "$3-$1-$2T$4Z");
+}
+
+/** `2027-01-05`, in UTC. */
+export function formatDay(milliseconds: number): string {
+  return formatInstant(milliseconds).slice(0, 10);
+}
+
+/** `O=prod, CN=zk1`. A certificate with alternative names may have no subject. */
+export function formatName(name: string | undefined): string {
+  return name?.replaceAll("\n", ", ") ?? "no name";
+}
