@@ -94,3 +94,25 @@ test_connect() {
     *) outcome unknown "can't open a connection: ${output##*: }" ;;
   esac
 }
+
+# source_address PEER ADDRESS_OR_NETWORK...: undeclared ADDRESS
+# Only for IPv4. Reads the routing table, and sends nothing.
+test_source_address() {
+  local route own network length pattern=' src ([0-9.]+)'
+  has_command ip || { outcome unknown "ip is not installed"; return; }
+  route=$(ip -4 route get "$1" 2>&1)
+  [[ $route =~ $pattern ]] || { outcome unknown "no route to $1"; return; }
+  own=${BASH_REMATCH[1]}
+  for network in "${@:2}"; do
+    length=32
+    [[ $network != */* ]] || length=${network#*/}
+    if (( ($(ipv4_number "$own") ^ $(ipv4_number "${network%/*}")) >> (32 - length) == 0 )); then outcome ok; return; fi
+  done
+  outcome undeclared "$own"
+}
+
+ipv4_number() {
+  local rest=$1. number=0
+  while [ -n "$rest" ]; do number=$((number * 256 + ${rest%%.*})) rest=${rest#*.}; done
+  echo "$number"
+}

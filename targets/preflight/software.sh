@@ -45,6 +45,21 @@ test_command() {
   if output=$(isolated PATH="$2" LC_ALL=C "$executable" "${@:4}" 2>&1 >/dev/null); then outcome ok; else outcome failed "$(first_error "$output")"; fi
 }
 
+# tool NAME: missing
+test_tool() {
+  if has_command "$1"; then outcome ok; else outcome missing; fi
+}
+
+# cron: missing, stopped
+test_cron() {
+  if grep -qsxE 'crond?' /proc/[0-9]*/comm; then outcome ok
+  elif ! has_command cron && ! has_command crond; then outcome missing
+  # /proc can hide other users' processes.
+  elif [ -r /proc/1/comm ]; then outcome stopped
+  else needs_root
+  fi
+}
+
 # Prints the path of the command $1 on the search path $2.
 find_executable() {
   local found

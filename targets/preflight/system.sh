@@ -2,8 +2,11 @@
 
 # memory MEGABYTES: less SIZE
 test_memory() {
-  local total
+  local total limit
   total=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
+  # A host that is a container sees its own limit at the root of the hierarchy.
+  limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null)
+  if [[ $limit =~ ^[0-9]{1,18}$ ]] && ((limit >> 20 < ${total:-0})); then total=$((limit >> 20)); fi
   if [ -z "$total" ]; then outcome unknown "can't read /proc/meminfo"
   elif ((total < $1)); then outcome less "$total MB"
   else outcome ok

@@ -30,6 +30,12 @@ function service(...lines: readonly string[]): string {
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 const tick = (value: string): string => `environment: { ZOO_TICK_TIME: "${value}" }`;
 
+test("a tag that names several versions raises a question", async () => {
+  const run = (tag: string): Promise<string> => imported(unit(`ExecStart=/usr/bin/docker run zookeeper:${tag}`));
+  expect(await run("3.4")).toContain("Which zookeeper 3.4.x is installed? Assumed 3.4.14.");
+  expect(await run("3.4.14")).not.toContain("is installed?");
+});
+
 describe("the options of docker run", () => {
   const run = (options: string): Promise<string> =>
     imported({

@@ -12,10 +12,10 @@ const programs = corpusClusters().filter(({ checked }) => checked.roles.some(({ 
 test.each(programs)("$name", async ({ checked }) => {
   const { comparison, questions, diagnostics, text, skipped } = await importAgain(checked);
   expect(questions).toEqual([]);
-  expect(
-    skipped.filter(({ reason }) => !reason.startsWith("invisible characters")),
-    text,
-  ).toEqual([]);
+  // A firewall is the only thing that import reports instead of recovering.
+  const hasFirewall = checked.nodes.some(({ firewall }) => firewall !== undefined);
+  const reasons = skipped.map(({ reason }) => reason).filter((reason) => !reason.startsWith("invisible characters"));
+  expect([...new Set(reasons)], text).toEqual(hasFirewall ? [expect.stringContaining("recover a firewall")] : []);
   const errors = diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code);
   expect(errors, text).toEqual([]);
   const different = comparison?.filter(({ differences }) => differences.length > 0);

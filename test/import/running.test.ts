@@ -642,3 +642,19 @@ test("a manually started daemon raises no question, and its passwords become sec
   expect(text + report + JSON.stringify(deployed)).not.toContain("hunter");
   expect(files.map(({ path }) => dirname(path))).toEqual(["secrets", "secrets"]);
 });
+
+test.each([
+  ["is outside its service on a host with systemd", "", "process"],
+  ["has no unit to be outside of on a host without systemd", "units systemd isn't running\n", undefined],
+])("the process of a SysV script %s", async (_, gaps, kind) => {
+  const { deployed } = await imported({
+    z1: {
+      ...standalone,
+      ...running(zooKeeper()),
+      "/etc/init.d/zookeeper": `#!/bin/sh\ncase $1 in\nstart) ${zkServer} & ;;\nesac\n`,
+      "/etc/rc2.d/S01zookeeper": "",
+      "/mesosc/gaps": gaps,
+    },
+  });
+  expect(deployed?.nodes[0]?.services.map(({ predecessor }) => predecessor?.kind)).toEqual([kind]);
+});

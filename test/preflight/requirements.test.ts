@@ -359,3 +359,56 @@ test("a missing task user is only a warning if the cluster already runs that way
   expect(severityOf(after("root"), "user web", "missing")).toBe("error");
   expect(severityOf(after("web"), "user web", "missing")).toBe("warning");
 });
+
+describe("backups", () => {
+  const backup = 'backup { to = "/backup/" }';
+  const added = (source: string): readonly Requirement[] => {
+    const others = new Set(derive(source.replace(backup, "")).map(({ claim }) => claim));
+    return derive(source).filter(({ claim }) => !others.has(claim));
+  };
+
+  test("need their directory and their tools, but only as warnings", () => {
+    const requirements = added(ensemble(`init = sysv  ${backup}`));
+    expect(requirements.map((each) => [each.test, ...each.arguments].slice(0, 2).join(" "))).toEqual([
+      "mount /backup",
+      "space /backup",
+      "directory /backup",
+      "tool tar",
+      "tool flock",
+      "cron",
+    ]);
+    const severities = requirements.flatMap(({ failures }) => Object.values(failures).map(({ severity }) => severity));
+    expect(new Set(severities)).toEqual(new Set(["warning"]));
+  });
+
+  test("need no cron with systemd", () => {
+    expect(calls(added(ensemble(backup)), "cron")).toEqual([]);
+  });
+
+  test("need the directory on the host of a master, unless its registry is in memory", () => {
+    const masters = (settings: string): readonly string[] =>
+      calls(derive(`${ensemble(backup)}node m at 10.0.0.9\nmasters on m { ${settings} }`, { node: "m" }), "mount");
+    expect(masters("")).toContain("/backup");
+    expect(masters("registry = in_memory")).toEqual([]);
+  });
+});
+
+describe("behind a firewall", () => {
+  const three = `${ensemble().replace("debian12", "debian12  firewall = nftables")}client solr at 10.30.0.0/24\n`;
+
+  test("a host needs nft, and a declared source address", () => {
+    expect(severityOf(derive(three), "tool nft", "missing")).toBe("error");
+    expect(calls(derive(three), "source_address")).toEqual(["10.0.0.2 10.0.0.1"]);
+    expect(calls(derive(ensemble()), "source_address")).toEqual([]);
+  });
+
+  test("only servers that are already admitted test their peers' ports", () => {
+    const record = recordOf(checked(three).cluster);
+    const bundles = [{ name: "c-firewall", settings: {} }];
+    const deployed = { ...record, nodes: record.nodes.map((node) => ({ ...node, bundles })) };
+    const five = three.replaceAll("1..3", "1..5");
+    expect(calls(derive(five, { node: "zk4", deployed }), "connect")).toEqual([]);
+    expect(calls(derive(five, { node: "zk4" }), "connect")).toEqual([]);
+    expect(calls(derive(five, { node: "zk1", deployed }), "connect")).toContain("10.0.0.2 3888 5");
+  });
+});

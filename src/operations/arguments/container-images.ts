@@ -10,7 +10,7 @@ interface ImageReference {
   readonly digest: string | undefined;
 }
 
-function parseImage(image: string): ImageReference {
+export function parseImage(image: string): ImageReference {
   const [tagged = "", digest] = image.split("@");
   const segments = tagged.split("/");
   const [last = "", tag] = (segments.pop() ?? "").split(":");

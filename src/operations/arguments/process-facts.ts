@@ -39,8 +39,8 @@ export function processFact(process: string, factFile: FactFile, files: NodeFile
   return factsById(files, factFile).get(nameOf(process));
 }
 
-/** Why the collector couldn't list all processes or containers. Undefined if it could, or if it never ran. */
-export function gapIn(files: NodeFiles, subject: "processes" | "containers"): string | undefined {
+/** Why the collector couldn't list all processes, containers or units. Undefined if it could, or if it never ran. */
+export function gapIn(files: NodeFiles, subject: "processes" | "containers" | "units"): string | undefined {
   return factsById(files, "gaps").get(subject);
 }
 

@@ -4,6 +4,7 @@ import type { Launch } from "../../compiler/model/launch.ts";
 import { productVersions } from "../../compiler/targets/product-versions.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
+import { parseImage } from "../arguments/container-images.ts";
 import type { NodeFiles } from "../arguments/node-files.ts";
 import type { DaemonArguments } from "../arguments/daemon-arguments.ts";
 import { installationOf } from "../arguments/process-installation.ts";
@@ -53,6 +54,14 @@ export function versionOf(
   const found =
     loadedVersion(daemon, files) ?? installed ?? libraryVersion(daemon, files) ?? unpackedVersion(daemon, files);
   return found ?? ofPlatform ?? runningVersion(daemon, files);
+}
+
+/** The tag of the daemon's image, if the version is only the newest one that a tag such as `3.4` can refer to. */
+export function movingTagOf(daemon: DaemonArguments, files: NodeFiles): string | undefined {
+  const { container } = daemon;
+  if (container === undefined || loadedVersion(daemon, files) !== undefined) return undefined;
+  const series = /^v?(\d+(?:\.\d+)*)/.exec(parseImage(container.image).tag ?? "")?.[1];
+  return container.version?.startsWith(`${series}.`) === true ? series : undefined;
 }
 
 /** The version in the directory where a tarball was unpacked: `/opt/zookeeper-3.4.6`, or a link to it. */

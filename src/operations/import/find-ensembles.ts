@@ -81,6 +81,8 @@ function serversOf(
 
 function ensembleName({ node, daemon }: ImportedMember, earlier: readonly ImportedRole[]): string {
   if (daemon.instance !== undefined) return daemon.instance;
+  const inArchives = daemon.backup?.ensemble ?? "";
+  if (/^[a-z][\w-]*$/i.test(inArchives) && earlier.every(({ name }) => name !== inArchives)) return inArchives;
   if (earlier.length === 0) return "main";
   // The nodes `kafka[1..3]` form the ensemble `kafka`.
   const family = node.name.replace(/[\d-]+$/, "");

@@ -69,6 +69,7 @@ export function* settingsToWrite(
   yield* jvmSettings(daemon, member, context.files);
   yield* javaVersionSettings(daemon, member);
   yield* limitSettings(daemon, member);
+  yield* daemon.backup?.settings ?? [];
 }
 
 /** The settings for the server's own line of zoo.cfg: `server.1=zk1:2888:3888;2181`. */
@@ -106,7 +107,9 @@ function* variableSettings(daemon: ImportedDaemon, member: Member, files: Extrac
   for (const [name, value] of customVariables(daemon, node.address?.text)) {
     if (daemon.layout.service.environment?.[name] === value || isJavaVariable(name, value, daemon, member)) continue;
     const key = `environment ${name}`;
-    yield [key, daemon.secrets.has(key) ? files.addSecret(`${role.name}-${name}`, value) : valueOf(value)];
+    // A library's variables aren't secrets, even if they share a file with a password. Checks need their values.
+    const isPublic = role.target.variables.some(({ known }) => known.has(name) && known.get(name)?.file !== true);
+    yield [key, daemon.secrets.has(key) && !isPublic ? files.addSecret(`${role.name}-${name}`, value) : valueOf(value)];
   }
 }
 

@@ -23,7 +23,7 @@ export interface Header {
   readonly unconfirmed: string | undefined;
 }
 
-/** `name` is the fallback if the masters don't configure a cluster name. The `earlier` questions come first. */
+/** `name` is the fallback if neither backups nor masters name the cluster. The `earlier` questions come first. */
 export function headerOf(
   cluster: ImportedCluster,
   name: string,
@@ -46,7 +46,8 @@ export function headerOf(
 function clusterName(services: readonly ImportedDaemon[], otherwise: string): string {
   const masters = services.filter(({ target }) => target.role === "masters");
   const configured = mostCommon(masters.map(({ options }) => options.get("cluster")?.text?.trim())) ?? "";
-  return [configured, otherwise].map(nameFrom).find((each) => each !== "") ?? "imported";
+  const inArchives = mostCommon(services.flatMap(({ backup }) => backup?.cluster ?? [])) ?? "";
+  return [inArchives, configured, otherwise].map(nameFrom).find((each) => each !== "") ?? "imported";
 }
 
 /** Converts a string to a valid cluster name: `Our cluster` becomes `Our-cluster`. */
@@ -114,10 +115,10 @@ function* versionQuestions(name: string, version: Version, running: readonly Imp
   const services = running.map((member) => member.daemon);
   const unknown = services.find((service) => service.version === version)?.unknownVersion;
   if (unknown !== undefined) {
-    yield {
-      text: `Which supported version is closest to ${name} ${unknown}? Assumed ${version}.`,
-      help: changeVersions,
-    };
+    const question = version.startsWith(`${unknown}.`)
+      ? `Which ${name} ${unknown}.x is installed?`
+      : `Which supported version is closest to ${name} ${unknown}?`;
+    yield { text: `${question} Assumed ${version}.`, help: changeVersions };
   }
   // Services with the same packaging probably have the same version.
   const withVersion = services.filter((service) => service.version !== undefined);

@@ -7,11 +7,20 @@ import { inVersionRange, type Version } from "../../compiler/catalog/version.ts"
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import type { Predecessor } from "../../compiler/record/record.ts";
 import type { Platform, DaemonTarget, Targets } from "../../compiler/targets/target.ts";
+import { deployedBackupOf, unreadBackups, type DeployedBackup } from "./backup-settings.ts";
+import { unreadFirewalls } from "./firewalls.ts";
 import { withImpliedOptions } from "./implied-options.ts";
 import { linesWith } from "./lines-with.ts";
 import { addressesIn, javaVersionIn, knownAddress, platformIn, systemsIn } from "./node-facts.ts";
 import { overridingFiles } from "./overriding-files.ts";
-import { isVersionOf, packagedVersion, versionOfPackage, closestVersion, versionOf } from "./daemon-version.ts";
+import {
+  isVersionOf,
+  movingTagOf,
+  packagedVersion,
+  versionOfPackage,
+  closestVersion,
+  versionOf,
+} from "./daemon-version.ts";
 import { predecessorOf } from "./predecessor.ts";
 import { separateInstances } from "./separate-instances.ts";
 import { unknownServices } from "./unknown-services.ts";
@@ -33,7 +42,7 @@ export interface NodeSource {
 export interface ImportedDaemon extends DaemonArguments {
   /** Undefined if the files don't state the version. */
   readonly version: Version | undefined;
-  /** The installed version, if it is unsupported and `version` is only the closest match. */
+  /** The installed version, if it is unsupported or incomplete, and `version` is only the closest match. */
   readonly unknownVersion: string | undefined;
   /** Whether the version matches the operating system's package. */
   readonly hasPlatformVersion: boolean;
@@ -42,6 +51,8 @@ export interface ImportedDaemon extends DaemonArguments {
   /** The line numbers of the options that this version may not support. */
   readonly lines: ReadonlyMap<string, readonly number[]>;
   readonly predecessor: Predecessor | undefined;
+  /** Set if mesosc has deployed backups for this service. */
+  readonly backup: DeployedBackup | undefined;
 }
 
 export interface ImportedNode {
@@ -104,6 +115,8 @@ export function readNode(source: NodeSource, targets: Targets): ImportedNode {
       ...unusedSettings(daemons, files),
       ...overridingFiles(files, targets, daemons, platform),
       ...unreadFiles(files, targets, [...daemons, ...colocated]),
+      ...unreadBackups(daemons, files),
+      ...unreadFirewalls(files),
       ...reportStrayCharacters(files),
     ],
   };
@@ -122,11 +135,12 @@ function withVersion(
   const isKnown = stated === undefined || version === undefined || isVersionOf(stated, version);
   return {
     ...withImpliedOptions({ ...withVendorProperties(daemon, version), version }, files),
-    unknownVersion: isKnown ? undefined : stated,
+    unknownVersion: isKnown ? movingTagOf(daemon, files) : stated,
     hasPlatformVersion: version === platformVersion,
     hostJava: javaVersionIn(files),
     lines: linesOfUnknown(daemon, version, files),
     predecessor: predecessorOf(daemon, files, platform),
+    backup: deployedBackupOf(daemon, files),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Platform } from "../../compiler/targets/target.ts";
 import type { DaemonArguments } from "../arguments/daemon-arguments.ts";
 import { commandNames } from "../arguments/layouts.ts";
 import { nameOf, type NodeFiles } from "../arguments/node-files.ts";
-import { launcherService, processFact, wordsIn } from "../arguments/process-facts.ts";
+import { gapIn, launcherService, processFact, wordsIn } from "../arguments/process-facts.ts";
 import { runningProcesses } from "../arguments/processes.ts";
 
 type Launcher = Pick<Predecessor, "kind" | "name">;
@@ -57,8 +57,10 @@ function isOnlyProcess({ definedIn }: DaemonArguments): boolean {
 /** Whether the collector would have recorded the unit of the daemon's process. */
 function showsUnits({ init, process }: DaemonArguments, files: NodeFiles, platform: Platform | undefined): boolean {
   if (process === undefined || files.resolve("/mesosc/services") === undefined) return false;
+  if (init !== "sysv") return init === "systemd";
+  // systemd runs a SysV script as a unit, but a host can boot with a different init system than its platform's default.
   const { systemd, upstart } = platform?.inits ?? {};
-  return init === "systemd" || (init === "sysv" && systemd !== undefined && upstart === undefined);
+  return systemd !== undefined && upstart === undefined && gapIn(files, "units") === undefined;
 }
 
 function supervisorOf({ service, definedIn }: DaemonArguments, files: NodeFiles): Launcher | undefined {

@@ -11,6 +11,7 @@ import type { DaemonArguments } from "../arguments/daemon-arguments.ts";
 import { runningProcesses } from "../arguments/processes.ts";
 import { definedServices, hasBootInformation, servicesOn } from "../arguments/services.ts";
 import { commandsOf } from "../arguments/start-commands.ts";
+import { loadsFirewall } from "./firewalls.ts";
 import type { Unread } from "./unread-files.ts";
 
 interface NodeContext {
@@ -43,6 +44,7 @@ export function unknownServices(
 function unknownIn(service: ServiceDefinition, context: NodeContext): readonly Unread[] {
   const { files, targets, daemons, services } = context;
   const { name, file: path = name, commands } = service;
+  if (loadsFirewall(name, files)) return [];
   if (service.inspected !== undefined)
     return unknownImages([service.inspected.container.image], context).map((reason) => ({ path, reason }));
   if (commands.length === 0) return unreadableParts(service);

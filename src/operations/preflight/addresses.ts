@@ -1,27 +1,18 @@
-// Requires that the node has its address, that names resolve, and that the ports of its peers aren't filtered.
+// Requires that the node has its address, and that its names resolve.
 import addressMissing from "../../compiler/host/codes/address-missing.ts";
 import nameUnresolved from "../../compiler/host/codes/name-unresolved.ts";
-import portFiltered from "../../compiler/host/codes/port-filtered.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import {
-  connectionsFrom,
   listenAddress,
   listensOnAllAddresses,
   ownPeerHost,
-  type Connection,
-} from "../../compiler/model/connections.ts";
+  withoutBrackets,
+} from "../../compiler/model/listen-addresses.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { isLoopback, isWildcard } from "../../compiler/model/loopback.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
-import { groupBy } from "../../support/group-by.ts";
-import {
-  failure,
-  type Failure,
-  type Requirement,
-  type ServiceContext,
-  type ServiceRequirement,
-} from "./requirement.ts";
+import { failure, type Failure, type Requirement, type ServiceContext } from "./requirement.ts";
 import { variableOf } from "./software.ts";
 
 /** An address or name that has to belong to the host. */
@@ -57,12 +48,8 @@ function spanOfAddress({ address, span }: Node): Span {
   return address?.span ?? span;
 }
 
-function isName(host: string): boolean {
+export function isName(host: string): boolean {
   return !/^[\d.]+$|:/.test(host);
-}
-
-export function withoutBrackets(host: string): string {
-  return host.replace(/^\[(.*)\]$/, "$1");
 }
 
 function boundAddresses(context: ServiceContext): readonly OwnAddress[] {
@@ -118,11 +105,11 @@ function ownName({ host, span, service }: OwnAddress, peer: string | undefined):
   };
 }
 
-function unresolved(name: string, isCertain: boolean): Failure {
+export function unresolved(name: string, isCertain: boolean): Failure {
   return failure(nameUnresolved, isCertain, `${name} doesn't resolve`, "add the name to DNS or to /etc/hosts");
 }
 
-function loopback(name: string, isCertain: boolean): Failure {
+export function loopback(name: string, isCertain: boolean): Failure {
   const message = `${name} resolves to the loopback address {detail}, which other hosts can't reach`;
   return failure(nameUnresolved, isCertain, message, "remove the name from that line of /etc/hosts");
 }
@@ -153,44 +140,4 @@ function hasAdvertisedAddress(member: Member): boolean {
   return (
     sources.some((option) => settings.has(option)) || environment.some(({ name }) => name.endsWith("ADVERTISE_IP"))
   );
-}
-
-/** A service tests at most this many members of each role, so that a master doesn't connect to thousands of agents. */
-const sampleSize = 12;
-
-const connectSeconds = 5;
-
-export function peerRequirements({ cluster, member }: ServiceContext): readonly ServiceRequirement[] {
-  const own = member.node.address?.text ?? member.node.name;
-  const remote = connectionsFrom(cluster, member)
-    .map((each) => ({ ...each, host: withoutBrackets(each.host) }))
-    .filter(({ host }) => host !== own && !isLoopback(host));
-  const groups = [...groupBy(remote, ({ to, purpose }) => `${to?.name} ${purpose}`).values()];
-  const connections = groups.flatMap((group) => sample(group, member));
-  const { span } = member.role;
-  const names = connections.map(({ host }) => host).filter(isName);
-  return [
-    ...names.map((host) => {
-      const failures = { unresolved: unresolved(host, false), loopback: loopback(host, false) };
-      return { test: "name", arguments: [host], claim: `${host} resolves`, failures, span };
-    }),
-    ...connections.map(({ host, port, purpose }) => {
-      const remedy = `allow TCP connections to port ${port} in the firewalls, and check that ${host} is up`;
-      const message = `can't reach port ${port} (${purpose}) of ${host}: {detail}`;
-      return {
-        test: "connect",
-        arguments: [host, String(port), String(connectSeconds)],
-        claim: `port ${port} of ${host} is reachable`,
-        failures: { unreachable: failure(portFiltered, false, message, remedy) },
-        span,
-      };
-    }),
-  ];
-}
-
-/** Evenly spaced, and different for each member of the source's role. */
-function sample(connections: readonly Connection[], from: Member): readonly Connection[] {
-  const step = Math.ceil(connections.length / sampleSize);
-  const offset = step > 1 ? from.role.members.indexOf(from) % step : 0;
-  return connections.filter((_, index) => index % step === offset);
 }

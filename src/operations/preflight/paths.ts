@@ -7,6 +7,8 @@ import pathInaccessible from "../../compiler/host/codes/path-inaccessible.ts";
 import taskUserMissing from "../../compiler/host/codes/task-user-missing.ts";
 import userMissing from "../../compiler/host/codes/user-missing.ts";
 import { settingOf, settingsOf, type Member, type Setting } from "../../compiler/model/cluster.ts";
+import { convertedKeystoreOf } from "../../compiler/model/converted-keystore.ts";
+import { kerberosSpan, keytabsOf } from "../../compiler/model/jaas.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
@@ -72,6 +74,7 @@ export function fileRequirements(context: ServiceContext): readonly ServiceRequi
     ...working.map((each) => ({ ...each, isCertain: false })),
     ...settingsOf(member).flatMap((setting) => inputOfSetting(setting, member)),
     ...inputsOfVariables(member),
+    ...keytabsOf(member).map((keytab) => ({ path: keytab, span: kerberosSpan(member, "keytab"), isCertain: true })),
   ];
   const certainFirst = inputs.toSorted((left, right) => Number(right.isCertain) - Number(left.isCertain));
   return certainFirst.flatMap((input) => accessRequirement(input, context));
@@ -142,7 +145,7 @@ function isInOwnDirectory(path: string, { service }: ServiceContext): boolean {
 export function isHostPath(path: string, context: ServiceContext): boolean {
   const { generated, layout, service } = context;
   const isCreated = [...generated.keys(), ...service.directories].some((each) => `${each}/`.startsWith(`${path}/`));
-  if (!path.startsWith("/") || isCreated) return false;
+  if (!path.startsWith("/") || isCreated || path === convertedKeystoreOf(context.member)?.path) return false;
   const [first] = layout.files;
   if (layout.isImage !== true) return true;
   return first !== undefined && path.startsWith(fillPath(first.path, context).replace(/[^/]*$/, ""));
@@ -212,7 +215,7 @@ function writable(
 }
 
 /** Space is low below both of these limits. */
-const lowSpace = { percent: 5, megabytes: 5000 };
+export const lowSpace = { percent: 5, megabytes: 5000 };
 
 function stateRequirements({ base, below, setting }: StateDirectory, context: ServiceContext): ServiceRequirement[] {
   const { member, service, deployed } = context;

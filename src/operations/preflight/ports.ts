@@ -1,10 +1,9 @@
 // Requires that no foreign process holds a port of the service.
 import portTaken from "../../compiler/host/codes/port-taken.ts";
 import { membersOn } from "../../compiler/model/cluster.ts";
-import { listenAddress } from "../../compiler/model/connections.ts";
+import { listenAddress, withoutBrackets } from "../../compiler/model/listen-addresses.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
 import { portsOf } from "../../compiler/model/ports.ts";
-import { withoutBrackets } from "./addresses.ts";
 import { failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 
 export function portRequirements(context: ServiceContext): readonly ServiceRequirement[] {

@@ -21,6 +21,8 @@ export interface Requirement {
   readonly service: string | undefined;
   /** The service of the framework whose tasks need it. A rollout of that framework requires it too. */
   readonly framework?: string | undefined;
+  /** A failure stops any rollout that installs or updates a firewall, although that starts no service. */
+  readonly isForFirewall?: true;
   readonly span: Span;
   /** Only for the clock: the seconds by which it may differ from the other hosts. */
   readonly tolerance?: number;

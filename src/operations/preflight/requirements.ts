@@ -7,11 +7,14 @@ import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
-import { addressRequirements, peerRequirements } from "./addresses.ts";
+import { addressRequirements } from "./addresses.ts";
 import { withAllows, type Policy } from "./allows.ts";
+import { backupRequirements } from "./backups.ts";
+import { firewallRequirements } from "./firewall.ts";
 import { javaRequirements } from "./java.ts";
 import { keystoreRequirements } from "./keystores.ts";
 import { directoryRequirements, fileRequirements, userRequirements } from "./paths.ts";
+import { peerRequirements } from "./peers.ts";
 import { portRequirements } from "./ports.ts";
 import { softwareFailure, type Requirement, type ServiceContext } from "./requirement.ts";
 import { softwareRequirements } from "./software.ts";
@@ -34,6 +37,7 @@ const ofService = [
   portRequirements,
   peerRequirements,
   cgroupsRequirements,
+  backupRequirements,
 ];
 
 /** The script and its output refer to a requirement by its index in this list. */
@@ -60,6 +64,7 @@ export function requirementsOf(
       return firstOfEach(own, ({ claim }) => claim).map((each) => ({ ...each, service: context.service.name }));
     }),
     ...addressRequirements(cluster, node, services),
+    ...firewallRequirements(cluster, node),
     ...systemRequirements(node, services),
   ].map(withUnknown);
   return policy === undefined ? all : withAllows(all, cluster, node, policy);

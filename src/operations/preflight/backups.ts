@@ -1,0 +1,85 @@
+// Requires a destination for a service's backups, the tools of its backup script, and cron if that runs the script.
+import { backupBundles } from "../../compiler/generate/backup.ts";
+import { endpointOf } from "../../compiler/generate/endpoint.ts";
+import diskFull from "../../compiler/host/codes/disk-full.ts";
+import mountMissing from "../../compiler/host/codes/mount-missing.ts";
+import pathInaccessible from "../../compiler/host/codes/path-inaccessible.ts";
+import softwareMissing from "../../compiler/host/codes/software-missing.ts";
+import type { Code } from "../../compiler/diagnostics/code.ts";
+import { backupOf } from "../../compiler/model/backup.ts";
+import type { BackupSettings } from "../../compiler/model/cluster.ts";
+import { lowSpace } from "./paths.ts";
+import { failure, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+
+/** All findings are warnings, because the service runs without its backups. */
+export function backupRequirements(context: ServiceContext): readonly ServiceRequirement[] {
+  const backup = backupOf(context.member, context.cluster);
+  if (backup === undefined) return [];
+  const usesCron = backupBundles([context]).some(({ files }) => files.some(({ path }) => path.startsWith("/etc/cron")));
+  return [
+    ...destinationRequirements(backup),
+    ...toolsOf(context).map(([tool, source]) => toolRequirement(tool, source, backup)),
+    ...(usesCron ? [cronRequirement(backup)] : []),
+  ];
+}
+
+function destinationRequirements({ to, written, span: section }: BackupSettings): readonly ServiceRequirement[] {
+  const span = written.get("to")?.valueSpan ?? section;
+  const fails = (code: Code, reason: string, remedy: string): Failure =>
+    failure(code, false, `backups to ${to} will fail: ${reason}`, remedy);
+  const unmounted = "{detail} is in fstab or has a mount unit, but is not mounted";
+  const enlarge = "lower `keep`, or enlarge the file system";
+  return [
+    {
+      test: "mount",
+      arguments: [to],
+      claim: `the disk for the backups in ${to} is mounted`,
+      failures: { missing: fails(mountMissing, unmounted, "mount it, or change `to`") },
+      span,
+    },
+    {
+      test: "space",
+      arguments: [to, "root", String(lowSpace.percent), String(lowSpace.megabytes)],
+      claim: `${to} has space for backups`,
+      failures: {
+        full: fails(diskFull, "the file system is full", "delete old archives, or enlarge the file system"),
+        "no-inodes": fails(diskFull, "the file system has no free inodes", "delete files"),
+        low: failure(diskFull, false, `the file system for the backups in ${to} has only {detail} free`, enlarge),
+      },
+      span,
+    },
+    {
+      test: "directory",
+      arguments: [to, "root", "user"],
+      claim: `root can write backups to ${to}`,
+      failures: {
+        "not-directory": fails(pathInaccessible, "{detail} is not a directory", "move it, or change `to`"),
+        "read-only": fails(pathInaccessible, "the file system is read-only", "remount it, or change `to`"),
+        unwritable: fails(pathInaccessible, "root can't write to {detail}", "on NFS, check for `root_squash`"),
+      },
+      span,
+    },
+  ];
+}
+
+/** The commands that the script needs besides those that preflight itself needs, with their packages. */
+function toolsOf(context: ServiceContext): readonly (readonly [tool: string, source: string])[] {
+  const usesTls = context.member.role.kind === "ensemble" && endpointOf(context)?.tls !== undefined;
+  return [["tar", "tar"], ["flock", "util-linux"], ...(usesTls ? [["openssl", "openssl"] as const] : [])];
+}
+
+function toolRequirement(tool: string, source: string, { span }: BackupSettings): ServiceRequirement {
+  const message = `backups will fail: ${tool} is not installed`;
+  const missing = softwareFailure(softwareMissing, false, message, `install the package ${source}`);
+  return { test: "tool", arguments: [tool], claim: `${tool} is installed`, failures: { missing }, span };
+}
+
+function cronRequirement({ span }: BackupSettings): ServiceRequirement {
+  const idle = (reason: string, remedy: string): Failure =>
+    softwareFailure(softwareMissing, false, `no scheduled backup will run: ${reason}`, remedy);
+  const failures = {
+    missing: idle("cron is not installed", "install the package cron, or cronie on Red Hat"),
+    stopped: idle("cron is not running", "start it, and enable it at boot"),
+  };
+  return { test: "cron", arguments: [], claim: "cron is running", failures, span };
+}
