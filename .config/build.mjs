@@ -71,13 +71,21 @@ const lazyModules = {
   },
 };
 
-/** Omits the dynamic imports that `mesosc check` never reaches: the other commands, and the entry point of worker threads. */
-const onlyCheck = {
-  name: "only check",
+/** Omits the dynamic imports that one command never reaches: the other commands, and the entry point of worker threads. */
+const onlyCommand = (command) => ({
+  name: `only ${command}`,
   setup({ onResolve }) {
     onResolve({ filter: /^\.\/(commands\/|read-ahead-worker\.ts$)/ }, ({ path, kind }) =>
-      kind === "dynamic-import" && path !== "./commands/check.ts" ? { path, external: true } : undefined,
+      kind === "dynamic-import" && path !== `./commands/${command}.ts` ? { path, external: true } : undefined,
     );
+  },
+});
+
+/** Omits the X.509 libraries, which would slow down the start of every command. They are in certs.cjs. */
+const withoutX509 = {
+  name: "without X.509",
+  setup({ onResolve }) {
+    onResolve({ filter: /\/run-certs\.ts$/ }, ({ path }) => ({ path, external: true }));
   },
 };
 
@@ -111,7 +119,10 @@ const launcher = `#!/usr/bin/env node
 const { existsSync, readFileSync } = require("node:fs");
 const { Script } = require("node:vm");
 // check.cjs is the part of program.cjs that "mesosc check" needs. It loads faster, and is optional.
-const bundle = __dirname + (process.argv[2] === "check" && existsSync(__dirname + "/check.cjs") ? "/check" : "/program");
+// Only certs.cjs has the X.509 libraries.
+const command = process.argv[process.argv[2] === "--" ? 3 : 2];
+const hasOwnBundle = command === "certs" || (command === "check" && existsSync(__dirname + "/check.cjs"));
+const bundle = __dirname + "/" + (hasOwnBundle ? command : "program");
 const filename = bundle + ".cjs";
 // Most commands end before optimized code has paid for its compilation, so V8 is set to optimize later, and without inlining.
 // Otherwise, large clusters take half again as much CPU time, or more. Node 22 optimizes in smaller steps.
@@ -133,7 +144,10 @@ function writeCodeCache(name, ...words) {
 }
 
 async function buildProgram() {
-  const [metafile] = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
+  const metafiles = await Promise.all([
+    bundleCommands("program", withoutX509),
+    ...["check", "certs"].map((name) => bundleCommands(name, onlyCommand(name))),
+  ]);
   writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
   writeFileSync(join(dist, "mesosc.js"), launcher);
   chmodSync(join(dist, "mesosc.js"), 0o755);
@@ -141,7 +155,7 @@ async function buildProgram() {
   writeCodeCache("check", "check", example);
   writeCodeCache("program", "compile", example, "-o", "dist/out");
   rmSync(join(dist, "out"), { recursive: true });
-  return metafile;
+  return metafiles;
 }
 
 async function buildLibrary() {
@@ -172,8 +186,12 @@ function copySchemas() {
   mkdirSync(join(dist, "schemas"));
   const generated = [
     "compiler/diagnostics/diagnostics",
+    "operations/backup/backups",
+    "operations/certs/certs",
     "operations/plan/plan",
+    "operations/ports/ports",
     "operations/preflight/preflight",
+    "operations/restore/restore",
     "operations/live/status",
   ].map((path) => `${path}.schema.generated`);
   for (const path of [...generated, "compiler/settings/settings.schema"])
@@ -188,5 +206,5 @@ function run(...words) {
 rmSync(dist, { recursive: true, force: true });
 compileTargets();
 const program = await buildProgram();
-writeFileSync(join(dist, "LICENSES.txt"), licensesOf(root, program, ...(await buildLibrary())));
+writeFileSync(join(dist, "LICENSES.txt"), licensesOf(root, ...program, ...(await buildLibrary())));
 copySchemas();

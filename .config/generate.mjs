@@ -111,6 +111,18 @@ const outputs = {
     "src/operations/preflight/preflight-json.ts",
     "PreflightJson",
   ],
+  "src/operations/backup/backups.schema.generated.json": [
+    "backups",
+    "src/operations/backup/backups-json.ts",
+    "BackupsJson",
+  ],
+  "src/operations/restore/restore.schema.generated.json": [
+    "restore",
+    "src/operations/restore/restore-json.ts",
+    "RestoreJson",
+  ],
+  "src/operations/certs/certs.schema.generated.json": ["certs", "src/operations/certs/certs-json.ts", "CertsJson"],
+  "src/operations/ports/ports.schema.generated.json": ["ports", "src/operations/ports/ports-json.ts", "PortsJson"],
   "src/operations/live/status.schema.generated.json": ["status", "src/operations/live/status-json.ts", "StatusJson"],
 };
 

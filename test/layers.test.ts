@@ -42,8 +42,8 @@ const apart: readonly { readonly from: string; readonly to: string; readonly why
 const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; readonly why: string }[] = [
   {
     name: /^js-yaml$/,
-    may: /^src\/\w+\/(arguments\/|targets\/parse-yaml\.ts)/,
-    why: "only Compose files and the sources of the built-in data are YAML",
+    may: /^src\/\w+\/(arguments\/|monitoring\/alert-rules\.ts|targets\/parse-yaml\.ts)/,
+    why: "only Compose files, alert rules and the sources of the built-in data are YAML",
   },
   {
     name: /^chevrotain$/,
@@ -73,20 +73,25 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
     may: /^src\/\w+\/lsp\//,
     why: "only the language server may depend on the protocol",
   },
+  {
+    name: /^(@peculiar\/x509|reflect-metadata|pkijs|asn1js)$/,
+    may: /^src\/\w+\/certs\/(x509|containers)\.ts$/,
+    why: "only `mesosc certs` may load the X.509 libraries",
+  },
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|stores\/|workspace\/(real-disk|builtin-targets)|live\/connection|cli\/)/,
+    may: /^src\/\w+\/(emit\/|stores\/|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|live\/connection|cli\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
     name: /^(node:)?crypto$/,
-    may: /^src\/\w+\/(emit\/|cli\/|pem\.ts)/,
-    why: "only output is hashed, and only `pem.ts` reads keys",
+    may: /^src\/\w+\/(emit\/|cli\/|certs\/|pem\.ts|stores\/read-backup\.ts)/,
+    why: "only output and backups are hashed, and only `pem.ts` and `certs` read keys",
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|stores|targets|settings|workspace|cli|lsp|library)\//,
+    may: /^src\/\w+\/(emit|stores|certs|targets|settings|workspace|cli|lsp|library)\//,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -215,7 +220,7 @@ describe("layers", () => {
   test("nothing between parsing and writing uses the clock, the environment or the console", () => {
     const forbidden = /\b(process\.|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
     const inside = files.filter(
-      (file) => !/^src\/\w+\/(emit|stores|cli|lsp|workspace\/real-disk|library\/api)/.test(file),
+      (file) => !/^src\/\w+\/(emit|stores|certs|cli|lsp|workspace\/real-disk|library\/api)/.test(file),
     );
     const wrong = inside.flatMap((file) => {
       const lines = readFileSync(join(root, file), "utf8").split("\n");
@@ -261,7 +266,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|arguments\/node-files\.ts|import\/extracted-files\.ts|record\/peer-credentials\.ts|live\/connection\.ts|cli\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|arguments\/node-files\.ts|import\/extracted-files\.ts|model\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|live\/connection\.ts|cli\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

@@ -268,6 +268,8 @@ if [ -d /run/systemd/system ]; then
     timeout 10 systemctl show "$name.service" -p ExecStart | sed -n 's/^ExecStart={ path=\([^ ]*\).*/\1/p' |
       grep -vE '^(/usr)?/(s?bin|lib|share)/' >>files
   done
+else
+  echo "units systemd isn't running" >>gaps
 fi
 
 # Files that start daemons under other service names or outside the init system: rc.local, cron, runit and supervisor.
@@ -277,6 +279,41 @@ grep -lE 'zookeeper|zkServer|mesos|marathon|chronos' /etc/rc.local /etc/rc.d/rc.
   /etc/service/*/run /var/service/*/run /service/*/run \
   /etc/supervisord.conf /etc/supervisor/*.conf /etc/supervisor/conf.d/* /etc/supervisord.d/* 2>/dev/null |
   sed -n 'p; s|/run$|/env|p; s|/env$|/conf|p' >>files
+
+# The node-level files that the playbook has delivered: whether each bundle is in effect, and its record. Only root can read them.
+if [ "$(id -u)" = 0 ]; then
+  for facts in /var/lib/mesosc/bundle@*.facts; do
+    [ -f "$facts" ] || continue
+    sed -n '\|^var/lib/mesosc/|!s|^|/|p' "${facts%.facts}.files" >>files
+    # shellcheck disable=SC2016 # The inner shell expands the facts.
+    timeout 10 bash -c '. "$1" && if eval "$verify" >/dev/null 2>&1; then echo "active $record"; else echo "inactive $record"; fi' bash "$facts" </dev/null ||
+      bash -c '. "$1" && echo "unknown $record"' bash "$facts"
+  done >bundles
+  ls /etc/mesosc/*-firewall.rollout.nft >>files 2>/dev/null
+fi
+
+# The servers that an unfinished restore has stopped.
+grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files
+
+# The schedule, the last run and the archives of each backup script. A network file system can hang.
+for script in /etc/mesosc/*-backup.sh; do
+  if [ ! -f "$script" ] || [ "$(id -u)" != 0 ]; then continue; fi
+  mkdir -p backups
+  { timeout 20 bash "$script" list || printf '\nerror=the backup script failed, or took more than 20 seconds\n'; } \
+    >"backups/$(basename "$script" -backup.sh)" 2>/dev/null </dev/null
+done
+
+# The certificates that services present. "mesosc status --ssh" sets tls_endpoints, with HOST:PORT on each line.
+# openssl prints the chain even if the service then rejects the handshake.
+printf '%s\n' "${tls_endpoints-}" | grep . | while IFS= read -r endpoint; do
+  mkdir -p certificates
+  if command -v openssl >/dev/null; then
+    timeout 10 openssl s_client -showcerts -connect "$endpoint" 2>/dev/null </dev/null |
+      sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END/p'
+  else
+    echo "no openssl"
+  fi >"certificates/$endpoint"
+done
 
 # The versions of running masters and agents, and the host names of agents. The default ports are 5050 and 5051. A master's full
 # state can be large, so it is requested only from old masters that have no version endpoint.

@@ -71,6 +71,24 @@ test("a directory expands to the cluster files below it, except in .git and node
   expect(diagnostics.map(({ file }) => file)).toEqual(["a.mesos", "deep/er/b.mesos"]);
 });
 
+test("the base of an environment is also checked on its own", async () => {
+  const folder = temporaryFolder({
+    "prod.mesos": "cluster prod\nnode m[1..4] at 10.0.0.[1..4]\nensemble main on m*\n",
+    "staging.mesos": 'include "prod.mesos"\namend cluster staging\namend node m[1..3] at 10.1.0.[1..3]\n',
+  });
+  expect((await mesosc(["check", "staging.mesos"], { folder })).exitCode).toBe(0);
+  expect((await mesosc(["check"], { folder })).results).toContain("error[ensemble-even]");
+});
+
+test("--omit-allowed leaves suppressed results out of SARIF", async () => {
+  const text =
+    "cluster c { os = debian12 }\nnode a at 10.0.0.1\nensemble e on a # mesosc: allow ensemble-single a laptop\n";
+  const folder = temporaryFolder({ "c.mesos": text });
+  const words = ["check", "--format", "sarif"];
+  expect((await mesosc(words, { folder })).results).toContain('"ruleId": "ensemble-single"');
+  expect((await mesosc([...words, "--omit-allowed"], { folder })).results).not.toContain("ensemble-single");
+});
+
 test("sarif and github are printed even without problems", async () => {
   const folder = temporaryFolder({ "c.mesos": validCluster });
   const { results } = await mesosc(["check", "--format", "sarif", "c.mesos"], { folder });

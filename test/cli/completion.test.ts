@@ -10,11 +10,11 @@ const bundle = join(import.meta.dirname, "../../dist/mesosc.js");
 const installed = (shell: string) =>
   ["/bin", "/usr/bin", "/usr/local/bin"].some((folder) => existsSync(join(folder, shell)));
 
-const nodes = "cluster c\nnode master[1..2], slave1\n";
+const nodes = "cluster c\nnode master[1..2], slave1\nensemble main on master1\n";
 const folder = temporaryFolder({ "cluster.mesos": nodes, "readme.txt": "", "racks/one.mesos": "" }, afterAll);
 
 test.each([
-  ["c", ["check", "client-config", "compile", "completion"]],
+  ["c", ["certs", "check", "client-config", "compile", "completion"]],
   ["check --f", ["--format"]],
   ["check --format ", ["text", "json", "sarif", "github"]],
   ["check --strict --format s", ["sarif"]],
@@ -31,6 +31,8 @@ test.each([
   ["help why ", []],
   ["init --for ka", ["kafka"]],
   ["nonsense ", []],
+  ["restore ", [":files"]],
+  ["restore a.tar --ensemble ", ["main"]],
   ["why sl", ["slave1"]],
   ["why slave1 ", [":files"]],
 ])("`mesosc %s` is completed with %j", async (line, offered) => {

@@ -27,8 +27,8 @@ test("every upstream startup check has a matching message in the version that in
 
 test("every message has a diagnostic code, a prevention or a remedy", () => {
   for (const { name, messages } of daemons) {
-    for (const { text, codes: reported = [], prevented, help } of messages) {
-      expect(reported.length > 0 || prevented !== undefined || help !== undefined, `${name}: ${text}`).toBe(true);
+    for (const { text, codes: reported = [], prevented, help, recovery } of messages) {
+      expect(reported.length > 0 || (prevented ?? help ?? recovery) !== undefined, `${name}: ${text}`).toBe(true);
       for (const code of reported) expect([...codes.keys()], `${name}: ${text}`).toContain(code);
     }
   }

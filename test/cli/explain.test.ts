@@ -106,3 +106,21 @@ test("a log line can start like a flag", async () => {
   ]);
   expect(results).toContain("the master has no `work_dir`");
 });
+
+test("`metrics` also leads to Marathon's option", async () => {
+  expect((await mesosc(["explain", "metrics"])).results).toContain("mesosc explain marathon metrics");
+  const { results } = await mesosc(["explain", "metrics", "--format", "json"]);
+  expect(JSON.parse(results)).toMatchObject({ options: [{ program: "marathon", name: "metrics" }] });
+});
+
+test("`metrics` with a version of Marathon describes its option", async () => {
+  const version = ["metrics", "--version", "1.4.13", "--format", "json"];
+  expect(await mesosc(["explain", ...version])).toEqual(await mesosc(["explain", "marathon", ...version]));
+});
+
+test.each([
+  ["nftables", "firewall"],
+  ["monitoring", "prometheus"],
+])("%s leads to the page of %s", async (topic, word) => {
+  expect((await mesosc(["explain", topic])).results).toMatch(new RegExp(`^${word}: `));
+});

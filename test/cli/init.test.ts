@@ -50,6 +50,20 @@ test("Solr's admin UI is allowed to query the state of the servers", async () =>
   expect((await mesosc(["init", "--for", "solr"])).results).toMatch(/4lw.commands.whitelist = ".*conf.*mntr.*ruok/);
 });
 
+test("several clients are declared, and the ensemble satisfies all of them", async () => {
+  const names = [...linkedBuiltinTargets().clients.keys(), "prometheus"].filter((name) => name !== "plain");
+  for (const flags of [
+    names.flatMap((name) => ["--for", name]),
+    ["--for", names.toReversed().join(), "--for", "solr"],
+  ]) {
+    const { results: input } = await mesosc(["init", ...flags]);
+    expect(input.match(/(?<=^client )\w+/gm)?.sort()).toEqual(names.toSorted());
+    expect(input.match(/maxClientCnxns = .*/g)).toEqual(["maxClientCnxns = 2000"]);
+    expect((await mesosc(["check", "--strict", "-"], { input })).results).toBe("");
+    expect((await mesosc(["fmt", "-"], { input })).results).toBe(input);
+  }
+});
+
 test("an ensemble requires an odd number of hosts", async () => {
   const { exitCode, messages } = await mesosc(["init", "--for", "kafka", "--nodes", "10.0.0.[1..4]"]);
   expect(exitCode).toBe(2);

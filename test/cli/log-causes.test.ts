@@ -87,3 +87,19 @@ test("every conditional caution is shown with its conditions, in words", () => {
     }
   }
 });
+
+test.each([
+  ["backup", "mesosc explain restore"],
+  ["backup keep", "backup { keep = … }"],
+  ["restore", "mesosc restore NODE:PATH --dry-run"],
+  ["resync", "-e mesosc_resync=NODE"],
+])("explain %s", async (word, command) => {
+  expect(await explain(word)).toContain(command);
+});
+
+test("every ZooKeeper message about corrupt data points to a resync and to a restore", () => {
+  const messages = daemons.find(({ name }) => name === "zookeeper")?.messages ?? [];
+  const aboutData = messages.filter(({ cause }) => /corrupt|diverged from the leader|Epoch` file/.test(cause));
+  expect(aboutData.length).toBeGreaterThan(10);
+  for (const { text, recovery } of aboutData) expect(recovery, text).toMatch(/mesosc_resync=NODE.*mesosc restore/);
+});

@@ -355,6 +355,27 @@ describe("--since", () => {
     expect(results).toMatch(/^m\[1\.\.2\] +marathon +new +start$/m);
   });
 
+  test("plans the first rollout of a new cluster file", async () => {
+    const folder = temporaryFolder({ "c.mesos": cluster("m[1..3]") });
+    git(folder, "init", "--quiet");
+    git(folder, "commit", "--quiet", "--allow-empty", "--message", "before");
+    const { exitCode, results, messages } = await mesosc(["plan", "c.mesos", "--since", "HEAD"], { folder });
+    expect(exitCode).toBe(0);
+    expect(messages).toContain("comparing with an empty cluster, because c.mesos doesn't exist at git revision HEAD");
+    expect(results).toMatch(/^m\[1\.\.3\] +zookeeper +new +start$/m);
+  });
+
+  test("follows a renamed cluster file", async () => {
+    const folder = temporaryFolder({ "c.mesos": cluster("m[1..3]") });
+    git(folder, "init", "--quiet");
+    git(folder, "add", ".");
+    git(folder, "commit", "--quiet", "--message", "before");
+    git(folder, "mv", "c.mesos", "prod.mesos");
+    const { exitCode, messages } = await mesosc(["plan", "prod.mesos", "--since", "HEAD", "--check"], { folder });
+    expect(messages).toContain("comparing with c.mesos at git revision HEAD");
+    expect(exitCode).toBe(0);
+  });
+
   test("is suggested if --from is given a revision", async () => {
     const folder = temporaryFolder({ "c.mesos": cluster("m[1..3]") });
     git(folder, "init", "--quiet");

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { chmodSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { backupArchive } from "../helpers/backup-archive.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { invalidCluster, validCluster } from "./cluster-files.ts";
 
@@ -23,11 +24,12 @@ function run(
 }
 
 /** Runs mesosc in a terminal, which `script` provides. */
-function runInTerminal(words: string, folder: string, environment: Record<string, string> = {}): string {
+function runInTerminal(words: string, folder: string, environment: Record<string, string> = {}, input = ""): string {
   const command = `${process.execPath} ${bundle} ${words}`;
   return spawnSync("script", ["-qec", command, "/dev/null"], {
     cwd: folder,
     encoding: "utf8",
+    input,
     env: { ...process.env, NO_COLOR: "", TERM: "xterm", ...environment },
   }).stdout;
 }
@@ -109,4 +111,23 @@ test("a corrupt code cache is harmless", () => {
   spawnSync("cp", ["-r", join(project, "dist"), join(project, "targets"), folder]);
   spawnSync("bash", ["-c", "echo damaged | tee dist/program.cache dist/check.cache"], { cwd: folder });
   expect(spawnSync(process.execPath, ["dist/mesosc.js", "check", "c.mesos"], { cwd: folder }).status).toBe(0);
+});
+
+test.skipIf(!hasTerminal).each([
+  ["main", "the playbook ran"],
+  ["yes", "Nothing was changed"],
+])("a restore asks for the ensemble's name in a terminal, and gets %s", (answer, outcome) => {
+  const folder = temporaryFolder({
+    "c.mesos": "cluster c { os = debian12 }\nnode m1 at 127.9.9.1\nensemble main on m1\n",
+    "a.tar": backupArchive(),
+    "bin/ansible-playbook": "#!/bin/sh\necho the playbook ran\n",
+  });
+  chmodSync(join(folder, "bin/ansible-playbook"), 0o755);
+  const output = runInTerminal(
+    "restore a.tar",
+    folder,
+    { PATH: `${folder}/bin:${process.env["PATH"]}` },
+    `${answer}\n`,
+  );
+  expect(output).toContain(`type its name: ${outcome}`);
 });

@@ -26,3 +26,18 @@ test.each([
   const { results } = await mesosc(["explain", line]);
   expect(results.replace(/\s+/g, " ")).toContain(cause);
 });
+
+// ZooKeeper 3.9.6 prints these lines if its logs, snapshots or epoch files are damaged.
+test.each([
+  "java.io.IOException: CRC check failed",
+  "java.io.IOException: Unreasonable length = 2147483647",
+  "java.io.IOException: Transaction log: /zk/version-2/log.100000060 has invalid magic number 1482184792 != 1514884167",
+  "ERROR org.apache.zookeeper.server.persistence.Util - Last transaction was partial.",
+  "java.io.IOException: mismatching magic headers 1482184792 !=  1514885966",
+  "java.io.IOException: Not able to find valid snapshots in /zk/version-2",
+  "java.lang.RuntimeException: Incorrent format of InputArchive when deserialize DataTree - missing acls",
+  "java.io.IOException: Found null in /zk/version-2/currentEpoch",
+  "java.lang.RuntimeException: Unable to run quorum server ",
+])("%s leads to a resync", async (line) => {
+  expect((await mesosc(["explain", line])).results).toContain("mesosc_resync=");
+});

@@ -105,8 +105,22 @@ describe("connections", () => {
 
   test("a standalone ensemble is shown as serving external clients", () => {
     const svg = draw(small.replace(/masters.*\n/, ""));
-    expect(labelsOf(svg)).toContain("Clients connect to 10.0.0.1:2181, 10.0.0.2:2181, 10.0.0.3:2181");
+    expect(labelsOf(svg)).toContain("Clients, not declared in the cluster file");
     expect(lines(svg, "ensemble")).toBe(1);
+  });
+
+  test("declared clients have their own addresses, and an arrow to each role that they use", () => {
+    const svg = draw(`${small}framework marathon on m[1..2]
+client kafka as events at 10.30.0.0/24, 10.31.0.[1..6]
+client haproxy at 10.8.0.1 { uses = [marathon] }`);
+    expect(labelsOf(svg)).toEqual(
+      expect.arrayContaining([
+        "Kafka events\nat 10.30.0.0/24 and 10.31.0.[1..6]\nZooKeeper main: 2181\npath /kafka, plaintext",
+        "haproxy\nat 10.8.0.1\nMarathon: 8080",
+      ]),
+    );
+    expect([lines(svg, "framework"), lines(svg, "ensemble")]).toEqual([1, 3]);
+    expect(textsOf(svg)).toContain("libprocess port: dynamic");
   });
 });
 
@@ -161,4 +175,31 @@ agents ${name}-also on s*
       expect(start + length, text).toBeLessThan(left + size);
     }
   }
+});
+
+test("an ensemble shows its backup intervals", () => {
+  const withBackups = (more: string): string[] =>
+    textsOf(draw(small.replace("main on m[1..3]", `$& { backup { to = "/b" } ${more} }`)));
+  expect(withBackups("")).toContain("backup every 1h");
+  expect(withBackups("on m3 { backup { every = 1d } }")).toContain("backup every 1d: m3");
+});
+
+test("roles show their encryption and authentication", () => {
+  expect(draw(small)).not.toMatch(/TLS|authenticates/);
+  const labels = labelsOf(
+    draw(`cluster c { os = debian12 }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m* { sslQuorum = true  users { app = "x" }  on m1 { secureClientPort = 2281 } }
+masters on m* { authenticate_agents = true  environment { LIBPROCESS_SSL_ENABLED = true } }`),
+  ).join("\n");
+  expect(labels).toContain("TLS: port 2281 on m1, between servers\nauthenticates: clients");
+  expect(labels).toContain("TLS: Mesos traffic\nauthenticates: agents");
+});
+
+test("service names and ports inside zones are complete", () => {
+  const nodes = [1, 2, 3].map((node) => `node z${node} at 10.0.0.${node} { zone = z${node} }`).join("\n");
+  const ensemble = "ensemble coordination on z* { secureClientPort = 12281  admin.serverPort = 18080 }";
+  const texts = textsOf(draw(`cluster c { os = debian12 }\n${nodes}\n${ensemble}`));
+  expect(texts.filter((text) => text === "ZooKeeper coordination")).toHaveLength(4);
+  expect(texts.filter((text) => text === "2181 12281 18080 2888 3888")).toHaveLength(3);
 });

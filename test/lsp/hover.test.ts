@@ -185,3 +185,11 @@ test("the settings that select a Java version are distinct from the daemon's `ve
   expect(await hoverAt(around('jvm { ho|me = "/opt/jdk8" }', ensemble))).toContain("contains `bin/java`");
   expect(await hoverAt(around("jvm { ver|sion = 8 }", ensemble))).toContain("major version of the Java");
 });
+
+test("backup settings, and the backups of an ensemble", async () => {
+  expect(await hoverAt(around('backup { to = "/b"  ev|ery = 6h }', ensemble))).toMatch(/interval.*on m1: `6h/s);
+  const overridden = 'backup { to = "/b" }  on m3 { backup { keep = 3 } }';
+  expect(await hoverAt(around(overridden, ensemble).replace("main", "ma|in"))).toContain(
+    "- backups of m1 and m2: every 1h to `/b`, keeping 48\n- backups of m3: every 1h to `/b`, keeping 3",
+  );
+});

@@ -2,6 +2,7 @@
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import defaultRecommended from "../../compiler/checks/default-recommended.ts";
+import runsAsRoot from "../../compiler/checks/runs-as-root.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
@@ -17,7 +18,7 @@ import { definitionsOf, repeated, type Flags } from "./flags.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
 
-type ExtraRequest = Pick<AnalysisRequest, "previous" | "original" | "needsSecrets">;
+type ExtraRequest = Partial<Pick<AnalysisRequest, "previous" | "original" | "needsSecrets" | "disk">>;
 
 /** Analyzes each file as a separate cluster. Throws `UsageError` for a `-D` or `--as` that applies to none of them. */
 export async function analyzeFiles(
@@ -53,13 +54,21 @@ export async function analyzeFile(shell: Shell, file: string, flags: Flags, more
   return analysis;
 }
 
+/** Skips the checks of certificate files, for the commands that must work after a certificate has expired. */
+export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Flags): Promise<Analysis> {
+  const { pem: _, ...disk } = realDisk;
+  return analyzeFile(shell, file, flags, { disk });
+}
+
+const suggestions = new Set([defaultRecommended.code, runsAsRoot.code]);
+
 /** Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults. */
 export function printDiagnostics(
   { messages }: Shell,
   { diagnostics, allowed }: Analysis,
   more: readonly Diagnostic[] = [],
 ): void {
-  const shown = [...diagnostics, ...more, ...allowed].filter(({ code }) => code.code !== defaultRecommended.code);
+  const shown = [...diagnostics, ...more, ...allowed].filter(({ code }) => !suggestions.has(code.code));
   messages.write(printText(shown, messages.palette));
 }
 

@@ -5,6 +5,8 @@ import { type Block, blocksOf } from "../../compiler/diagnostics/explanation.ts"
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import * as outputCodes from "../../compiler/emit/output-codes.ts";
 import { wrapText } from "../../compiler/text/columns.ts";
+import * as archiveCodes from "../../operations/backup/archive-codes.ts";
+import * as certsCodes from "../../operations/certs/codes.ts";
 import { messageJson, messageList } from "./message-page.ts";
 import type { LogMessage } from "./log-messages.ts";
 
@@ -12,9 +14,14 @@ import type { LogMessage } from "./log-messages.ts";
 export type PageCode = Pick<Code, "code" | "severity" | "allowable" | "title" | "why"> &
   (Code | { readonly bad?: never });
 
-export const outputProblems: readonly PageCode[] = Object.values(outputCodes).map(({ code, title, why }) => {
-  return { code, severity: "error", allowable: false, title, why };
-});
+/** The codes of problems that have no location in a cluster file. */
+export const outputProblems: readonly (PageCode & { readonly layer: string })[] = Object.entries({
+  emit: Object.values(outputCodes),
+  backup: Object.values(archiveCodes),
+  certs: Object.values(certsCodes),
+}).flatMap(([layer, declared]) =>
+  declared.map(({ code, title, why }) => ({ code, severity: "error", allowable: false, title, why, layer }) as const),
+);
 
 /** Examples show only the relevant lines, or complete cluster files if `full` is set. */
 export function codePage(
@@ -79,6 +86,8 @@ const headings = new Map([
   ["emit", "Output directory"],
   ["host", "Hosts"],
   ["record", "Running services"],
+  ["backup", "Backup archives"],
+  ["certs", "Certificate directory"],
   ["targets", "Targets"],
   ["settings", "mesosc.json"],
 ]);

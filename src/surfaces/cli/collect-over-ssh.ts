@@ -11,16 +11,19 @@ import { createNodeFiles, type FileStore } from "../../operations/arguments/node
 import { isAddress, isReachable, shortName } from "../../operations/import/host-names.ts";
 import type { NodeSource } from "../../operations/import/imported-node.ts";
 import { addressesIn } from "../../operations/import/node-facts.ts";
+import { collectorRequest } from "../../operations/live/presented-certificates.ts";
 import { readHosts, type CollectedHosts } from "../../operations/live/read-hosts.ts";
 import { readArchiveBytes } from "../../operations/stores/read-archive.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { UsageError, type Shell } from "./shell.ts";
 import type { SshSettings } from "./ssh-flags.ts";
-import { destinationOf, lastLine, runOverSsh, type RemoteFailure, type RemoteResult } from "./ssh.ts";
+import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteFailure, type RemoteResult } from "./ssh.ts";
 
 interface Host {
   readonly name: string;
   readonly destination: string;
+  /** Shell code that precedes the collector. */
+  readonly prelude?: string;
 }
 
 interface Collection {
@@ -30,7 +33,7 @@ interface Collection {
 
 async function collect(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<Collection> {
   const script = commandText("collect.sh");
-  const scripts = hosts.map((host) => ({ ...host, interpreter: "sh" as const, script }));
+  const scripts = hosts.map((host) => ({ ...host, interpreter: "sh" as const, script: (host.prelude ?? "") + script }));
   const sources: NodeSource[] = [];
   const failures: RemoteFailure[] = [];
   for (const result of await runOverSsh(scripts, settings, shell, "Collecting")) {
@@ -47,7 +50,7 @@ async function sourceOf(result: RemoteResult, { sudo }: SshSettings): Promise<No
   const files = exitCode === 0 ? await readArchiveBytes(stdout) : undefined;
   if (files?.entries("/mesosc") !== undefined) return { name, files };
   const reason = lastLine(stderr)?.replace(/^collect\.sh: /, "") ?? "the collector returned an incomplete archive";
-  const help = !sudo && /\broot\b/.test(reason) ? "add --sudo, or use --ssh-user root" : undefined;
+  const help = !sudo && /\broot\b/.test(reason) ? rootHelp : undefined;
   return { kind: "failure", name, reason, help };
 }
 
@@ -58,7 +61,11 @@ export async function collectNodes(
   settings: SshSettings,
   shell: Shell,
 ): Promise<CollectedHosts> {
-  const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node) }));
+  const hosts = nodes.map((node) => ({
+    name: node.name,
+    destination: destinationOf(node),
+    prelude: collectorRequest(cluster, node),
+  }));
   const { sources, failures } = await collect(hosts, settings, shell);
   shell.messages.write(printHelp(failures));
   const byName = new Map(nodes.map((node) => [node.name, node]));

@@ -2,6 +2,8 @@
 import type { CliCommand } from "./command.ts";
 
 export const commands: ReadonlyMap<string, () => Promise<CliCommand>> = new Map([
+  ["backups", async () => (await import("./commands/backups.ts")).backups],
+  ["certs", async () => (await import("./commands/certs.ts")).certs],
   ["check", async () => (await import("./commands/check.ts")).check],
   ["client-config", async () => (await import("./commands/client-config.ts")).clientConfig],
   ["compile", async () => (await import("./commands/compile.ts")).compile],
@@ -14,7 +16,9 @@ export const commands: ReadonlyMap<string, () => Promise<CliCommand>> = new Map(
   ["init", async () => (await import("./commands/init.ts")).init],
   ["lsp", async () => (await import("./commands/lsp.ts")).lsp],
   ["plan", async () => (await import("./commands/plan.ts")).plan],
+  ["ports", async () => (await import("./commands/ports.ts")).ports],
   ["preflight", async () => (await import("./commands/preflight.ts")).preflight],
+  ["restore", async () => (await import("./commands/restore.ts")).restore],
   ["status", async () => (await import("./commands/status.ts")).status],
   ["why", async () => (await import("./commands/why.ts")).why],
 ]);

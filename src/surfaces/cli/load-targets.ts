@@ -20,12 +20,21 @@ export async function loadTargets(flags: Flags, shell: Shell): Promise<Targets> 
   throw new UsageError("--targets: invalid target directory");
 }
 
-export async function clientNamed(name: string, flags: Flags, shell: Shell): Promise<ClientFacts> {
+/** `declared` are the other names to suggest for an unknown one, and `advice` follows the list of names. */
+export async function clientNamed(
+  name: string,
+  flags: Flags,
+  shell: Shell,
+  declared: readonly string[] = [],
+  advice?: string,
+): Promise<ClientFacts> {
   const { clients } = await loadTargets(flags, shell);
   const client = clients.get(name) ?? [...clients.values()].find(({ aliases }) => aliases?.includes(name));
   if (client !== undefined) return client;
-  const names = [...clients.keys()];
-  throw unknownName(`--for: unknown client ${visible(name)}`, name, names, `use one of ${names.join(", ")}`);
+  const names = [...new Set([...declared, ...clients.keys()])];
+  const list = `use one of ${names.join(", ")}`;
+  const help = advice === undefined ? list : `${list}\n${advice}`;
+  throw unknownName(`--for: unknown client ${visible(name)}`, name, names, help);
 }
 
 /** Lists the clients at the end of a command's help. */

@@ -1,7 +1,9 @@
 // The entry point: connects the command line to Node's streams and exits with the command's exit code.
 import { fstatSync, readFileSync, statSync, writeSync } from "node:fs";
+import type * as Readline from "node:readline";
 import { colored, plain } from "../../compiler/diagnostics/palette.ts";
 import { decodeText } from "../../compiler/text/decode.ts";
+import { nodeModule } from "../../support/node-module.ts";
 import { main } from "./main.ts";
 import type { Stream } from "./shell.ts";
 import { checkSize } from "../../compiler/workspace/real-disk.ts";
@@ -20,12 +22,12 @@ function streamOf(descriptor: 1 | 2): Stream {
 }
 
 // Accessing `process.stdout` loads Node's network and terminal modules, so rule out files and pipes first.
-function isTerminal(descriptor: 1 | 2): boolean {
+function isTerminal(descriptor: 0 | 1 | 2): boolean {
   try {
     const status = fstatSync(descriptor);
     if (!status.isCharacterDevice() || status.rdev === statSync("/dev/null", { throwIfNoEntry: false })?.rdev)
       return false;
-    return (descriptor === 1 ? process.stdout : process.stderr).isTTY;
+    return process[(["stdin", "stdout", "stderr"] as const)[descriptor]].isTTY;
   } catch {
     return false;
   }
@@ -59,6 +61,9 @@ else
     environment: process.env,
     // Cached, because `plan` analyzes the cluster file twice.
     readStandardInput: () => (input ??= decodeText(readInput())),
+    get ask() {
+      return isTerminal(0) && isTerminal(2) ? ask : undefined;
+    },
   }).then((code) => {
     // All output has been written. Exiting explicitly skips Node's heap teardown.
     process.exit(code);
@@ -68,4 +73,14 @@ function readInput(): Buffer {
   const bytes = readFileSync(0);
   checkSize("standard input", bytes.length);
   return bytes;
+}
+
+/** The answer is empty if the input ends. */
+async function ask(question: string): Promise<string> {
+  const { createInterface } = nodeModule("node:readline") as typeof Readline;
+  writeAll(2, question);
+  const lines = createInterface({ input: process.stdin, terminal: false });
+  const answer = await new Promise<string>((resolve) => lines.once("line", resolve).once("close", () => resolve("")));
+  lines.close();
+  return answer;
 }

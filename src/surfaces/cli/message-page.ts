@@ -50,19 +50,21 @@ export function messagePage(messages: readonly LogMessage[], palette: Palette): 
 }
 
 /** `number` is the position among several possible causes. */
-function causeParts({ cause, clues, help, prevented, codes = [] }: MessageFacts, number?: number): readonly string[] {
+function causeParts(facts: MessageFacts, number?: number): readonly string[] {
+  const { cause, clues, help, recovery, prevented, codes = [] } = facts;
   const signs = clues?.map((clue) => `\`${clue}\``).join(" or ");
   const label = `Possible cause ${number ?? ""}${signs === undefined ? "" : `, indicated by ${signs}`}`;
   const commands = codes.map((code) => `    mesosc explain ${code}`).join("\n");
   return [
     wrapText(`${number === undefined ? "Cause" : label}: ${cause}.`),
-    ...(help === undefined ? [] : [wrapText(`${help}.`)]),
+    ...[help, recovery].flatMap((advice) => (advice === undefined ? [] : wrapText(`${advice}.`))),
     ...(prevented === undefined ? [] : [wrapText(`${capitalize(prevented)}.`)]),
     ...(codes.length === 0 ? [] : [`mesosc detects this problem. For details, run:\n\n${commands}`]),
   ];
 }
 
 export function messageJson({ daemon, facts }: LogMessage) {
-  const { text, since = null, until = null, absentIn = [], cause, codes = [], prevented = null, help = null } = facts;
+  const { text, since = null, until = null, absentIn = [], cause, codes = [], prevented = null } = facts;
+  const help = [facts.help, facts.recovery].filter((advice) => advice !== undefined).join(". ") || null;
   return { program: daemon.name, text, since, until, absentIn, cause, codes, prevented, help };
 }

@@ -6,12 +6,15 @@ import { dirname, join, relative, resolve } from "node:path";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { UsageError } from "./shell.ts";
 
-/** Checks out the revision to a temporary directory and calls `read` with the file's path in it. */
+/**
+ * Checks out the revision to a temporary directory and calls `read` with the file's path in it, and with its former
+ * name if it was renamed since. Returns undefined if the file is new.
+ */
 export async function atRevision<Result>(
   file: string,
   revision: string,
-  read: (copy: string) => Promise<Result>,
-): Promise<Result> {
+  read: (copy: string, formerName: string | undefined) => Promise<Result>,
+): Promise<Result | undefined> {
   const path = realpathSync(resolve(file));
   const copy = mkdtempSync(join(tmpdir(), "mesosc-"));
   const git = (...words: readonly string[]): string => {
@@ -39,17 +42,25 @@ export async function atRevision<Result>(
   };
   try {
     const root = git("rev-parse", "--show-toplevel");
-    git("read-tree", git("rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`));
+    const tree = git("rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`);
+    git("read-tree", tree);
     git("-C", root, "checkout-index", "--all", `--prefix=${copy}/tree/`);
     const old = join(copy, "tree", relative(root, path));
-    if (!existsSync(old))
-      throw new UsageError(
-        `--since ${visible(revision)}: ${visible(relative(root, path))} does not exist in that revision`,
-      );
-    return await read(old);
+    if (existsSync(old)) return await read(old, undefined);
+    const formerName = renamedFrom(root, tree, path);
+    return formerName === undefined ? undefined : await read(join(copy, "tree", formerName), formerName);
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
+}
+
+/** The name that a file has in `tree`, relative to the repository's root, if git detects a rename. */
+function renamedFrom(root: string, tree: string, path: string): string | undefined {
+  const words = ["-C", root, "diff-index", "--find-renames", "--diff-filter=R", "--name-status", "-z", tree];
+  const { status, stdout, stderr } = spawnSync("git", words, { encoding: "utf8", maxBuffer: Infinity });
+  if (status !== 0) throw new UsageError("--since: can't search for renamed files", visible(stderr.trim()));
+  const renames = [...stdout.matchAll(/R\d+\0([^\0]+)\0([^\0]+)\0/g)];
+  return renames.find(([, , name = ""]) => resolve(root, name) === path)?.[1];
 }
 
 /** Whether the file's repository has a branch, tag or commit with this name. */

@@ -22,6 +22,8 @@ export interface Shell {
   readonly folder: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readStandardInput(): string;
+  /** Asks a question, and returns the answer. Absent unless standard input and standard error are terminals. */
+  readonly ask?: ((question: string) => Promise<string>) | undefined;
 }
 
 /** A mistake in the command line or a problem with a file; ends the command with a message and exit code 2. */

@@ -7,7 +7,7 @@ import { repeatable, repeated, single, type Flags } from "./flags.ts";
 import { UsageError, type Shell } from "./shell.ts";
 
 export interface SshSettings {
-  /** The options for `ssh`. */
+  /** The options for `ssh`. Ansible also passes them to `sftp` and `scp`, where `-l` has another meaning. */
   readonly arguments: readonly string[];
   readonly sudo: boolean;
   /** The time limit for each host, in seconds. */
@@ -36,7 +36,7 @@ export function sshSettings(flags: Flags, { folder }: Shell): SshSettings {
   return {
     arguments: [
       ...(config === undefined ? [] : ["-F", config]),
-      ...(user === undefined ? [] : ["-l", user]),
+      ...(user === undefined ? [] : ["-o", `User=${user}`]),
       ...repeated(flags, "sshOption").flatMap((option) => ["-o", option]),
     ],
     sudo: flags["sudo"] === true,

@@ -20,6 +20,8 @@ export interface RemoteScript {
   readonly interpreter: "sh" | "bash";
   /** Sent on standard input, so it can contain secrets. */
   readonly script: Text;
+  /** Receives the output as it arrives, instead of `stdout`. Its size is unlimited, and each chunk restarts the deadline. */
+  readonly receive?: (bytes: Buffer) => void;
 }
 
 /** The script ran to its end, with any exit code. */
@@ -128,7 +130,11 @@ async function runSsh(script: RemoteScript, settings: SshSettings, shell: Shell,
     child.stdout.destroy();
   };
   const timer = setTimeout(abort, deadline - Date.now(), "deadline");
-  const stdout = capture(child.stdout, () => abort("size"));
+  const receive = (bytes: Buffer): void => {
+    timer.refresh();
+    script.receive?.(bytes);
+  };
+  const stdout = capture(child.stdout, () => abort("size"), script.receive && receive);
   const stderr = capture(child.stderr, () => abort("size"));
   // A failed login closes the pipe, and the exit code reports that.
   child.stdin.on("error", () => undefined);
@@ -143,6 +149,7 @@ async function runSsh(script: RemoteScript, settings: SshSettings, shell: Shell,
     throw new UsageError("cannot run `ssh`", "install the OpenSSH client, and add it to the PATH");
   } finally {
     clearTimeout(timer);
+    child.kill();
     child.stderr.destroy();
   }
   const output = stdout.bytes();
@@ -169,18 +176,33 @@ interface Captured {
   bytes(): Buffer;
 }
 
-function capture(stream: Readable, onOverflow: () => void): Captured {
-  const chunks: Buffer[] = [];
+/** With `receive`, only the bytes up to the end of the start marker are kept. */
+function capture(stream: Readable, onOverflow: () => void, receive?: (bytes: Buffer) => void): Captured {
+  let chunks: Buffer[] = [];
   let size = 0;
-  stream.on("data", (data: Buffer) => {
+  let consume = (data: Buffer): void => {
     size += data.length;
-    if (size > maxArchiveSize) onOverflow();
-    else chunks.push(data);
-  });
-  return {
-    closed: new Promise((resolve) => stream.on("close", resolve)),
-    bytes: () => Buffer.concat(chunks),
+    if (size > maxArchiveSize) return onOverflow();
+    chunks.push(data);
+    if (receive === undefined) return;
+    const start = Buffer.concat(chunks);
+    const marker = start.indexOf(startMarker);
+    if (marker === -1) return;
+    chunks = [Buffer.from(startMarker)];
+    consume = receive;
+    receive(start.subarray(marker + startMarker.length));
   };
+  const closed = new Promise((resolve, reject) => {
+    stream.on("close", resolve).on("error", reject);
+    stream.on("data", (data: Buffer) => {
+      try {
+        consume(data);
+      } catch (error) {
+        stream.destroy(error as Error);
+      }
+    });
+  });
+  return { closed, bytes: () => Buffer.concat(chunks) };
 }
 
 /** The exit code with which `ssh` reports its own errors. */
@@ -201,6 +223,8 @@ function resultOf(session: Session, { name }: RemoteScript, { deadline }: SshSet
   const reason = lastLine(stderr) ?? (hasStarted ? "the connection was lost" : "the script didn't start");
   return failure(reason, remedies.find(([message]) => message.test(stderr))?.[1] ?? tryByHand);
 }
+
+export const rootHelp = "add --sudo, or use --ssh-user root";
 
 const checkHost = "check the address, and that the host is up and accepts SSH connections";
 

@@ -9,6 +9,13 @@ import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { classifyAddress } from "../../compiler/link/nodes/node-addresses.ts";
 import type { ClientFacts, ClientSetting } from "../../compiler/targets/target.ts";
 import { nameFrom } from "../../operations/import/header.ts";
+import { optionIn } from "../../compiler/catalog/option.ts";
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { readText } from "../../compiler/catalog/types.ts";
+import { scraper } from "../../compiler/link/clients/clients.ts";
+import { numericValue } from "../../compiler/model/member-settings.ts";
+import { linkedBuiltinTargets } from "../../compiler/workspace/workspace.ts";
+import { groupBy } from "../../support/group-by.ts";
 import { UsageError } from "./shell.ts";
 
 interface Host {
@@ -62,9 +69,25 @@ function lackIp(hosts: readonly Host[]): boolean {
   return hosts.some(({ address }) => /[:a-z]/i.test(address));
 }
 
-/** A ZooKeeper ensemble for Kafka or another client. Every host runs ZooKeeper. */
+export type StarterClient = Pick<ClientFacts, "name" | "title" | "path" | "settings">;
+
+/** Prometheus opens no session, so it isn't among the client targets. */
+export const scraperClient: StarterClient = {
+  name: scraper,
+  title: "Prometheus",
+  settings: [
+    {
+      option: "packaging",
+      value: "tarball",
+      why: "Unlike Debian's package, Apache's tarball has the Prometheus library.",
+    },
+    { option: "metrics", value: "true", why: "Serve metrics for Prometheus." },
+  ],
+};
+
+/** A ZooKeeper ensemble for Kafka or other clients. Every host runs ZooKeeper. */
 export function starterEnsemble(
-  { name, title, settings = [] }: ClientFacts,
+  clients: readonly StarterClient[],
   nodes: readonly string[] = ["10.0.0.[11..13]"],
   file = defaultFile,
 ): string {
@@ -74,11 +97,12 @@ export function starterEnsemble(
     const help = `${count} servers tolerate no more failures than ${count - 1}; add or remove one host in --nodes`;
     throw new UsageError("a ZooKeeper ensemble needs an odd number of hosts", help);
   }
+  const settings = combinedSettings(clients);
   return fill("ensemble.hbs", {
-    file: quoteShell(visible(file)),
     cluster: clusterName(file),
-    title,
-    paddedName: name.padEnd("kafka  ".length),
+    title: formatList(clients.map(({ title }) => title)),
+    commands: commandLines(clients, quoteShell(visible(file))),
+    clients: clientLines(clients),
     nodes: nodeLines(hosts),
     servers: selector(hosts),
     hasOneServer: count === 1,
@@ -87,9 +111,53 @@ export function starterEnsemble(
   });
 }
 
+/** The next commands to run, with their descriptions aligned. */
+function commandLines(clients: readonly StarterClient[], file: string): readonly string[] {
+  const commands = new Map([
+    [`check ${file}`, "check the file for problems"],
+    [`compile ${file} -o out/`, "write out/<node>/etc/…, to be copied to / on each node"],
+  ]);
+  for (const { name, title } of clients)
+    commands.set(`client-config ${file} --for ${name}`, `print the connection settings for ${title}`);
+  const width = Math.max(...Array.from(commands.keys(), (command) => command.length));
+  return Array.from(commands, ([command, description]) => `mesosc ${command.padEnd(width)}   ${description}`);
+}
+
+/** `plain` stands for any client, so there is nothing to declare. */
+function clientLines(clients: readonly StarterClient[]): readonly string[] {
+  const declared = clients.filter(({ name }) => name !== "plain");
+  const width = Math.max(...declared.map(({ name, path }) => (path === undefined ? 0 : name.length)));
+  return [
+    ...declared.flatMap(({ name, path }) =>
+      path === undefined ? [] : `client ${name.padEnd(width)} { zk = main${path} }`,
+    ),
+    ...declared.flatMap(({ name, path }) => (path === undefined ? `client ${name}` : [])),
+  ];
+}
+
+/** If several clients require an option, its value satisfies all of them: the highest limit, or every item of a list. */
+function combinedSettings(clients: readonly StarterClient[]): readonly ClientSetting[] {
+  const target = [...linkedBuiltinTargets().daemons.values()].find(({ role }) => role === "ensemble");
+  const required = clients.flatMap(({ settings = [] }) => settings);
+  return Array.from(
+    groupBy(required, ({ option }) => option),
+    ([name, group]) => {
+      const facts = target?.options.get(name);
+      const option = target && facts && optionIn(facts, target.defaultRelease);
+      if (option === undefined || group.length === 1) return group[0];
+      if (option.type === "list") {
+        const items = new Set(group.flatMap(({ value }) => String(value).split(",")));
+        return { option: name, value: [...items].join(","), why: group.map(({ why }) => why).join(" ") };
+      }
+      const limit = ({ value }: ClientSetting): number => numericValue(readText(String(value), option)) ?? 0;
+      return group.reduce((highest, each) => (limit(each) > limit(highest) ? each : highest));
+    },
+  );
+}
+
 /** Formats a value in cluster file syntax. */
 export function valueLiteral(value: ClientSetting["value"]): string {
-  return typeof value === "number" || /^\d+[a-z]+$/i.test(value) ? String(value) : JSON.stringify(value);
+  return typeof value === "number" || /^\d*[a-z]+$/i.test(value) ? String(value) : JSON.stringify(value);
 }
 
 function fill(name: string, values: Parameters<typeof render>[1]): string {

@@ -6,7 +6,7 @@ import type { Verdict } from "./fault-tolerance.ts";
 import { badges, badgesWidth, verdictLine } from "./marks.ts";
 import { nodeNames, serviceName, shortList } from "./short-names.ts";
 import { column, element, fonts, textLine, type Drawing } from "./svg.ts";
-import { fitText, textWidth } from "./text-width.ts";
+import { fitText, textWidth, wrapText } from "./text-width.ts";
 
 const gap = 12;
 const padding = 12;
@@ -136,20 +136,29 @@ function nodeCard(stack: Stack, width: number, card: DrawCard): Box {
   };
 }
 
-/** The role's color, the service, its findings and its ports. */
+/** The role's color, the service, its findings and its ports. Ports that don't fit next to the name go below it. */
 function serviceRow({ member, ports, findings }: DrawnService, width: number): Drawing {
-  const numbers = ports.map(({ port }) => port).join(" ");
   const indent = 16;
-  const portSpace = Math.min(textWidth(numbers, fonts.code), width / 2) + 1;
-  const space = width - indent - portSpace - badgesWidth(findings) - 10;
-  const name = fitText(serviceName(member.role) + (member.observer ? " (observer)" : ""), space, fonts.text);
+  const space = width - indent - badgesWidth(findings) - 10;
+  const names = wrapText(serviceName(member.role) + (member.observer ? " (observer)" : ""), space, fonts.text);
+  const nameWidth = textWidth(names[0] ?? "", fonts.text);
+  const numbers = ports.map(({ port }) => port).join(" ");
+  const firstPortLine = nameWidth + textWidth(numbers, fonts.code) <= space ? 0 : names.length;
+  const portLines = wrapText(numbers, width - indent, fonts.code);
+  const lineHeight = 16;
   return {
-    height: 18,
-    draw: (x, y) =>
-      element("rect", { class: member.role.kind, x, y: y + 4, width: 9, height: 9, rx: 2 }) +
-      textLine(name, "text", x + indent, y + 13) +
-      badges(findings, x + indent + textWidth(name, fonts.text) + 4, y + 9) +
-      textLine(numbers, "code", x + width, y + 13, { anchor: "end", width: portSpace }),
+    height: 2 + lineHeight * Math.max(names.length, firstPortLine + portLines.length),
+    draw(x, y) {
+      const baseline = (line: number): number => y + 13 + line * lineHeight;
+      return [
+        element("rect", { class: member.role.kind, x, y: y + 4, width: 9, height: 9, rx: 2 }),
+        ...names.map((text, line) => textLine(text, "text", x + indent, baseline(line))),
+        badges(findings, x + indent + nameWidth + 4, y + 9),
+        ...portLines.map((text, line) =>
+          textLine(text, "code", x + width, baseline(firstPortLine + line), { anchor: "end" }),
+        ),
+      ].join("");
+    },
   };
 }
 

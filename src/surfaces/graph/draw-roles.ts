@@ -1,8 +1,9 @@
-// Draws the roles and their connections in three columns: frameworks and agents, masters, ensembles.
+// Draws the roles and their connections in three columns: frameworks, agents and clients; masters; ensembles.
 import type { Role } from "../../compiler/model/cluster.ts";
 import type { DrawCard, Picture } from "./picture.ts";
 import { drawConnections, gutter, laneGap, type Placed } from "./draw-connections.ts";
-import { clientsCard, roleCard } from "./role-card.ts";
+import { clientCard, undeclaredClientsCard } from "./client-card.ts";
+import { roleCard } from "./role-card.ts";
 import { column, type Drawing } from "./svg.ts";
 
 const gap = 16;
@@ -16,16 +17,21 @@ interface Card extends Pick<Placed, "from"> {
   readonly cardOf: (width: number) => Drawing;
 }
 
-export function drawRoles({ cluster, roles, connections }: Picture, width: number, card: DrawCard): Drawing {
+export function drawRoles({ cluster, roles, clients, arrows }: Picture, width: number, card: DrawCard): Drawing {
   const cards: readonly Card[] = [
     ...roles.map((view) => ({
       from: view.role,
       column: columnOf[view.role.kind],
-      cardOf: (own: number) => roleCard(view, own, card),
+      cardOf: (own: number) => roleCard(view, cluster, own, card),
     })),
-    ...connections
-      .filter(({ from }) => typeof from === "string")
-      .map(({ from, to }) => ({ from, column: 0, cardOf: (own: number) => clientsCard(to, cluster, own) })),
+    ...clients.map((view) => ({
+      from: view.client,
+      column: 0,
+      cardOf: (own: number) => clientCard(view, cluster, own, card),
+    })),
+    ...roles
+      .flatMap(({ role }) => arrows.filter(({ from, to }) => typeof from === "string" && to === role))
+      .map(({ from }) => ({ from, column: 0, cardOf: undeclaredClientsCard })),
   ];
   const columns = [0, 1, 2]
     .map((index) => cards.filter((each) => each.column === index))
@@ -51,7 +57,7 @@ export function drawRoles({ cluster, roles, connections }: Picture, width: numbe
       });
       const below = top + (heights[1] ?? 0);
       const drawn = placed.map(({ drawing, x, y }) => drawing.draw(x, y));
-      return drawConnections(connections, { placed, cardWidth, below }) + drawn.join("");
+      return drawConnections(arrows, { placed, cardWidth, below }) + drawn.join("");
     },
   };
 }

@@ -2,6 +2,7 @@
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Diagnostic, Severity } from "../../compiler/diagnostics/code.ts";
 import { describe, type Description } from "../../compiler/diagnostics/describe.ts";
+import type { Client } from "../../compiler/model/client.ts";
 import type { Cluster, Member, Node, Role } from "../../compiler/model/cluster.ts";
 import { isWithin, type Span } from "../../compiler/text/source.ts";
 
@@ -11,6 +12,7 @@ export interface Finding extends Description {
   readonly why: string;
   readonly span: Span;
   readonly role: Role | undefined;
+  readonly client?: Client | undefined;
   /** Undefined if the finding applies to the whole role, or to no node. */
   readonly nodes: ReadonlySet<Node> | undefined;
 }
@@ -37,7 +39,7 @@ function subjectOf(
   diagnostic: Diagnostic,
   cluster: Cluster,
   declarations: readonly Span[],
-): Pick<Finding, "role" | "nodes"> {
+): Pick<Finding, "role" | "client" | "nodes"> {
   const { span } = diagnostic;
   const named = namedNodes(diagnostic, cluster);
   const role = cluster.roles.find(({ syntax }) => isWithin(span, syntax.span));
@@ -48,8 +50,10 @@ function subjectOf(
     const isPart = members.length > 0 && (members.length < role.members.length || members.length === 1);
     return { role, nodes: isPart ? new Set(members.map(({ node }) => node)) : undefined };
   }
-  if (named.size > 0) return { role, nodes: named };
   const declaration = declarations.find((each) => isWithin(span, each));
+  const client = cluster.clients.find((each) => declaration !== undefined && isWithin(each.span, declaration));
+  if (client !== undefined) return { role, client, nodes: undefined };
+  if (named.size > 0) return { role, nodes: named };
   const nodes = cluster.nodes.filter((node) => declaration !== undefined && isWithin(node.span, declaration));
   return { role, nodes: nodes.length === 0 ? undefined : new Set(nodes) };
 }

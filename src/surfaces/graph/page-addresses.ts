@@ -1,6 +1,8 @@
 // The page sections that list addresses: web interfaces, and connection settings for ZooKeeper clients.
 import { portsOf, type Port } from "../../compiler/model/ports.ts";
-import { accessTo, addressOf, connectionSettings, hostInUrl } from "../../compiler/generate/connection-settings.ts";
+import { ensembleAccess, requestOf } from "../../compiler/model/client-access.ts";
+import { addressOf, connectionSettings, hostInUrl } from "../../compiler/generate/connection-settings.ts";
+import type { Client } from "../../compiler/model/client.ts";
 import type { Cluster, Ensemble, Node } from "../../compiler/model/cluster.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
@@ -31,22 +33,35 @@ function pageAt({ member, page, port }: Port, { address, name }: Node): readonly
 }
 
 export function clientSettings(ensemble: Ensemble, cluster: Cluster, { clients }: Targets): string {
-  const access = accessTo(ensemble, cluster, "any");
-  if (access === undefined || access.servers.length === 0) return "";
+  const access = ensembleAccess(ensemble, cluster);
+  if (access.withoutPort.length > 0 || access.servers.length === 0) return "";
   const addresses = access.servers.map(addressOf).join(",");
-  const sections = [...clients.values()].flatMap((client) => {
-    const settings = connectionSettings(client, access, client.path ?? "");
-    if (settings.trim() === addresses) return [];
-    return [
-      element(
-        "details",
-        {},
-        element("summary", {}, escapeText(client.title)),
-        element("pre", {}, escapeLines(settings)),
-      ),
-    ];
-  });
+  const declared = cluster.clients.filter(({ zk }) => zk?.ensemble === ensemble.name);
+  const sections =
+    declared.length > 0
+      ? declared.map((client) => declaredSettings(client, ensemble, cluster))
+      : Array.from(clients.values(), (product) => {
+          const settings = connectionSettings(
+            product,
+            ensembleAccess(ensemble, cluster, { product }),
+            product.path ?? "",
+          );
+          return settings.trim() === addresses ? "" : details(product.title, settings);
+        });
   return section(`Clients of ${serviceName(ensemble)}`, element("pre", {}, escapeText(addresses)) + sections.join(""));
+}
+
+/** A client of an unknown product has only a connection string. */
+function declaredSettings(client: Client, ensemble: Ensemble, cluster: Cluster): string {
+  const { name, product, zk } = client;
+  const access = ensembleAccess(ensemble, cluster, requestOf(client));
+  const path = zk?.path ?? "";
+  if (product === undefined) return details(name, access.servers.map(addressOf).join(",") + path);
+  return details(name, connectionSettings(product, access, path, client));
+}
+
+function details(title: string, text: string): string {
+  return element("details", {}, element("summary", {}, escapeText(title)), element("pre", {}, escapeLines(text)));
 }
 
 function section(title: string, content: string): string {

@@ -4,6 +4,7 @@ import type { Step } from "../../compiler/catalog/parts.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { SectionArea } from "../../compiler/link/values/blocks.ts";
 import { sectionDocs, sectionsIn, type Place as SettingScope } from "../../compiler/link/values/language-settings.ts";
+import type { Client } from "../../compiler/model/client.ts";
 import type { Cluster, Member, Role } from "../../compiler/model/cluster.ts";
 import { withoutQuotes } from "../../compiler/link/names/findings.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
@@ -17,9 +18,10 @@ import {
   type Syntax,
 } from "../../compiler/syntax/syntax.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { spanText, type Span } from "../../compiler/text/source.ts";
+import { isWithin, spanText, type Span } from "../../compiler/text/source.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
+import { amended } from "../../compiler/link/amend/amendments.ts";
 
 export type Surroundings = ReturnType<typeof surroundingsOf>;
 
@@ -50,7 +52,8 @@ export function stepsTo(path: readonly Syntax[]): readonly Step[] {
 
 /** The span of a declaration's keyword. */
 export function keywordAt(declaration: DeclarationSyntax): Span | undefined {
-  const { source, start, end } = declaration.span;
+  const { source, end } = declaration.span;
+  const start = declaration.keywordStart ?? declaration.span.start;
   if (declaration.kind === "unknown-declaration") return declaration.keyword.span;
   const last = start + declaration.kind.length;
   return last <= end && source.text.startsWith(declaration.kind, start) ? { source, start, end: last } : undefined;
@@ -62,13 +65,21 @@ export function settingScopeOf(declaration: DeclarationSyntax | undefined): Sett
 }
 
 /** Undefined if the declaration has errors that prevent linking it. */
-export function roleOf({ cluster }: Analysis, declaration: DeclarationSyntax | undefined): Role | undefined {
-  return cluster && declaration && rolesBySyntax(cluster).get(declaration);
+export function roleOf(
+  { cluster, amendments }: Analysis,
+  declaration: DeclarationSyntax | undefined,
+): Role | undefined {
+  return cluster && declaration && rolesBySyntax(cluster).get(amended(declaration, amendments));
 }
 
 const rolesBySyntax = memoize(
   ({ roles }: Cluster): ReadonlyMap<DeclarationSyntax, Role> => new Map(roles.map((role) => [role.syntax, role])),
 );
+
+/** Undefined if the declaration isn't a client, or has errors that prevent linking it. */
+export function clientOf({ cluster }: Analysis, declaration: DeclarationSyntax): Client | undefined {
+  return cluster?.clients.find(({ span }) => isWithin(span, declaration.span));
+}
 
 type ActiveDaemon = NonNullable<ReturnType<typeof daemonOf>>;
 

@@ -1,7 +1,9 @@
-// Hover texts for clusters, nodes and roles.
+// Hover texts for clusters, nodes, roles and clients.
+import { backupGroups, formatInterval, type BackupSettings } from "../../compiler/model/backup.ts";
+import type { Client } from "../../compiler/model/client.ts";
 import { portsOf } from "../../compiler/model/ports.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import {
   membersOn,
   settingsOf,
@@ -36,7 +38,21 @@ export function roleCard(role: Role): string {
   const [first] = role.members;
   const daemon = first === undefined ? role.target.title : `${role.target.title} ${first.release}`;
   const head = `**${roleTitle(role)}** · ${daemon} · ${pluralize(role.members.length, "node")}`;
-  return [head, ...derived(first), ...zkOf(role), members(role)].filter((part) => part !== "").join("\n\n");
+  return [head, ...derived(first), ...zkOf(role), backups(role), members(role)]
+    .filter((part) => part !== "")
+    .join("\n\n");
+}
+
+/** Includes the ensemble, path and roles that the declaration implies. */
+export function clientCard({ name, product, version, addresses, zk, uses }: Client): string {
+  const title = [product?.title, version?.value].filter((part) => part !== undefined).join(" ");
+  const used = uses.map(({ role, access }) => inlineCode(access === "api" ? role.name : `${role.name}/${access}`));
+  const lines = [
+    ...(addresses.length === 0 ? [] : [`- at ${formatList(addresses.map(({ text }) => text))}`]),
+    ...(zk === undefined ? [] : [`- path ${inlineCode(zk.path || "/")} in ensemble ${zk.ensemble}`]),
+    ...(used.length === 0 ? [] : [`- uses ${formatList(used)}`]),
+  ];
+  return `**client ${name}**${title === "" ? "" : ` · ${title}`}\n\n${lines.join("\n")}`.trimEnd();
 }
 
 /** A table of nodes. A single node is shown with its roles and ports. */
@@ -96,6 +112,17 @@ function zkOf(role: Role): readonly string[] {
   const voters = role.servers.filter(({ observer }) => !observer);
   const hosts = voters.map(({ clientHost: host, clientPort: port }) => addressOf({ host, port }));
   return hosts.length === 0 ? [] : [`- clients connect to \`zk://${hosts.join(",")}\``];
+}
+
+/** The effective backup settings, with the servers that have them unless all do. Empty if there are none. */
+function backups(role: Role): string {
+  const describe = ({ to, everySeconds, keep }: BackupSettings): string =>
+    `every ${formatInterval(everySeconds)} to ${inlineCode(to)}, keeping ${keep}`;
+  const lines = backupGroups(role.members, describe).map(({ key, nodes }) => {
+    const which = nodes.length === role.members.length ? "each server" : formatList(nodes.map(({ name }) => name));
+    return `- backups of ${which}: ${key}`;
+  });
+  return lines.join("\n");
 }
 
 function members(role: Role): string {

@@ -22,14 +22,16 @@ import type { Span } from "../../compiler/text/source.ts";
 import { stepsTo, surroundingsOf } from "./block-context.ts";
 import type { FilePosition } from "./session.ts";
 
-/** `clause` is a keyword that continues a declaration, `framework` a kind of framework. */
+/** `clause` is a keyword that continues a declaration, `framework` a kind of framework, `product` a kind of client. */
 export type Expected =
   | "declaration"
   | "clause"
   | "path"
   | "framework"
+  | "product"
   | "selector"
   | "key"
+  | "inherited-key"
   | "map-key"
   | "value"
   | "nothing";
@@ -147,6 +149,8 @@ function expectedIn(parent: Syntax | undefined, item: Syntax | undefined, before
     case "setting":
     case "section":
       return parent.key === item ? "key" : isOpen ? "value" : "nothing";
+    case "removal":
+      return parent.key === item ? "inherited-key" : "nothing";
     case "entry":
       return !isOpen ? "nothing" : parent.key === item ? "map-key" : "value";
     case "let":
@@ -157,6 +161,9 @@ function expectedIn(parent: Syntax | undefined, item: Syntax | undefined, before
     case "framework":
       if (item !== undefined && parent.target === item) return "framework";
       return isOpen ? "nothing" : "clause";
+    case "client":
+      if (item !== undefined && parent.target === item) return "product";
+      return isOpen ? "nothing" : "clause";
     case "block":
       return "nothing";
     default:
@@ -166,7 +173,8 @@ function expectedIn(parent: Syntax | undefined, item: Syntax | undefined, before
 
 /** The keywords that can continue a declaration or an `on` block, given its parts before the offset. */
 function clausesAfter(head: Syntax, offset: number): readonly string[] {
-  const parts = childrenOf(head).filter(({ span }) => span.start < offset);
+  const parts = childrenOf(head).filter(({ span }) => head.span.start < span.start && span.start < offset);
+  if ("modifier" in head && head.modifier.text === "drop") return [];
   const last = parts.at(-1);
   if (last?.kind === "block") return [];
   if (last?.kind === "selector") return last.except.some(({ span }) => span.start < offset) ? [] : ["except"];
@@ -180,6 +188,9 @@ function clausesAfter(head: Syntax, offset: number): readonly string[] {
       return ["on"];
     case "framework":
       return parts.length === 0 ? [] : parts.length === 1 ? ["on", "as"] : ["on"];
+    case "client":
+      if (last === undefined) return [];
+      return last === head.target ? ["at", "as"] : last === head.name ? ["at"] : [];
     default:
       return [];
   }

@@ -9,8 +9,9 @@ import type { DeclarationSyntax, SelectorSyntax, WordSyntax } from "../../compil
 import type { Source, Span } from "../../compiler/text/source.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { FilePosition } from "./session.ts";
+import { subjectOf } from "../../compiler/link/amend/heads.ts";
 
-type NamedKind = ReferenceKind | "agents" | "framework";
+type NamedKind = ReferenceKind | "client";
 
 export interface Named {
   readonly kind: NamedKind;
@@ -32,7 +33,9 @@ export function namedAt({ analysis, file, source, offset }: FilePosition): Named
 }
 
 function gather(analysis: Analysis, kind: NamedKind, at: Span, targets: readonly Span[]): Named {
-  const declarations = new Map(targets.map((span) => [placeKey(span), span]));
+  const declarations = new Map(
+    targets.flatMap((span) => withAmendments(analysis, span)).map((span) => [placeKey(span), span]),
+  );
   const uses = new Map<string, Span>();
   for (let count = 0; count < declarations.size;) {
     count = declarations.size;
@@ -48,6 +51,18 @@ function gather(analysis: Analysis, kind: NamedKind, at: Span, targets: readonly
   return { kind, at, declarations: [...declarations.values()], uses: [...uses.values()] };
 }
 
+/** The name in a declaration and in each change to it. An amendment of a cluster or of nodes has names of its own. */
+function withAmendments(analysis: Analysis, name: Span): readonly Span[] {
+  const declaration = analysis.amendments.size === 0 ? undefined : findDeclared(analysis, name);
+  if (declaration === undefined || declaration.kind === "cluster" || declaration.kind === "node") return [name];
+  return (
+    analysis.amendments
+      .get(declaration)
+      ?.written.flatMap((each) => subjectOf(each)?.span ?? [])
+      .reverse() ?? [name]
+  );
+}
+
 function placeKey({ source, start, end }: Span): string {
   return `${start}-${end} ${source.uri}`;
 }
@@ -55,6 +70,8 @@ function placeKey({ source, start, end }: Span): string {
 function namesOf(declaration: DeclarationSyntax): readonly Pick<Named, "kind" | "at">[] {
   if ("name" in declaration && declaration.name !== undefined)
     return [{ kind: declaration.kind, at: declaration.name.span }];
+  if (declaration.kind === "client" && declaration.target !== undefined)
+    return [{ kind: "client", at: declaration.target.span }];
   if (declaration.kind !== "node") return [];
   const own = (declaration.block?.items ?? []).flatMap((item) =>
     item.kind === "setting" && languageSetting(item.key.text, "node") === undefined

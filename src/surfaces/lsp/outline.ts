@@ -15,6 +15,7 @@ const kinds: Readonly<Record<Exclude<DeclarationSyntax["kind"], "unknown-declara
   masters: SymbolKind.Class,
   agents: SymbolKind.Class,
   framework: SymbolKind.Class,
+  client: SymbolKind.Interface,
 };
 
 /** Undefined for a declaration with an unknown keyword. */
@@ -22,8 +23,9 @@ export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undef
   if (declaration.kind === "unknown-declaration") return undefined;
   const name = titleSpan(declaration);
   const block = "block" in declaration ? declaration.block : undefined;
+  const keyword = `${declaration.modifier?.text ?? ""} ${declaration.kind}`.trimStart();
   return {
-    name: name === undefined ? declaration.kind : `${declaration.kind} ${spanText(name).replace(/^"|"$/g, "")}`,
+    name: name === undefined ? keyword : `${keyword} ${spanText(name).replace(/^"|"$/g, "")}`,
     detail: detailOf(declaration),
     kind: kinds[declaration.kind],
     range: rangeOf(declaration.span),
@@ -41,6 +43,7 @@ function titleSpan(declaration: Exclude<DeclarationSyntax, { kind: "unknown-decl
     case "masters":
       return undefined;
     case "framework":
+    case "client":
       return (declaration.name ?? declaration.target)?.span;
     default:
       return declaration.name?.span;
@@ -48,7 +51,7 @@ function titleSpan(declaration: Exclude<DeclarationSyntax, { kind: "unknown-decl
 }
 
 function detailOf(declaration: DeclarationSyntax): string {
-  if (declaration.kind === "node" && declaration.addresses.length > 0) {
+  if ("addresses" in declaration && declaration.addresses.length > 0) {
     return `at ${declaration.addresses.map(({ span }) => spanText(span)).join(", ")}`;
   }
   if (declaration.kind === "let" && declaration.value !== undefined) return firstLine(declaration.value.span);
@@ -58,6 +61,10 @@ function detailOf(declaration: DeclarationSyntax): string {
 }
 
 function itemSymbol(item: BlockItemSyntax): DocumentSymbol {
+  if (item.kind === "removal") {
+    const range = rangeOf(item.span);
+    return { name: firstLine(item.span), kind: SymbolKind.Property, range, selectionRange: range };
+  }
   const name = item.kind === "narrowing" ? item.selector?.span : item.key.span;
   const selected = name === undefined ? "on" : `on ${spanText(name)}`;
   return {

@@ -8,6 +8,8 @@ import type { LoadedTargets } from "../../compiler/targets/load.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import type { Documents } from "./documents.ts";
 import type { Files } from "./files.ts";
+import { findAmendments } from "../../compiler/link/amend/amendments.ts";
+import { inheritanceOf } from "../../compiler/link/amend/inheritance.ts";
 
 /** The editor's counterpart to the command line's `-D` and `--targets`. */
 export interface EditorSettings {
@@ -127,6 +129,7 @@ function findMainFiles(
 ): ReadonlyMap<string, ReadonlySet<string>> {
   const reachable = new Map(files.map((file) => [file.identity, reachableFrom(file, findFor(file))]));
   const included = new Set([...reachable].flatMap(([main, reached]) => [...reached].filter((file) => file !== main)));
+  for (const base of files.flatMap((file) => baseOf(file, findFor(file)) ?? [])) included.delete(base.identity);
   const mainFiles = new Map([...reachable].filter(([main]) => !included.has(main)));
   const covered = new Set([...mainFiles.values()].flatMap((reached) => [...reached]));
   // In an include cycle every file is included: the one that declares the cluster is the main file.
@@ -138,6 +141,14 @@ function findMainFiles(
     for (const file of reached) covered.add(file);
   }
   return mainFiles;
+}
+
+/** A cluster that another one amends is both an included file and a main file. */
+function baseOf(main: FoundFile, find: FindFiles): FoundFile | undefined {
+  if (!main.source.text.includes("include")) return undefined;
+  const { files, includes } = parseFiles(main, find);
+  const amendments = findAmendments(files, includes, () => undefined);
+  return inheritanceOf(files, includes, amendments)?.base;
 }
 
 function reachableFrom(main: FoundFile, find: FindFiles): ReadonlySet<string> {

@@ -48,16 +48,17 @@ interface SessionContext {
 export function createSession({ files, disk, folder, ...given }: SessionContext) {
   const { client, documents, project } = given;
 
-  /** The file in each cluster that includes it. */
+  /** The file in each cluster that includes it. Clusters that only inherit it come last. */
   function analyzedFiles(uri: string): readonly AnalyzedFile[] {
     const identity = documents.withUri(uri)?.identity ?? identityOfUri(uri, disk, folder);
     const known = files.uri(identity);
-    return project.clusterFilesWith(identity).flatMap((clusterFile) => {
+    const found = project.clusterFilesWith(identity).flatMap((clusterFile) => {
       const file = clusterFile.analysis.files.find(({ span }) => span.source.uri === known);
       return file === undefined
         ? []
         : [{ clusterFile, analysis: clusterFile.analysis, file, source: file.span.source }];
     });
+    return found.sort((left, right) => Number(isInherited(left)) - Number(isInherited(right)));
   }
 
   return {
@@ -75,6 +76,11 @@ export function createSession({ files, disk, folder, ...given }: SessionContext)
     markup: (markdown: string): MarkupContent =>
       client.markdown ? { kind: "markdown", value: markdown } : { kind: "plaintext", value: plainText(markdown) },
   };
+}
+
+/** Whether the file belongs to a cluster or template that this cluster amends. */
+export function isInherited({ analysis, source }: Pick<AnalyzedFile, "analysis" | "source">): boolean {
+  return analysis.inheritance?.sources.has(source) === true;
 }
 
 function plainText(markdown: string): string {

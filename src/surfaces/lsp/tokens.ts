@@ -33,10 +33,13 @@ const uses: Readonly<Record<string, TokenType>> = {
   "unknown-declaration.keyword": "keyword",
   "framework.target": "enumMember",
   "node.addresses": "number",
+  "client.target": "enumMember",
+  "client.addresses": "number",
   "selector.terms": "class",
   "selector.except": "class",
   "section.key": "namespace",
   "setting.key": "property",
+  "removal.key": "property",
   "entry.key": "property",
   "call.callee": "function",
 };
@@ -48,6 +51,7 @@ const declarations: Readonly<Record<string, TokenType>> = {
   "ensemble.name": "namespace",
   "agents.name": "namespace",
   "framework.name": "namespace",
+  "client.name": "namespace",
 };
 
 /** Tokens are sorted, don't nest, and don't span lines. */
@@ -64,9 +68,14 @@ export function semanticTokensOf(file: FileSyntax, from = 0, to = file.span.end)
         if (word.kind !== "word") continue;
         const name = `${syntax.kind}.${field}`;
         const value = /^-?\d/.test(word.text) ? "number" : "enumMember";
-        add(word.span, declarations[name] ?? uses[name] ?? value, name in declarations);
+        add(
+          word.span,
+          declarations[name] ?? uses[name] ?? (field === "modifier" ? "keyword" : value),
+          name in declarations,
+        );
       }
       for (const span of clausesOf(syntax)) add(span, "keyword");
+      if (syntax.kind === "removal") add(partOf(syntax.span, 0, "drop".length), "keyword");
       // Interpolations are highlighted separately.
       if (syntax.kind === "string") for (const part of piecesOf(syntax.span, syntax.parts)) add(part, "string");
       if (syntax.kind === "interpolation") add(nameIn(syntax), syntax.path.includes(".") ? "property" : "variable");
@@ -79,7 +88,7 @@ export function semanticTokensOf(file: FileSyntax, from = 0, to = file.span.end)
 
 /** The keywords `on`, `at`, `as` and `except`, which precede a block. */
 function clausesOf(syntax: Syntax): readonly Span[] {
-  if (!("selector" in syntax) && syntax.kind !== "node") return [];
+  if (!("selector" in syntax) && !("addresses" in syntax)) return [];
   const { source, start, end } = syntax.span;
   const block = "block" in syntax ? syntax.block : undefined;
   const { tokens } = tokenize(source.text.slice(start, block?.span.start ?? end));

@@ -23,7 +23,8 @@ export const check: CliCommand = {
     command
       .argument("[files...]", "cluster files, directories or globs (default: this directory); - reads standard input")
       .addOption(new Option("--format <format>", "output format").choices([...formats.keys()]).default("text"))
-      .option("--strict", "fail on warnings as well as errors");
+      .option("--strict", "fail on warnings as well as errors")
+      .option("--omit-allowed", "omit the diagnostics that `allow` comments suppress");
     command.addOption(
       repeatable("--as <daemon=version,…>", "check against these versions instead of those in the file (repeatable)"),
     );
@@ -33,7 +34,7 @@ export const check: CliCommand = {
       "mesosc check --strict clusters/": "check every *.mesos file in a directory, fail on warnings",
       "mesosc check --as mesos=1.11.0 cluster.mesos": "see what an upgrade to Mesos 1.11.0 would break",
       "mesosc check --format json cluster.mesos": "print one JSON object",
-      "mesosc check --format sarif . > mesosc.sarif": "write a report for code scanning",
+      "mesosc check --format sarif --omit-allowed .": "write a report for code scanning",
       "mesosc check --format github .": "print annotations for GitHub Actions",
     });
     withSection(command, "Settings", [
@@ -48,7 +49,9 @@ export const check: CliCommand = {
       await analyzeFiles(shell, await inputFiles(operands, shell), flags),
       shell.folder,
     );
-    const diagnostics = analyses.flatMap(({ diagnostics: active, allowed }) => [...active, ...allowed]);
+    const diagnostics = analyses.flatMap(({ diagnostics: active, allowed }) =>
+      flags["omitAllowed"] === true ? active : [...active, ...allowed],
+    );
     const { results } = shell;
     const format = single(flags, "format") ?? "text";
     const needsRepositoryPaths = format === "github" || format === "sarif";
@@ -65,10 +68,12 @@ export const check: CliCommand = {
   },
 };
 
-/** Drops files that another file includes: a glob matches them too, but they are not standalone clusters. */
+/** Drops files that another file includes: a glob matches them too, but only the base of another cluster is standalone. */
 function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): Analysis[] {
   const path = (source: Source) => resolve(folder, source.uri);
   const includedPaths = new Set(analyses.flatMap(({ sources: [, ...included] }) => included.map(path)));
+  for (const { inheritance } of analyses)
+    if (inheritance?.base !== undefined) includedPaths.delete(path(inheritance.base.source));
   return analyses.filter(({ sources: [main] }) => main === undefined || !includedPaths.has(path(main)));
 }
 

@@ -5,19 +5,22 @@ import { clusterFilesIn } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { accessTo, connectionSettings, type Access } from "../../../compiler/generate/connection-settings.ts";
-import { readText } from "../../../compiler/catalog/types.ts";
-import { effectiveValue, numericValue, wordsOf, optionOf } from "../../../compiler/model/member-settings.ts";
+import { connectionSettings } from "../../../compiler/generate/connection-settings.ts";
+import { ensembleAccess, requestOf } from "../../../compiler/model/client-access.ts";
+import type { Client } from "../../../compiler/model/client.ts";
 import type { CheckedCluster, Ensemble } from "../../../compiler/model/cluster.ts";
-import type { ClientFacts, ClientSetting } from "../../../compiler/targets/target.ts";
-import { scrapeConfig } from "../../../operations/live/scrape-config.ts";
+import type { ClientFacts } from "../../../compiler/targets/target.ts";
+import type { Source } from "../../../compiler/text/source.ts";
+import { monitor, printPrometheusConfig, rejectPrometheusFlags } from "../prometheus-config.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
 import { clientNamed, withClients } from "../load-targets.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { valueLiteral } from "../starter-file.ts";
-import { UsageError, unknownName, type ExitCode } from "../shell.ts";
-import { single, withClusterFlags } from "../flags.ts";
+import { printAcls, rejectWithAcls } from "../client-acls.ts";
+import { clientNotes } from "../client-notes.ts";
+import { commentOutOtherParts, selectPart } from "../client-parts.ts";
+import { UsageError, unknownName, type ExitCode, type Shell } from "../shell.ts";
+import { single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const clientConfig: CliCommand = {
   name: "client-config",
@@ -26,15 +29,20 @@ export const clientConfig: CliCommand = {
     command
       .argument("[file]", clusterFileHelp)
       .argument("[ensemble]", "ensemble and optional chroot path, such as main/kafka; main/ selects the root")
-      .option("--for <client>", "client to print the settings for")
-      .option("--tls", "use the ensemble's TLS port (the default if there is no plaintext port)");
+      .option("--for <client>", "declared client or product to print the settings for")
+      .option("--part <file>", "print only the settings for this file, such as login.conf")
+      .option("--tls", "use the ensemble's TLS port (the default with `tls = true`, or without a plaintext port)")
+      .option("--acls", "print the zkCli.sh commands that confine each declared client to its path")
+      .option("--alerts", "for Prometheus: print alert rules instead of scrape targets");
     withClusterFlags(command);
     withExamples(command, {
-      "mesosc client-config cluster.mesos --for kafka": "print the line for Kafka's server.properties",
+      "mesosc client-config cluster.mesos --for kafka": "print Kafka's settings",
       "mesosc client-config cluster.mesos main/search --for solr": "use the path /search in the ensemble main",
       "mesosc client-config main/ --for kafka": "use the root, for brokers that run without a chroot path",
       "mesosc client-config cluster.mesos --for plain": "print only the connection string",
+      "mesosc client-config cluster.mesos --acls": "print the ACL commands for all declared clients",
       "mesosc client-config cluster.mesos --for prometheus": "print the Prometheus scrape configuration",
+      "mesosc client-config cluster.mesos --for prometheus --alerts": "print the Prometheus alert rules",
     });
     withClients(command);
   },
@@ -43,37 +51,91 @@ export const clientConfig: CliCommand = {
       ? [undefined, ...operands]
       : operands;
     const clientName = single(flags, "for");
-    if (clientName === undefined) throw new UsageError("client-config: missing --for", "use --for kafka, for example");
-    const client = clientName === monitor ? undefined : await clientNamed(clientName, flags, shell);
+    if (flags["acls"] === true) rejectWithAcls(flags, ensembleOperand);
+    else if (clientName === undefined) {
+      const help = flags["alerts"] === true ? `use --for ${monitor}` : "use --for kafka, for example";
+      throw new UsageError("client-config: missing --for", help);
+    }
     const analysis = await analyzeFile(shell, file, flags);
     const { checked: cluster } = analysis;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
+      // An unknown name is a usage error, which takes precedence.
+      if (clientName !== undefined && clientName !== monitor && !mayDeclare(analysis.sources, clientName))
+        await clientNamed(clientName, flags, shell);
       return 1;
     }
-    if (client === undefined) {
-      if (ensembleOperand !== undefined)
-        throw new UsageError(`--for ${monitor} applies to the whole cluster`, "remove the ensemble argument");
-      shell.results.write(scrapeConfig(cluster));
-      return 0;
-    }
-    const [name, ...segments] = ensembleOperand?.split("/") ?? [];
-    const ensemble = ensembleNamed(name === "" ? undefined : name, cluster);
-    const path = segments.length === 0 ? (client.path ?? "") : pathOf(segments, ensemble, client);
-    const access = accessTo(ensemble, cluster, flags["tls"] === true ? "tls" : "any");
-    if (access === undefined) {
-      throw new UsageError(`not every server of ensemble ${ensemble.name} has a TLS port`, "set secureClientPort");
-    }
-    shell.results.write(connectionSettings(client, access, path));
-    const notes = segments.length === 0 && path !== "" ? [defaultPathNote(client, ensemble)] : [];
-    // Notes are formatted as comments, because users copy them from the terminal along with the settings.
-    for (const note of [...notes, ...requirementsOf(client, ensemble, access)]) shell.messages.write(`# ${note}\n`);
+    if (clientName === undefined) return printAcls(shell, cluster, ensembleNamed(ensembleOperand, cluster));
+    const declared = clientName === monitor ? undefined : declaredClient(clientName, cluster, ensembleOperand);
+    if (clientName === monitor || (declared !== undefined && onlyScrapes(declared)))
+      return printPrometheusConfig(shell, cluster, ensembleOperand, flags);
+    rejectPrometheusFlags(flags);
+    if (declared !== undefined && declared.zk === undefined && ensembleOperand === undefined)
+      throw new UsageError(
+        `client ${declared.name} has no ZooKeeper settings, because it doesn't set \`zk\``,
+        "`mesosc ports` lists the ports that it uses",
+      );
+    const names = cluster.clients.map(({ name }) => name);
+    const product =
+      declared?.product ?? (await clientNamed(declared === undefined ? clientName : "plain", flags, shell, names));
+    printSettings(shell, cluster, { product, declared, ensembleOperand }, flags);
     return 0;
   },
 };
 
-/** Not a ZooKeeper client: Prometheus scrapes the metrics of all services. */
-const monitor = "prometheus";
+/** Searches the text, because a syntax error can hide a declaration. */
+function mayDeclare(sources: readonly Source[], name: string): boolean {
+  return sources.some(({ text }) => /\bclient\s/.test(text) && text.includes(name));
+}
+
+interface Selection {
+  readonly product: ClientFacts;
+  readonly declared: Client | undefined;
+  readonly ensembleOperand: string | undefined;
+}
+
+/** The operand and `--tls` override the client's declaration. */
+function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selection, flags: Flags): void {
+  const { product, declared, ensembleOperand } = selection;
+  const [name = "", ...segments] = ensembleOperand?.split("/") ?? [];
+  const ensemble = ensembleNamed(name === "" ? declared?.zk?.ensemble : name, cluster);
+  const chosenPath = segments.length === 0 ? declared?.zk?.path : pathOf(segments, ensemble, product);
+  const path = chosenPath ?? product.path ?? "";
+  const request = declared === undefined ? { product } : requestOf(declared);
+  const access = ensembleAccess(ensemble, cluster, flags["tls"] === true ? { ...request, tls: true } : request);
+  if (access.withoutPort.length > 0) {
+    const [kind, option] = access.tls ? ["TLS", "secureClientPort"] : ["plaintext", "clientPort"];
+    throw new UsageError(`not every server of ensemble ${ensemble.name} has a ${kind} port`, `set ${option}`);
+  }
+  const settings = connectionSettings(product, access, path, declared);
+  const part = single(flags, "part");
+  const whole = declared === undefined ? commentOutOtherParts(settings, product) : settings;
+  shell.results.write(part === undefined ? whole : selectPart(settings, part));
+  const notes = chosenPath === undefined && path !== "" ? [defaultPathNote(product, ensemble)] : [];
+  // A JAAS file can't contain `#` comments, so the notes must not appear to be part of it.
+  if (access.login !== undefined && settings.includes("\n\n")) shell.messages.write("\n");
+  // Notes are formatted as comments, because users copy them from the terminal along with the settings.
+  for (const note of [...notes, ...clientNotes(product, access, settings, declared, cluster, shell.folder)])
+    shell.messages.write(`# ${visible(note)}\n`);
+}
+
+/** The client with this name or, unless the command names an ensemble, the only client of this product. */
+function declaredClient(
+  name: string,
+  { clients }: CheckedCluster,
+  ensembleOperand: string | undefined,
+): Client | undefined {
+  const named = clients.find((client) => client.name === name);
+  if (named !== undefined || ensembleOperand !== undefined) return named;
+  const found = clients.filter(({ product }) => product?.name === name);
+  if (found.length <= 1) return found[0];
+  const names = formatList(found.map((client) => client.name));
+  throw new UsageError(`--for: the cluster has ${found.length} ${name} clients`, `specify one of them: ${names}`);
+}
+
+function onlyScrapes({ zk, uses }: Client): boolean {
+  return zk === undefined && uses.some(({ access }) => access === "metrics");
+}
 
 /** Whether the only operand names the ensemble, so that the cluster file defaults to the one in the directory. */
 function omitsFile(operands: readonly string[], folder: string): boolean {
@@ -87,19 +149,6 @@ function omitsFile(operands: readonly string[], folder: string): boolean {
 function defaultPathNote({ title, needsPath }: ClientFacts, { name }: Ensemble): string {
   const root = needsPath === true ? "" : `, or ${name}/ for the root`;
   return `if ${title} is already running, keep its current path: add ${name}/PATH to this command${root}`;
-}
-
-/** The requirements of the client and the ensemble, besides the printed settings. */
-function requirementsOf(client: ClientFacts, ensemble: Ensemble, { users, maxBuffer }: Access): readonly string[] {
-  const { name } = ensemble;
-  const requirements: string[] = [];
-  if (users.length > 0)
-    requirements.push(`clients must authenticate as one of the users of ${name}: ${formatList(users)}`);
-  if (maxBuffer !== undefined)
-    requirements.push(`Java clients need \`-Djute.maxbuffer=${maxBuffer}\` to match the servers of ${name}`);
-  for (const { option, value, why } of unmetSettings(client, ensemble))
-    requirements.push(`set \`${option} = ${valueLiteral(value)}\` in ensemble ${name}: ${why}`);
-  return requirements;
 }
 
 /** Defaults to the only ensemble. An alias is selected only by name. */
@@ -118,21 +167,6 @@ function ensembleNamed(name: string | undefined, { ensembles, name: cluster }: C
   }
   const problem = `cluster ${cluster} has no ensemble ${visible(name)}`;
   throw unknownName(problem, name, names, `its ensembles are ${formatList(names)}`);
-}
-
-/** The settings that the client requires and that a server doesn't satisfy: missing list items, or a limit that is too low. */
-function unmetSettings({ settings = [] }: ClientFacts, { servers }: Ensemble): readonly ClientSetting[] {
-  return settings.filter(({ option: name, value: wanted }) =>
-    servers.some(({ member }) => {
-      const option = member && optionOf(member, name);
-      if (member === undefined || option === undefined) return false;
-      const [own, needed] = [effectiveValue(member, name), readText(String(wanted), option)];
-      // If the list isn't set, ZooKeeper allows everything.
-      if (option.type === "list")
-        return own !== undefined && wordsOf(needed).some((word) => !wordsOf(own).includes(word));
-      return (numericValue(own) ?? 0) < (numericValue(needed) ?? 0);
-    }),
-  );
 }
 
 /** Joins the segments after the ensemble name: `/kafka` for `main/kafka` and `main/kafka/`. Empty for the root. */

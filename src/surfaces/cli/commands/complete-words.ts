@@ -1,6 +1,8 @@
 // `mesosc complete-words`: prints the candidates for the last word of a command line. The completion scripts call it.
 import type { Command, Option } from "commander";
 import { codes } from "../../../compiler/codes.generated.ts";
+import { requiredCertificates } from "../../../compiler/model/certificates.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
 import { analyzeFiles } from "../analyze-files.ts";
 import { outputProblems } from "../code-page.ts";
@@ -44,6 +46,9 @@ async function candidatesFor([name, ...words]: readonly string[], current: strin
         [short, long].flatMap((flag) => (flag === undefined ? [] : [[flag, description] as const])),
       );
   }
+  const lastFlag = words.findLast((word) => word.startsWith("-"));
+  const list = command?.options.find(({ variadic, long }) => variadic && long === lastFlag);
+  if (list !== undefined) return optionValues(list, words, shell);
   const taken = words.filter((word, index) => !word.startsWith("-") && valueOf(words[index - 1]) === undefined);
   if (name === undefined || (name === "help" && taken.length === 0)) {
     return help.visibleCommands(parser).map((each) => [each.name(), each.description()]);
@@ -58,8 +63,15 @@ async function optionValues(
 ): Promise<Candidates> {
   if (argChoices !== undefined) return named(argChoices);
   if (long === "--for") return named(linkedBuiltinTargets().clients.keys());
+  // Not for `--confirm`, whose name the operator has to type.
+  if (long === "--ensemble") return named((await clusterIn(words, shell))?.ensembles.map(({ name }) => name) ?? []);
+  if (long === "--renew" || long === "--pkcs12") {
+    const cluster = await clusterIn(words, shell);
+    const all = cluster === undefined ? [] : requiredCertificates(cluster);
+    return named(all.filter(({ kind }) => long === "--renew" || kind === "client").map(({ name }) => name));
+  }
   if (long === "--node" || flags.includes("<node>")) return named(await nodeNames(words, shell));
-  return named(flags.includes("<dir>") ? [":folders"] : flags.includes("<file>") ? [":files"] : []);
+  return named(flags.includes("<dir>") ? [":folders"] : flags.includes("<file") ? [":files"] : []);
 }
 
 async function operandValues(
@@ -85,11 +97,15 @@ async function operandValues(
   }
 }
 
-/** The nodes of the named cluster file, or of the only one in the directory. */
 async function nodeNames(words: readonly string[], shell: Shell): Promise<readonly string[]> {
+  return (await clusterIn(words, shell))?.nodes.map(({ name }) => name) ?? [];
+}
+
+/** The cluster of the named cluster file, or of the only one in the directory. */
+async function clusterIn(words: readonly string[], shell: Shell): Promise<Cluster | undefined> {
   const file = words.find((word) => word.endsWith(".mesos")) ?? onlyClusterFile(shell.folder);
   const [analysis] = await analyzeFiles(shell, [file], {});
-  return analysis?.cluster?.nodes.map(({ name }) => name) ?? [];
+  return analysis?.cluster;
 }
 
 function named(words: Iterable<string>): Candidates {

@@ -30,7 +30,7 @@ import { single, targetsFlag, type Flags } from "../flags.ts";
 import type { ClientFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import type { Version } from "../../../compiler/catalog/version.ts";
 import { readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
-import { levelNames } from "../../../compiler/link/values/language-settings.ts";
+import { isFeature, levelNames } from "../../../compiler/link/values/language-settings.ts";
 
 export const explain: CliCommand = {
   name: "explain",
@@ -50,6 +50,7 @@ export const explain: CliCommand = {
       "mesosc explain": "list all codes",
       "mesosc explain mesos-master quorum": "describe an option of a daemon",
       "mesosc explain marathon --version 1.5.0": "list the options of one version",
+      "mesosc explain resync": "recover one server's data; see also backup and restore",
       'mesosc explain "Failed to perform fetch within 1mins"': "find the cause of an error message",
     });
   },
@@ -110,10 +111,13 @@ async function answerForName(name: string, context: LookupContext): Promise<Answ
   if (named.length > 0) return lists(named, version, shell);
   const setting = readOptionOrVariable(name);
   const word = wordDocs(setting.kind === "variable" ? "environment" : name, targets);
-  // Language keywords take precedence over options with the same name: `cluster`, `masters`, and the setting `user`.
-  const isKeyword = word?.kind === "declaration" || levelNames.includes(name);
   const find = setting.kind === "variable" ? findVariables : findOptions;
   const found = [...daemons.values()].flatMap((target) => find(setting.name, target));
+  // A version selects the daemon's option rather than the feature with the same name.
+  const isOfVersion =
+    version !== undefined && found.some(({ target }) => target.releases.some((each) => each.startsWith(version)));
+  // Language keywords take precedence over options with the same name: `cluster`, `masters`, and the setting `user`.
+  const isKeyword = word?.kind === "declaration" || levelNames.includes(name) || (isFeature(name) && !isOfVersion);
   if (isKeyword && word !== undefined) {
     // If a daemon has an option with this name, the JSON always includes `options`.
     const options = found.map((each) => ({ program: each.target.name, ...described(each, undefined) }));
@@ -184,6 +188,8 @@ async function daemonsInUse({ shell, flags }: LookupContext): Promise<ReadonlySe
 function clientPage({ name }: ClientFacts): string {
   return `${name}: ZooKeeper client
 
+client ${name} at 10.30.0.0/24
+    declares it in a cluster file; see \`mesosc explain client\`
 mesosc init --for ${name}
     writes a cluster file with an ensemble for it
 mesosc client-config cluster.mesos --for ${name}
@@ -215,7 +221,7 @@ async function allCodes(shell: Shell): Promise<Answer> {
   );
   const all: readonly { readonly layer: string; readonly code: PageCode }[] = [
     ...declared,
-    ...outputProblems.map((code) => ({ layer: "emit", code })),
+    ...outputProblems.map((code) => ({ layer: code.layer, code })),
   ];
   return {
     text: () => listOfCodes(all, shell.results.palette),

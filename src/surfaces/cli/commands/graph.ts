@@ -6,12 +6,14 @@ import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { clusterPage } from "../../graph/cluster-page.ts";
 import { drawCluster } from "../../graph/draw-cluster.ts";
 import { allowProblems } from "../../../operations/live/allow-problems.ts";
+import { withCertificateProblems } from "../../../operations/live/certificate-problems.ts";
 import { probeCluster } from "../../../operations/live/probe-cluster.ts";
 import { openProblems } from "../../../operations/live/status.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile, analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { UsageError, type ExitCode } from "../shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import { readTlsIdentity } from "../tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 
 export const graph: CliCommand = {
@@ -33,9 +35,10 @@ export const graph: CliCommand = {
     const given = single(flags, "output");
     const output = given === "-" ? undefined : given;
     const draw = drawingFor(output);
-    const analysis = await analyzeFile(shell, file, flags);
+    const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeFile;
+    const analysis = await analyze(shell, file, flags);
     printDiagnostics(shell, analysis);
-    const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);
+    const text = draw(flags["live"] === true ? await withLiveStatus(analysis, shell, file) : analysis);
     if (text === undefined) shell.messages.write("nothing was drawn\n");
     else if (output === undefined) shell.results.write(text);
     else replaceFile(resolve(shell.folder, output), text);
@@ -44,10 +47,11 @@ export const graph: CliCommand = {
 };
 
 /** Replaces the diagnostics with the problems of the running cluster. */
-async function withLiveStatus(analysis: Analysis): Promise<Analysis> {
+async function withLiveStatus(analysis: Analysis, shell: Shell, file: string): Promise<Analysis> {
   const { checked, files } = analysis;
   if (checked === undefined) return analysis;
-  const { status } = allowProblems(await probeCluster(checked), files);
+  const probed = await probeCluster(checked, undefined, undefined, readTlsIdentity(shell, file, checked));
+  const { status } = allowProblems(withCertificateProblems(probed, Date.now()), files);
   return { ...analysis, diagnostics: openProblems(status).map(({ diagnostic }) => diagnostic) };
 }
 

@@ -63,7 +63,7 @@ const import_: CliCommand = {
     const targets = await loadTargets(flags, shell);
     const sources = ssh === undefined ? nodeSources(operands, shell.folder) : await collectHosts(operands, ssh, shell);
     const imported = await importCluster(sources, { name, targets, pem: realDisk.pem });
-    if (imported.cluster.roles.length === 0) throw nothingFound(imported);
+    if (imported.cluster.roles.length === 0) throw nothingFound(imported, ssh === undefined ? "files" : "ssh");
     let written: WrittenFiles | undefined;
     if (target === undefined || file === undefined) shell.results.write(imported.text);
     else {
@@ -84,18 +84,18 @@ function clusterNameFor(file: string): string {
   return name === "cluster" ? basename(dirname(file)) : name;
 }
 
-function nothingFound({ cluster, skipped }: Imported): UsageError {
+function nothingFound({ cluster, skipped }: Imported, from: "files" | "ssh"): UsageError {
   const help = skipped.map(({ node, path, reason }) => `${visible(`${node} ${path}`)}: ${reason}`);
   if (help.length === 0) {
     help.push(
-      "each node needs its /etc with the service definitions, or its compose file; backups of single directories are not enough.",
+      from === "ssh"
+        ? "check that these are the right hosts, and that the daemons are running."
+        : "each node needs its /etc with the service definitions, or its compose file; backups of single directories are not enough.",
       "If another application starts ZooKeeper itself, as HBase can, create a service for ZooKeeper first",
     );
   }
-  return new UsageError(
-    `found no supported daemon on ${pluralize(cluster.nodes.length, "node")}`,
-    [...help, collectorHelp].join("\n"),
-  );
+  if (from === "files") help.push(collectorHelp);
+  return new UsageError(`found no supported daemon on ${pluralize(cluster.nodes.length, "node")}`, help.join("\n"));
 }
 
 /** Writes the state file for `plan` and `compile`. Skipped after the first compile, when the playbook maintains the state. */

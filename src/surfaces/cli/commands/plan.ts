@@ -8,7 +8,9 @@ import { fileDigestsOf, withFileDigests } from "../../../compiler/emit/service-f
 import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { STATE_SUFFIX } from "../../../compiler/emit/output.ts";
 import { planChange, type Plan } from "../../../operations/plan/plan.ts";
-import { planFormats, printPlan } from "../../../operations/plan/print-plan.ts";
+import { bundleRecord } from "../../../compiler/generate/bundles.ts";
+import { bundlesOf } from "../../../operations/plan/bundle-changes.ts";
+import { countChanges, planFormats, printPlan } from "../../../operations/plan/print-plan.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { printUnknownVersions, readInstalled, saveInstalled, withInstalled } from "../installed-versions.ts";
 import { atRevision, isRevision } from "../revision.ts";
@@ -27,6 +29,7 @@ import { hostsIn } from "../node-sources.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import syntaxError from "../../../compiler/syntax/codes/syntax-error.ts";
+import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 
 /** The state that a plan compares the cluster file with. */
@@ -91,8 +94,8 @@ export const plan: CliCommand = {
  * A secret that is present but can't be compared may replace the deployed one. A missing secret can't, because `compile` fails
  * without it, and pull requests are commonly checked without secrets.
  */
-function failsCheck({ changes, notCompared }: Plan): boolean {
-  return changes.length > 0 || notCompared.some(({ missing }) => missing.length === 0);
+function failsCheck(change: Plan): boolean {
+  return countChanges(change) > 0 || change.notCompared.some(({ missing }) => missing.length === 0);
 }
 
 /** If the cluster file has errors, prints them and returns undefined. */
@@ -159,7 +162,8 @@ async function fromHostFiles(shell: Shell, from: string, checked: CheckedCluster
   const later = new Map(next.nodes.map((node) => [node.name, node]));
   const nodes = record.nodes
     .map((node) => (changed.has(node.name) ? node : (later.get(node.name) ?? node)))
-    .map((node) => withFileDigests(node, hosts.get(node.name)?.files ?? new Map()));
+    .map((node) => withFileDigests(node, hosts.get(node.name)?.files ?? new Map()))
+    .map((node) => ({ ...node, bundles: hosts.get(node.name)?.bundles.records }));
   return { record: { ...record, nodes }, description: `the files collected from the hosts (${from})` };
 }
 
@@ -174,10 +178,12 @@ function rejectOtherCluster(from: string | undefined, { cluster: found }: Cluste
 }
 
 /** Reads the cluster file at a git revision. It only has to parse; other errors are ignored. */
-function fromRevision(shell: Shell, file: string, revision: string, flags: Flags): Promise<Baseline> {
+async function fromRevision(shell: Shell, file: string, revision: string, flags: Flags): Promise<Baseline> {
   const original = resolve(shell.folder, file);
-  return atRevision(original, revision, async (copy) => {
-    const [analysis] = await analyzeFiles(shell, [copy], flags, { original });
+  const baseline = await atRevision(original, revision, async (copy, formerName) => {
+    // The revision's certificates may have expired, and their keys may be gone.
+    const { pem: _, ...disk } = realDisk;
+    const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
     if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
       throw new UsageError(
@@ -186,12 +192,18 @@ function fromRevision(shell: Shell, file: string, revision: string, flags: Flags
       );
     }
     const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
-    return { record, description: `${file} at git revision ${revision}` };
+    return { record, description: `${formerName ?? file} at git revision ${revision}` };
   });
+  const description = `an empty cluster, because ${file} doesn't exist at git revision ${revision}`;
+  return baseline ?? { record: { cluster: undefined, nodes: [] }, description };
 }
 
 /** The cluster's record, including digests of the files that this version of mesosc generates. */
 function recordWithFiles(cluster: CheckedCluster): ClusterRecord {
-  const nodes = cluster.nodes.map((node) => withFileDigests(nodeRecord(cluster, node), fileDigestsOf(cluster, node)));
+  const nodes = cluster.nodes.map((node) => {
+    const digests = fileDigestsOf(cluster, node);
+    const bundles = bundlesOf(cluster, node).map((bundle) => bundleRecord(bundle, digests));
+    return { ...withFileDigests(nodeRecord(cluster, node), digests), bundles };
+  });
   return { cluster: cluster.name, nodes };
 }

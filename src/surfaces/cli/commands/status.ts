@@ -10,23 +10,26 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
 import { allowProblems, type AnnotatedStatus } from "../../../operations/live/allow-problems.ts";
+import { withCertificateProblems } from "../../../operations/live/certificate-problems.ts";
 import { probeCluster } from "../../../operations/live/probe-cluster.ts";
 import { inspectHosts } from "../../../operations/live/inspect-hosts.ts";
 import { printDetails } from "../../../operations/live/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/live/print-status.ts";
 import { withStatus } from "../../../operations/live/save-status.ts";
 import { statusJson } from "../../../operations/live/status-json.ts";
-import { openProblems, type ClusterStatus } from "../../../operations/live/status.ts";
+import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/live/status.ts";
+import { statusMetrics, withCounters } from "../../../operations/monitoring/status-metrics.ts";
 import { printPendingHandovers } from "../../../compiler/record/predecessor.ts";
 import { printUnreached, unreachableHosts } from "../../../compiler/record/unreachable-hosts.ts";
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { deployedState, locationOf } from "../deployed-state.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { collectNodes } from "../collect-over-ssh.ts";
 import { optionalSshSettings, withSshFlags } from "../ssh-flags.ts";
+import { readTlsIdentity } from "../tls-identity.ts";
 import { hostsIn } from "../node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell, type Stream } from "../shell.ts";
@@ -44,7 +47,9 @@ export const status: CliCommand = {
       .option("--watch", "refresh every 5 seconds; if the output is not a terminal, print only changes")
       .option("--save <dir>", "update the state file of this output directory, for the next plan")
       .addOption(new Option("--timeout <seconds>", "timeout for each request").default("2"))
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
+      .addOption(
+        new Option("--format <format>", "output format").choices(["text", "json", "prometheus"]).default("text"),
+      );
     withSshFlags(command);
     withClusterFlags(command);
     withExamples(command, {
@@ -53,13 +58,14 @@ export const status: CliCommand = {
       "mesosc status cluster.mesos --ssh --sudo": "detect drift in the files and processes on all hosts",
       "mesosc status cluster.mesos --from nodes/": "detect drift in files from `mesosc import --collector`",
       "mesosc status cluster.mesos --watch": "monitor the cluster continuously",
+      "mesosc status cluster.mesos --format prometheus": "print metrics for the textfile collector",
     });
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const milliseconds = timeoutIn(flags);
     rejectConflicts(flags);
     const ssh = optionalSshSettings(flags, shell);
-    const analysis = await analyzeFile(shell, file, flags);
+    const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const { checked: cluster, files, targets } = analysis;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
@@ -67,14 +73,17 @@ export const status: CliCommand = {
     }
     const nodes = selectedNodes(repeated(flags, "node"), analysis);
     const from = single(flags, "from");
+    const assess = (found: ClusterStatus): AnnotatedStatus =>
+      allowProblems(withCertificateProblems(found, Date.now()), files);
     const probe = async (): Promise<AnnotatedStatus> => {
+      const identity = readTlsIdentity(shell, file, cluster);
       if (ssh !== undefined) {
         const selected = cluster.nodes.filter(({ name }) => nodes?.has(name) ?? true);
         const hosts = await collectNodes(selected, { cluster, targets }, ssh, shell);
-        return allowProblems(inspectHosts(cluster, hosts, nodes), files);
+        return assess(inspectHosts(cluster, hosts, nodes, identity));
       }
-      if (from === undefined) return allowProblems(await probeCluster(cluster, nodes, milliseconds), files);
-      return allowProblems(inspectHosts(cluster, await hostsIn(from, shell, cluster, targets), nodes), files);
+      if (from === undefined) return assess(await probeCluster(cluster, nodes, milliseconds, identity));
+      return assess(inspectHosts(cluster, await hostsIn(from, shell, cluster, targets), nodes));
     };
     let result: AnnotatedStatus;
     try {
@@ -84,6 +93,11 @@ export const status: CliCommand = {
       if (!(error instanceof TextUnknown)) throw error;
       printNeededSecrets(error, analysis, shell.messages);
       return 2;
+    }
+    if (single(flags, "format") === "prometheus") {
+      shell.results.write(statusMetrics(await withCounters(result.status, milliseconds), Date.now()));
+      // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
+      return 0;
     }
     return report(result, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
   },
@@ -100,6 +114,8 @@ const conflicts = [
   ["--watch", "--from"],
   ["--watch", "--save"],
   ["--watch", "--format json"],
+  ["--watch", "--format prometheus"],
+  ["--save", "--format prometheus"],
   ["--watch", "--ssh"],
   ["--from", "--save"],
   ["--from", "--ssh"],
@@ -113,6 +129,7 @@ function rejectConflicts(flags: Flags): void {
     "--ssh": flags["ssh"] === true,
     "--save": "save" in flags,
     "--format json": single(flags, "format") === "json",
+    "--format prometheus": single(flags, "format") === "prometheus",
   };
   for (const [first, second] of conflicts) {
     if (isGiven[first] && isGiven[second])
@@ -143,7 +160,7 @@ function report(
   messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
   if (found.from !== "files") messages.write(printPendingHandovers(deployed, messages.palette));
   if (output !== undefined) save(shell, output, found);
-  return openProblems(found).length > 0 ? 1 : 0;
+  return openProblems(found).every(isAdvisory) ? 0 : 1;
 }
 
 function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analysis, messages: Stream): void {

@@ -61,7 +61,7 @@ function printOrigins(file: FileOrigins, only: number | undefined): string {
   const gutter = " ".repeat(String(file.lines.length).length);
   const arrow = `${gutter}= `;
   const lines = file.lines
-    .filter(({ line }) => only === undefined || line === only)
+    .filter((each, index) => (only === undefined ? !continuesSecret(each, file.lines[index - 1]) : each.line === only))
     .flatMap(({ line, text, origins }) => {
       const shown = visible(text);
       const head =
@@ -71,6 +71,14 @@ function printOrigins(file: FileOrigins, only: number | undefined): string {
   const whole = only === undefined ? unique(file.whole.map(describeOrigin)) : [];
   if (whole.length > 0) lines.push("", "Applies to the whole file:", ...whole.map((origin) => arrow + visible(origin)));
   return `${lines.join("\n")}\n`;
+}
+
+type Line = FileOrigins["lines"][number];
+
+/** A key has dozens of lines, which would all be printed the same. */
+function continuesSecret(line: Line, previous: Line | undefined): boolean {
+  const describe = ({ origins }: Line): string => origins.map(describeOrigin).join("\n");
+  return line.text === "(secret)" && previous?.text === line.text && describe(previous) === describe(line);
 }
 
 function unique(texts: readonly string[]): string[] {

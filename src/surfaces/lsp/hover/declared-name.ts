@@ -1,12 +1,12 @@
-// Hovers for names of nodes, groups, roles and lets, and for `${…}`.
+// Hovers for names of nodes, groups, roles, clients and lets, and for `${…}`.
 import type { Cluster, Node } from "../../../compiler/model/cluster.ts";
 import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import type { DeclarationSyntax, LetSyntax, Syntax, WordSyntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
-import { roleOf, type BlockContext } from "../block-context.ts";
-import { clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "../cluster-cards.ts";
+import { clientOf, roleOf, type BlockContext } from "../block-context.ts";
+import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "../cluster-cards.ts";
 import { declaredNodes, findDeclared, namesIn, referencesAt, selectedNodes } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 
@@ -23,12 +23,13 @@ export function hoverName(
   if (declaration.kind === "node" && leaf === declaration.pattern && cluster !== undefined) {
     return { text: nodesCard(leaf.text, declaredNodes(cluster, leaf.span), cluster), span: leaf.span };
   }
-  if (declaration.kind === "node" && declaration.addresses.some((address) => address === leaf)) {
+  if ("addresses" in declaration && declaration.addresses.some((address) => address === leaf)) {
+    if (leaf.kind === "word" && analysis.selections.has(leaf)) return hoverTerm(position, leaf);
     return hoverPattern(spanText(leaf.span).replace(/^"|"$/g, ""), leaf.span, "addresses");
   }
   const isName = [
     "name" in declaration ? declaration.name : undefined,
-    declaration.kind === "framework" ? declaration.target : undefined,
+    "target" in declaration ? declaration.target : undefined,
   ].some((name) => name === leaf);
   const [reference] = referencesAt(analysis, source, offset);
   // `${cluster.name}` is handled as an interpolation below, like node settings.
@@ -51,6 +52,8 @@ function declarationCard(declaration: DeclarationSyntax, analysis: Analysis): st
     const nodes = selectedNodes(analysis, declaration.selector);
     return nodes.length === 0 ? undefined : nodesCard(spanText(declaration.selector.span), nodes, cluster);
   }
+  const client = clientOf(analysis, declaration);
+  if (client !== undefined) return clientCard(client);
   const role = roleOf(analysis, declaration);
   return role && roleCard(role);
 }

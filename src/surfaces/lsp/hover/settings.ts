@@ -5,7 +5,6 @@ import { formatVersions, versionIntervals } from "../../../compiler/catalog/avai
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { sectionDocs } from "../../../compiler/link/values/language-settings.ts";
-import { settingOf } from "../../../compiler/model/cluster.ts";
 import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { areaOf, daemonOf, stepsTo, type BlockContext } from "../block-context.ts";
@@ -26,7 +25,8 @@ export function hoverKey(position: FilePosition, leaf: Syntax, context: BlockCon
   const text = keyCard(position, setting.key.text, context);
   if (text === undefined) return undefined;
   const active = daemonOf(position.analysis, declaration, context.narrowing);
-  const own = active?.member === undefined ? undefined : settingOf(active.member, setting.key.text);
+  const settings = areaOf(section) === "backup" ? active?.member?.backup?.written : active?.member?.settings;
+  const own = settings?.get(setting.key.text);
   const value = own === undefined ? "" : `\n\neffective value on ${active?.member?.node.name ?? ""}: ${shownText(own)}`;
   return { text: text + value, span: leaf.span };
 }

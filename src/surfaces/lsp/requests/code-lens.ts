@@ -49,7 +49,7 @@ function lensOf(
   declaration: DeclarationSyntax,
   { analysis, clusterFile }: AnalyzedFile,
 ): NodeFile | string | undefined {
-  if (analysis.checked === undefined) return undefined;
+  if (analysis.checked === undefined || declaration.modifier?.text === "drop") return undefined;
   const { uri } = clusterFile.main.source;
   if (declaration.kind === "cluster") return isCompiled(clusterFile) ? uri : undefined;
   const list = { program: uri, node: "", path: "", role: "" };

@@ -1,12 +1,13 @@
 // `textDocument/completion`, and `completionItem/resolve`: documentation of the selected option.
 import { CompletionRequest, CompletionResolveRequest, type CompletionItem } from "vscode-languageserver";
 import { declarationDocs } from "../../../compiler/link/values/language-settings.ts";
-import { declarationWords } from "../../../compiler/syntax/syntax.ts";
+import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
 import { completionItem, inOrder, type Completions, type Suggestion, type Suggestions } from "../completion-items.ts";
 import { cursorAt } from "../cursor.ts";
 import { optionCard } from "../option-card.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
+import { suggestProducts } from "../suggest/clients.ts";
 import { suggestInComment } from "../suggest/comments.ts";
 import { suggestKinds, suggestTerms } from "../suggest/declared-names.ts";
 import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys } from "../suggest/fit.ts";
@@ -14,6 +15,7 @@ import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { optionAt, suggestValues } from "../suggest/values.ts";
+import { suggestInheritedDeclarations, suggestInheritedKeys } from "../suggest/inherited.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,
@@ -46,10 +48,16 @@ function complete(position: FilePosition): Completions | Promise<Completions> {
   if (cursor.comment !== undefined) return suggestInComment(position, cursor.comment);
   if (cursor.string !== undefined) return suggestInString(position, cursor, cursor.string);
   const { expected, declaration, word: span } = cursor;
+  const inherited = suggestInheritedDeclarations(position, cursor);
+  if (inherited !== undefined) return { suggestions: inherited, span };
   switch (expected) {
     case "declaration":
     case "clause": {
-      const clauses = fitClauses(cursor.clauses.map(suggestClause), cursor);
+      const details = declaration?.kind === "client" ? clientClauseDetails : clauseDetails;
+      const clauses = fitClauses(
+        cursor.clauses.map((label) => suggestClause(label, details[label])),
+        cursor,
+      );
       const isNext = expected === "declaration" || cursor.startsLine;
       return {
         suggestions: [...clauses, ...(isNext ? fitDeclarations(suggestDeclarations(position), cursor) : [])],
@@ -60,10 +68,14 @@ function complete(position: FilePosition): Completions | Promise<Completions> {
       return { suggestions: suggestIncludes(position, cursor), span };
     case "framework":
       return fitInPlace(suggestKinds(position), cursor);
+    case "product":
+      return fitInPlace(suggestProducts(position), cursor);
     case "selector":
       return fitInPlace(suggestTerms(position, declaration), cursor);
     case "key":
       return { suggestions: fitKeys(suggestKeys(position, cursor), cursor), span };
+    case "inherited-key":
+      return fitInPlace(suggestInheritedKeys(position, cursor), cursor);
     case "map-key":
       return { suggestions: fitMapKeys(suggestMapKeys(position, cursor, optionAt(position, cursor)), cursor), span };
     case "value":
@@ -80,16 +92,21 @@ const clauseDetails: Readonly<Record<string, string>> = {
   except: "nodes to exclude",
 };
 
+const clientClauseDetails: Readonly<Record<string, string>> = {
+  at: "the client's addresses or networks",
+  as: "a name, to declare the product more than once",
+};
+
 /** A keyword that connects the parts of a declaration. */
-function suggestClause(label: string): Suggestion {
-  const detail = clauseDetails[label];
+function suggestClause(label: string, detail: string | undefined): Suggestion {
   return { kind: "keyword", label, detail, snippet: `${label} $0` };
 }
 
-/** Suggests `cluster` and `masters` only until they are declared. */
-function suggestDeclarations({ analysis }: FilePosition): Suggestions {
+/** Suggests `cluster` and `masters` only until they are declared, and `amend` and `drop` only with an include. */
+function suggestDeclarations({ analysis, file }: FilePosition): Suggestions {
   const declared = new Set(analysis.files.flatMap(({ declarations }) => declarations.map(({ kind }) => kind)));
-  return declarationWords
+  const modifiers = file.declarations.some(({ kind }) => kind === "include") ? modifierWords : [];
+  return [...declarationWords, ...modifiers]
     .filter((word) => !((word === "cluster" || word === "masters") && declared.has(word)))
     .map((word) => {
       const { form, summary, snippet } = declarationDocs[word];

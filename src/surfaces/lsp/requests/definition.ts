@@ -8,6 +8,8 @@ import { listedFiles } from "../node-files.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition, Session } from "../session.ts";
 import { uriOf } from "../documents.ts";
+import { headOf } from "../../../compiler/link/amend/heads.ts";
+import { lastBefore, type Span } from "../../../compiler/text/source.ts";
 
 export const definition = declareRequest(
   DefinitionRequest.type,
@@ -26,6 +28,8 @@ export const definition = declareRequest(
 
 function definitionsAt(found: FilePosition, session: Session): readonly Location[] {
   const { source, offset } = found;
+  const originals = originalsAt(found);
+  if (originals.length > 0) return originals.map((span) => session.location(span));
   const named = namedAt(found);
   if (named !== undefined) return named.declarations.map((span) => session.location(span));
   const link = linksIn(found).find(({ span }) =>
@@ -33,6 +37,14 @@ function definitionsAt(found: FilePosition, session: Session): readonly Location
     isAt({ source, start: span.start - 1, end: span.end + 1 }, source, offset),
   );
   return (link?.targets ?? targetAt(found)).map(startOf);
+}
+
+/** On the head of an `amend` or `drop`, the declarations that it changes. */
+function originalsAt({ analysis, file, offset }: FilePosition): readonly Span[] {
+  const change = lastBefore(offset, file.declarations);
+  if (change?.modifier === undefined || offset > headOf(change).end) return [];
+  const written = [...(analysis.amendments.get(change)?.written ?? [])];
+  return written.slice(0, written.indexOf(change)).map(headOf);
 }
 
 function startOf(uri: string): Location {

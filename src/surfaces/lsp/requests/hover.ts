@@ -60,8 +60,13 @@ async function hoverComment({ file, offset, source }: FilePosition): Promise<Hov
 
 /** The keyword of a declaration shows the whole role. */
 function hoverKeyword(position: FilePosition, declaration: DeclarationSyntax): HoverText | undefined {
+  const { modifier } = declaration;
+  if (modifier !== undefined && position.offset <= modifier.span.end) {
+    const { form, summary } = declarationDocs[modifier.text === "drop" ? "drop" : "amend"];
+    return { text: `\`${form}\`\n\n${summary}`, span: modifier.span };
+  }
   const keyword = keywordAt(declaration);
-  if (keyword === undefined || position.offset > keyword.end) return undefined;
+  if (keyword === undefined || position.offset < keyword.start || position.offset > keyword.end) return undefined;
   const card = declaration.kind === "unknown-declaration" ? undefined : declarationDocs[declaration.kind];
   if (card === undefined) return undefined;
   const role = roleOf(position.analysis, declaration);

@@ -10,16 +10,17 @@ import { analyze, type Analysis, type AnalysisInput } from "../../../compiler/an
 import { applyFix } from "../../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit } from "../../../compiler/diagnostics/code.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
+import { findProduct, scraper } from "../../../compiler/link/clients/clients.ts";
 import type { FindFiles, FoundFile } from "../../../compiler/link/includes.ts";
 import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 import { languageSetting } from "../../../compiler/link/values/language-settings.ts";
 import { position } from "../../../compiler/text/line-column.ts";
 import { spanText, type Source, type Span } from "../../../compiler/text/source.ts";
-import { namedAt, sameSpan, type Named } from "../name-at.ts";
+import { findDeclared, namedAt, sameSpan, type Named } from "../name-at.ts";
 import type { EditorClusterFile } from "../project.ts";
 import { renameTerm, type NewNames } from "../rename-term.ts";
 import { declareRequest } from "../request.ts";
-import { type FilePosition, workspaceEdit } from "../session.ts";
+import { type FilePosition, isInherited, workspaceEdit } from "../session.ts";
 
 export const rename = declareRequest(
   RenameRequest.type,
@@ -49,6 +50,11 @@ function renameable(position: FilePosition): Named | undefined {
   if (named?.kind === "cluster" && !named.declarations.some((span) => sameSpan(span, named.at))) {
     return reject("`cluster.name` is a built-in name; rename the cluster where it is declared");
   }
+  // This cluster doesn't see the uses that its amendments replace, or those in other environments.
+  const inherited = named?.declarations.findLast(({ source }) => isInherited({ ...position, source }));
+  if (inherited !== undefined && !isInherited(position)) {
+    return reject(`\`${spanText(inherited)}\` is inherited; rename it in ${lineOf(inherited)}`);
+  }
   if (named?.kind !== "node") return named;
   const [declared, ...others] = named.declarations;
   const text = spanText(named.at);
@@ -72,11 +78,22 @@ function renameIn(at: FilePosition, name: string): readonly Edit[] {
   const edits =
     named.kind === "node"
       ? renameNodes(named, name, at.analysis)
-      : [...named.declarations, ...named.uses].map((span) => ({ span, text: name }));
+      : [...named.declarations, ...named.uses].map((span) => ({
+          span,
+          text: isKind(span, at.analysis) ? `${spanText(span)} as ${name}` : name,
+        }));
   const errors = newErrors(at.clusterFile, edits);
   // A duplicate name explains the other errors.
   const error = errors.find(({ code }) => code.code === "duplicate-name") ?? errors[0];
   return error === undefined ? edits : reject(`this would cause an error: ${describe(error).message}`);
+}
+
+/** Whether a name also selects a framework or a product, as in `client kafka`, so that it must be kept. */
+function isKind(span: Span, analysis: Analysis): boolean {
+  const declaration = findDeclared(analysis, span);
+  if (declaration === undefined || !("target" in declaration) || declaration.target?.span !== span) return false;
+  const { text } = declaration.target;
+  return declaration.kind === "framework" || text === scraper || findProduct(text, analysis.targets) !== undefined;
 }
 
 /** Both patterns must expand to the same number of names, so that every node gets a new one. */

@@ -8,6 +8,7 @@ import { dependentsOf } from "../../../compiler/link/names/cycles.ts";
 import { declaredNodes, selectedNodes } from "../name-at.ts";
 import { firstLine } from "../outline.ts";
 import type { FilePosition } from "../session.ts";
+import { applyAmendments } from "../../../compiler/link/amend/amendments.ts";
 
 /** In larger clusters only patterns are suggested, not single nodes. */
 const maxNodes = 200;
@@ -83,8 +84,8 @@ export function suggestEnsembles({ analysis }: FilePosition, path: string, stand
   ]);
 }
 
-export function declarationsOf({ files }: Analysis): readonly DeclarationSyntax[] {
-  return files.flatMap(({ declarations }) => declarations);
+export function declarationsOf({ files, includes, amendments }: Analysis): readonly DeclarationSyntax[] {
+  return applyAmendments(files, includes, amendments).flatMap(({ declarations }) => declarations);
 }
 
 const maxSampled = 1000;

@@ -36,7 +36,11 @@ export function fitClauses(suggestions: Suggestions, { word, following }: Cursor
   if (isOf(next, Name)) return isEmpty(word) ? [] : suggestions.map(labelOnly);
   const clause = [On, At, As, Except].find((type) => isOf(next, type));
   const may =
-    clause === undefined ? suggestions : clause === On ? suggestions.filter(({ label }) => label === "as") : [];
+    clause === undefined
+      ? suggestions
+      : clause === On || clause === At
+        ? suggestions.filter(({ label }) => label === "as")
+        : [];
   return may.map((each) => withSpace(each, word, next));
 }
 

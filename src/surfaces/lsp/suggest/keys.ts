@@ -2,6 +2,7 @@
 import { optionIn, type Option } from "../../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import {
+  clientOptions,
   languageNames,
   languageOption,
   languageSetting,
@@ -41,6 +42,12 @@ export function keysIn(position: FilePosition, around: Surroundings): Suggestion
 
 function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: Surroundings): Suggestions {
   const { analysis } = position;
+  if (declaration?.kind === "client") {
+    return [...clientOptions.values()].map((option) => ({
+      ...suggestOption(option),
+      documentation: settingCard(option, { takes: option.expects }),
+    }));
+  }
   const at = settingScopeOf(declaration);
   if (at === undefined) return [];
   const own = languageNames(at).flatMap((name): Suggestions => {
@@ -57,7 +64,7 @@ function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: 
     label: area,
     detail: `${area} { … }`,
     documentation: sectionDocs[area],
-    snippet: `${area} {\n  $0\n}`,
+    snippet: `${area} {\n  ${area === "backup" ? 'to = "${1:/backup/zookeeper}"' : ""}$0\n}`,
     rank: 3,
   }));
   const ownNames = new Set(own.map(({ label }) => label));
@@ -133,7 +140,10 @@ function keysOfSection(
         suggestKey(daemon, `default ${defaultRelease}`, daemonCard(analysis, daemon)),
       );
     }
+    case "kerberos":
     case "service":
+    case "backup":
+    case "certificates":
     case "jvm": {
       const member = daemonOf(analysis, declaration, narrowing)?.member;
       const launch = member && (launchOf(member) ?? {});
@@ -155,6 +165,8 @@ export function resourceCard(name: string): string {
 /** The other keys of the same block. */
 function usedKeys({ file, offset }: FilePosition, { word }: Cursor): ReadonlySet<string> {
   const block = syntaxAt(file, offset).findLast((syntax): syntax is BlockSyntax => syntax.kind === "block");
-  const keys = (block?.items ?? []).flatMap((item) => (item.kind === "narrowing" ? [] : item.key));
+  const keys = (block?.items ?? []).flatMap((item) =>
+    item.kind === "setting" || item.kind === "section" ? item.key : [],
+  );
   return new Set(keys.filter(({ span }) => !isIn(span, word)).map(({ text }) => text));
 }

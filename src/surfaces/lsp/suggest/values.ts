@@ -1,7 +1,12 @@
 // Completions for values.
 import { optionIn, type Option } from "../../../compiler/catalog/option.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
-import { languageSetting, sectionOptions } from "../../../compiler/link/values/language-settings.ts";
+import {
+  clientOptions,
+  isBuiltInSection,
+  languageSetting,
+  sectionOptions,
+} from "../../../compiler/link/values/language-settings.ts";
 import { isAlias } from "../../../compiler/link/roles/ensembles.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { areaOf, settingScopeOf, daemonOf, roleOf, variablesOf } from "../block-context.ts";
@@ -11,6 +16,7 @@ import type { DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { literal, type Suggestion, type Suggestions } from "../completion-items.ts";
 import type { Cursor } from "../cursor.ts";
 import type { FilePosition } from "../session.ts";
+import { clientValues } from "./clients.ts";
 import { wordsInside } from "./nested-values.ts";
 import { declarationsOf, letsOf, suggestEnsembles, suggestTerms } from "./declared-names.ts";
 
@@ -21,7 +27,7 @@ export function suggestValues(position: FilePosition, cursor: Cursor): Suggestio
   if (key === "observers" && section === undefined) return suggestTerms(position, cursor.declaration);
   const words = suggestWords(position, cursor);
   const option = optionAt(position, cursor);
-  const isText = key !== "ids" && (option === undefined || takesText(option));
+  const isText = key !== "ids" && cursor.declaration?.kind !== "client" && (option === undefined || takesText(option));
   const isClosed = cursor.steps.length > 0 ? words.length > 0 : !isText;
   return [
     ...words,
@@ -37,6 +43,7 @@ export function suggestWords(position: FilePosition, cursor: Cursor): Suggestion
   if (key === undefined || cursor.expected !== "value" || cursor.callee !== undefined) return [];
   if (section?.key.text === "versions") return versionsOf(key, position);
   const option = optionAt(position, cursor);
+  if (declaration?.kind === "client" && key === "uses") return clientValues(key, position, declaration);
   if (steps.length > 0) return option === undefined ? [] : wordsInside(option, steps, position, cursor);
   const own = section === undefined ? languageValues(key, position, declaration) : [];
   if (option === undefined) return own;
@@ -56,6 +63,7 @@ export function languageValues(
   position: FilePosition,
   declaration: DeclarationSyntax | undefined,
 ): Suggestions {
+  if (declaration?.kind === "client") return clientValues(key, position, declaration);
   const { targets } = position.analysis;
   const word = (label: string, detail: string): Suggestion => ({ kind: "value", label, detail });
   const role = roleOf(position.analysis, declaration);
@@ -127,8 +135,9 @@ function versionsOf(daemon: string, { analysis }: FilePosition): Suggestions {
 export function optionAt(position: FilePosition, { setting, section, declaration }: Cursor): Option | undefined {
   const key = setting?.key.text;
   if (key === undefined) return undefined;
+  if (declaration?.kind === "client") return clientOptions.get(key);
   const area = areaOf(section);
-  if (area === "service" || area === "jvm") return sectionOptions[area].get(key);
+  if (isBuiltInSection(area)) return sectionOptions[area].get(key);
   const active = daemonOf(position.analysis, declaration);
   if (area === "environment" && active !== undefined) {
     return variablesOf(position.analysis, active).find(({ option }) => option.name === key)?.option;

@@ -1,0 +1,115 @@
+// `mesosc backups`: lists the archives on the hosts, through the operator's `ssh`.
+import { Option } from "commander";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
+import { backupScript, backupScriptPath } from "../../../compiler/generate/backup.ts";
+import { installationOf, type Installation } from "../../../compiler/generate/installation.ts";
+import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
+import { backupOf } from "../../../compiler/model/backup.ts";
+import { membersOn, type CheckedCluster } from "../../../compiler/model/cluster.ts";
+import { backupsJson, type ListedService } from "../../../operations/backup/backups-json.ts";
+import { parseListing, type BackupListing, type UnknownListing } from "../../../operations/backup/listing.ts";
+import { printBackups } from "../../../operations/backup/print-backups.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { ifKnown } from "../../../support/secret.ts";
+import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { withExamples, type CliCommand } from "../command.ts";
+import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
+import { selectedNodes } from "../node-selection.ts";
+import { UsageError, type ExitCode } from "../shell.ts";
+import { sshSettings, withSshFlags, type SshSettings } from "../ssh-flags.ts";
+import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh.ts";
+
+export const backups: CliCommand = {
+  name: "backups",
+  summary: "List the backups on the hosts, over SSH.",
+  configure(command) {
+    command
+      .argument("[file]", clusterFileHelp)
+      .addOption(repeatable("--node <selector>", "list only the backups of these nodes (repeatable)"))
+      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
+    withSshFlags(command);
+    withClusterFlags(command);
+    withExamples(command, {
+      "mesosc backups cluster.mesos --sudo": "list the archives as NODE:PATH, for `mesosc restore`",
+      "mesosc backups cluster.mesos --sudo --node zk1": "list one server's archives",
+    });
+  },
+  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
+    const ssh = sshSettings(flags, shell);
+    const analysis = await analyzeFile(shell, file, flags);
+    const cluster = analysis.checked;
+    if (cluster === undefined) {
+      printDiagnostics(shell, analysis);
+      return 2;
+    }
+    const installations = servicesWithBackups(cluster, selectedNodes(repeated(flags, "node"), analysis));
+    const results = await runOverSsh(installations.map(listScript), ssh, shell, "Listing backups");
+    const services = installations.flatMap((each, index) => (results[index] ? listed(each, results[index], ssh) : []));
+
+    const json = backupsJson(cluster.name, services);
+    const isJson = single(flags, "format") === "json";
+    shell.results.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printBackups(json, shell.results.palette));
+    for (const [help, alike] of groupBy(services, (each) => each.help)) {
+      const nodes = joinNames([...new Set(alike.map(({ node }) => node))]);
+      shell.messages.write(`cannot list the backups of ${nodes}: ${help}\n`);
+    }
+    return services.some(({ listing }) => "unknown" in listing) ? 1 : 0;
+  },
+};
+
+/** Never empty. */
+function servicesWithBackups(cluster: CheckedCluster, nodes: ReadonlySet<string> | undefined): readonly Installation[] {
+  const members = cluster.nodes
+    .filter(({ name }) => nodes?.has(name) ?? true)
+    .flatMap((node) => membersOn(cluster, node))
+    .filter((member) => backupOf(member, cluster) !== undefined);
+  if (members.length > 0) return members.map((member) => installationOf(cluster, member));
+  throw new UsageError(
+    nodes === undefined ? `cluster ${cluster.name} takes no backups` : "the selected nodes take no backups",
+    "add a `backup` section to the ensemble; `mesosc explain backup` has an example",
+  );
+}
+
+/**
+ * Prefers the host's own script, which has the deployed settings. A reinstalled host can have archives but no script, so it
+ * runs the generated one, unless that contains a secret.
+ */
+function listScript(installation: Installation): RemoteScript {
+  const { member, layout } = installation;
+  const path = quoteShell(backupScriptPath(layout.service.name));
+  const generated = ifKnown(() => backupScript(installation));
+  const fallback = typeof generated === "string" ? generated : "echo 'error=the host has no backup script'";
+  const script = `[ "$(id -u)" = 0 ] || { echo 'error=${withoutRoot}'; exit 1; }
+[ ! -e ${path} ] || exec bash ${path} list
+set -- list
+${fallback}`;
+  return { name: member.node.name, destination: destinationOf(member.node), interpreter: "bash", script };
+}
+
+const withoutRoot = "only root can read the archives";
+
+function listed(
+  { member, layout }: Installation,
+  result: RemoteResult,
+  { sudo }: SshSettings,
+): ListedService & { readonly help: string | undefined } {
+  const listing = listingIn(result);
+  const needsRoot = "unknown" in listing && listing.unknown === withoutRoot && !sudo;
+  return {
+    node: member.node.name,
+    service: layout.service.name,
+    role: member.role.name,
+    isScheduled: member.backup !== undefined,
+    listing,
+    help: result.kind === "failure" ? result.help : needsRoot ? rootHelp : undefined,
+  };
+}
+
+function listingIn(result: RemoteResult): BackupListing | UnknownListing {
+  if (result.kind === "failure") return { unknown: result.reason };
+  const { name, stdout, stderr, exitCode } = result;
+  const failure =
+    exitCode === 0 ? "" : `error=the backup script failed: ${lastLine(stderr) ?? `exit code ${exitCode}`}`;
+  return parseListing(name, `${stdout.toString()}\n\n${failure}`);
+}

@@ -1,0 +1,43 @@
+// `mesosc ports`: prints the connection table.
+import { Option } from "commander";
+import { portsJson } from "../../../operations/ports/ports-json.ts";
+import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
+import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { withExamples, type CliCommand } from "../command.ts";
+import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
+import { selectedNodes } from "../node-selection.ts";
+import type { ExitCode } from "../shell.ts";
+
+export const ports: CliCommand = {
+  name: "ports",
+  summary: "List the cluster's ports, and who connects to each.",
+  configure(command) {
+    command
+      .argument("[file]", clusterFileHelp)
+      .addOption(repeatable("--node <selector>", "list only the ports of these nodes (repeatable)"))
+      .addOption(new Option("--format <format>", "output format").choices(["text", "json", "csv"]).default("text"));
+    withClusterFlags(command);
+    withExamples(command, {
+      "mesosc ports cluster.mesos": "list all connections",
+      "mesosc ports cluster.mesos --node zk1": "list the connections to one node",
+      "mesosc ports cluster.mesos --format csv": "print a table for a change request",
+      "mesosc ports cluster.mesos --format json": "print the data for security groups",
+    });
+  },
+  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
+    const { results, messages } = shell;
+    const analysis = await analyzeFile(shell, file, flags);
+    const { checked: cluster } = analysis;
+    if (cluster === undefined) {
+      printDiagnostics(shell, analysis);
+      return 1;
+    }
+    const table = portsJson(cluster, selectedNodes(repeated(flags, "node"), analysis));
+    const format = single(flags, "format");
+    if (format === "json") results.write(`${JSON.stringify(table, undefined, 2)}\n`);
+    else results.write(format === "csv" ? portsCsv(table) : printPorts(table, results.palette));
+    messages.write(printPortAdvice(table, cluster.clients.length > 0));
+    return 0;
+  },
+};

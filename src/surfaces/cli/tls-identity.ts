@@ -1,0 +1,35 @@
+// Reads the files with which mesosc connects to services that have `tls = true`.
+import { dirname, join, resolve } from "node:path";
+import { certificateFiles } from "../../compiler/model/certificates.ts";
+import type { Cluster } from "../../compiler/model/cluster.ts";
+import { realDisk } from "../../compiler/workspace/real-disk.ts";
+import { companionsOf, PREVIOUS } from "../../operations/certs/layout.ts";
+import type { TlsIdentity } from "../../operations/live/service.ts";
+import { certificatesIn, issuerKeyOf } from "../../support/certificate-issuer.ts";
+import { firstOfEach } from "../../support/group-by.ts";
+import { readPem } from "../../support/pem.ts";
+import { Secret } from "../../support/secret.ts";
+import { tryTo } from "../../support/try-to.ts";
+import type { Shell } from "./shell.ts";
+
+/** Omits missing files, because not every service requires them. */
+export function readTlsIdentity(shell: Shell, clusterFile: string, { certificates }: Cluster): TlsIdentity {
+  const main = realDisk.identity(resolve(shell.folder, clusterFile));
+  const root = resolve(dirname(main), dirname(certificates.from.name), certificates.directory);
+  const read = (...path: readonly string[]): string | undefined => tryTo(() => realDisk.text(join(root, ...path)));
+  const runs = realDisk
+    .entries(join(root, PREVIOUS))
+    .map(({ name }) => Number(name))
+    .filter(Number.isInteger);
+  const newestFirst = ["", PREVIOUS, ...runs.sort((left, right) => right - left).map((run) => `${PREVIOUS}/${run}`)];
+  const versionsOf = (file: string): readonly string[] => newestFirst.flatMap((each) => read(each, file) ?? []);
+  const onePerCa = firstOfEach(
+    versionsOf(certificateFiles.mesosc),
+    (pem) => issuerKeyOf(certificatesIn(pem)[0] ?? "") ?? pem,
+  );
+  return {
+    clientCertificates: onePerCa.map((pem) => new Secret(pem)),
+    authorities: versionsOf(certificateFiles.ca).flatMap((pem) => readPem(pem).certificates),
+    issuedChain: (node) => read(companionsOf(certificateFiles.node(node)).chain),
+  };
+}
