@@ -22,12 +22,19 @@ const parts = {
 };
 
 const selected = process.argv.slice(2);
-if (selected[0] === "rollout") {
-  const command = ["--import=tsx", join(import.meta.dirname, "rollout/main.ts"), ...selected.slice(1)];
+/** Benchmarks that need root, and have their own arguments. */
+const programs = new Map([
+  ["rollout", "rollout/main.ts"],
+  ["backup", "backup.ts"],
+  ["restore", "restore.ts"],
+]);
+if (programs.has(selected[0])) {
+  const command = ["--import=tsx", join(import.meta.dirname, programs.get(selected[0])), ...selected.slice(1)];
   process.exit(spawnSync(process.execPath, command, { cwd: project, stdio: "inherit" }).status ?? 1);
 }
 if (selected.some((name) => !Object.hasOwn(parts, name))) {
   console.error(`usage: npm run bench [-- PART...]\n       npm run bench -- rollout [restart | agents | preflight]`);
+  console.error("       npm run bench -- {backup | restore} [ROUNDS]");
   console.error(`parts: ${Object.keys(parts).join(", ")}`);
   process.exit(2);
 }

@@ -143,6 +143,8 @@ Correct the cluster file or the host, compile, and run this playbook again.`);
 
   test("requires root", async () => {
     const steps = `pack a port; su nobody -s /bin/bash -c 'bash /programs/a.sh change c'; echo $?`;
-    expect(await printedBy(steps)).toBe("problem nobody can't manage services. Connect as root, or add --become.\n2");
+    expect(await printedBy(steps)).toBe(
+      "problem nobody can't manage services. Connect as root, or add --become (--sudo for mesosc restore).\n2",
+    );
   });
 });

@@ -1,10 +1,11 @@
 // The ensemble from `mesosc init` serves its clients and keeps its data, from blank hosts to five TLS-only servers.
-import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
+import { copyFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { runInBash } from "../helpers/console.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
+import { docExample } from "../helpers/doc-examples.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { needsProgram } from "../helpers/installed.ts";
 import { certify } from "./boot/certificates.ts";
@@ -31,12 +32,12 @@ const recordUpgrade = `sed -i '/^Package: .*zookeeper/,/^Version/s/^Version: .*/
 sed -i --follow-symlinks 's/^VERSION_ID=.*/VERSION_ID="13"/' /etc/os-release
 echo 13.0 >/etc/debian_version`;
 
-/** The parts of the example in docs/zookeeper.md. */
-const page = readFileSync(join(import.meta.dirname, "../../docs/zookeeper.md"), "utf8");
-const [, keys = "", tls = ""] = /## TLS[^]*?```mesos\n([^]*?)ensemble .*\n([^]*?)\}\n```/.exec(page) ?? [];
+/** The parts of the example in docs/tls.md. */
+const [, keys = "", tls = ""] = /([^]*?)ensemble .*\n([^]*)\}\n$/.exec(docExample("tls", "Your own files")) ?? [];
 
-/** Adds settings to the last block, which is the ensemble. */
-const withSettings = (text: string, settings: string): string => text.replace(/\}\n$/, () => `${settings}\n}\n`);
+/** Adds settings to the ensemble, which ends before the clients. */
+const withSettings = (text: string, settings: string): string =>
+  text.replace(/\}\n(?=\n# The clients)/, () => `${settings}\n}\n`);
 
 describe.skipIf(!canRunE2e() || !needsProgram("openssl") || nextVersion === undefined)("an ensemble", () => {
   const folder = prepareE2eSuite();
@@ -62,6 +63,10 @@ describe.skipIf(!canRunE2e() || !needsProgram("openssl") || nextVersion === unde
 
   function untilRead(node: Node, path: string, data: string): Promise<void> {
     return expect.poll(() => zkCli(node, "get", path)).toContain(data);
+  }
+
+  async function znodeCount(node: Node): Promise<number> {
+    return Number(/Node count: (\d+)/.exec(await responseOf(lab, node, "srvr", secure))?.[1]);
   }
 
   beforeAll(async () => {
@@ -136,7 +141,7 @@ describe.skipIf(!canRunE2e() || !needsProgram("openssl") || nextVersion === unde
     const first = await whileWriting(plain, 30);
     expect(first).toMatch(/clients can use both ports.*Reconfigure them, and run this playbook again/);
     expect(await lines("^[a-z]*clientport=")).toBe("clientPort=2181\nsecureClientPort=2281");
-    const second = await whileWriting(secure, 30);
+    const second = await whileWriting(secure, 30, "-e mesosc_clients_updated=kafka");
     expect(await lines("^[a-z]*clientport=")).toBe("secureClientPort=2281");
     expect(await lines("^sslQuorum=\\|portUnification")).toBe("sslQuorum=true");
     await untilModes(lab, three, ["leader", "follower", "follower"], secure);
@@ -152,12 +157,26 @@ describe.skipIf(!canRunE2e() || !needsProgram("openssl") || nextVersion === unde
     for (const node of three) expect(await responseOf(lab, node, "srvr", secure)).toContain("version: 3.9.3");
   });
 
-  it("grows from three servers to five, and counts their votes", async () => {
+  it("returns to a backup, which discards the later writes", async () => {
+    text = withSettings(text, 'backup { to = "/srv/backup"  every = 24h }');
+    await e2e.succeed(text);
+    const saved = await znodeCount(three[0]);
+    const archive = await outputOf(three[0], "sh", "-c", "/etc/mesosc/zookeeper-backup.sh run | tail -n 1");
+    const stopWriting = keepWriting(lab, three, secure);
+    await expect.poll(() => znodeCount(three[0])).toBeGreaterThan(saved);
+    await stopWriting();
+    const restore = `mesosc restore zk1:${archive} prod.mesos --confirm main --ssh-config "$SSH_CONFIG"`;
+    expect(await runInBash(`${restore}; echo "exit code $?"`, e2e.session)).toMatch(/exit code 0\n$/);
+    for (const node of three) expect(await znodeCount(node)).toBe(saved);
+  });
+
+  it("takes a backup, grows from three servers to five, and counts their votes", async () => {
     text = text.replaceAll("[1..3]", "[1..5]");
     await whileWriting(secure, 30, withInstall);
     const modes = ["leader", "follower", "follower", "follower", "follower"] as const;
     await untilModes(lab, Object.values(e2e.nodes), modes, secure);
     expect(await responseOf(lab, three[0], "conf", secure)).toContain("server.5=10.75.0.5:2888:3999:participant");
+    expect(await outputOf(three[0], "ls", "/srv/backup")).toMatch(/-membership\.tar$/m);
   });
 
   it("can try a change on a canary server first", async () => {

@@ -77,6 +77,13 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
     ]);
   });
 
+  test("a service that a restore has stopped doesn't start", async () => {
+    expect(await lines(together, "start; echo restore >/var/lib/mesosc/zookeeper.paused; start")).toEqual([
+      "started",
+      "zookeeper: a restore has stopped it, and hasn't finished.",
+    ]);
+  });
+
   test("existing data is adopted, and its stamp is kept", async () => {
     const commands = `mkdir /srv/data/version-2; write /srv/data; echo abc >/srv/data/version-2/mesosc.id
       start; cat ${marker} /srv/data/version-2/mesosc.id`;

@@ -1,8 +1,10 @@
 // Runs the playbook's scripts for a service on a copy of the test host, with a `service` stub that only logs its
 // arguments.
+import { join } from "node:path";
 import { expect } from "vitest";
 import { ansibleFiles } from "../../src/compiler/workspace/builtin-targets.ts";
 import { hostScript } from "../../src/operations/plan/ansible-project.ts";
+import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
 
 export const joinedScripts = hostScript(ansibleFiles());
@@ -13,7 +15,7 @@ export const joinedScripts = hostScript(ansibleFiles());
  * ends with `/` is a directory of options. Services start unless the file /broken exists.
  */
 const prelude = `
-printf %s "$1" >"$root/node.sh"
+cp "$1" "$root/node.sh"
 [ -z "$3" ] || cp -r "$3" "$root/given"
 mkdir -p "$root/usr/local/sbin"
 cat >"$root/usr/local/sbin/service" <<'END'
@@ -72,9 +74,11 @@ END
 
 /** The output of these steps, which run in their own network with only loopback. `folder` is copied to /given. */
 export async function printedBy(steps: string, folder = ""): Promise<string> {
+  // The scripts are too long for an argument. Tests may be concurrent, so the directory is only removed with the run's.
+  const scripts = temporaryFolder({ "node.sh": joinedScripts }, () => undefined);
   const { stdout, stderr } = await runOverRoot(
     `${prelude}printf '%s\\n' "$2" >>"$root/steps"\nunshare --net sh -c 'ip link set lo up && exec chroot "$0" bash /steps' "$root"`,
-    joinedScripts,
+    join(scripts, "node.sh"),
     steps,
     folder,
   );

@@ -184,6 +184,20 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
         "system rhel9 rocky9": "ok",
         "system rocky8": /^other /,
       });
+      const limit = (bytes: string): string =>
+        `mount -t tmpfs tmpfs /sys/fs/cgroup; echo ${bytes} >/sys/fs/cgroup/memory.max`;
+      expectOutcomes(limit("67108864"), { "memory 64": "ok", "memory 65": "less 64 MB" });
+      expectOutcomes(limit("max"), { "memory 65": "ok" });
+    });
+
+    test("tools and cron", () => {
+      // A new PID namespace hides the test host's own cron.
+      const shell = "unshare --pid --fork --mount-proc bash";
+      const setup = "mkdir bin; cp /bin/sleep bin/crond";
+      const before = `${patience} PATH=/srv/bin:$PATH`;
+      expectOutcomes(setup, { "tool tar": "ok", "tool no-such-tool": "missing", cron: "stopped" }, { shell, before });
+      const started = `${before}; crond 300 >/dev/null & until grep -q crond /proc/$!/comm; do :; done`;
+      expectOutcomes(setup, { cron: "ok" }, { shell, before: started });
     });
 
     test("software and its versions", () => {

@@ -128,8 +128,10 @@ masters on m`;
     const [script = ""] = await writeScripts(temporaryFolder({ "c.mesos": text }), ["m"]);
     return rosterFrom(script);
   };
-  const leads =
-    '{"master/elected":1,"registrar/state_store_ms":9,"master/slaves_active":4,"master/frameworks_active":2}';
+  const metrics = { "master/slaves_active": 4, "master/frameworks_active": 2, "master/tasks_running": 7 };
+  const leadsWith = (counts: object) =>
+    JSON.stringify({ "master/elected": 1, "registrar/state_store_ms": 9, ...counts });
+  const leads = leadsWith(metrics);
 
   test.each<[string, RequestListener, string, string]>([
     ["rejects the credentials", (_, response) => response.writeHead(401).end(), "refused", "rejects the credentials"],
@@ -144,6 +146,14 @@ masters on m`;
     ],
   ])("%s", async (_, listener, cause, message) => {
     expect(await queryRoster(listener)).toEqual({ cause, message: expect.stringContaining(message) });
+  });
+
+  test.each(Object.keys(metrics))("omits the metric %s", async (name) => {
+    const answer = leadsWith({ ...metrics, [name]: undefined });
+    expect(await queryRoster((_, response) => response.end(answer))).toEqual({
+      cause: "silent",
+      message: expect.stringContaining("incomplete"),
+    });
   });
 
   test("hides the lists, but still reports the counts", async () => {

@@ -1,4 +1,5 @@
 // The commands that use the operator's `ssh`, against a real sshd in a private network. Each address misbehaves in its own way.
+import { randomBytes } from "node:crypto";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -7,6 +8,7 @@ import type { Shell } from "../../src/surfaces/cli/shell.ts";
 import { sshSettings } from "../../src/surfaces/cli/ssh-flags.ts";
 import { runOverSsh } from "../../src/surfaces/cli/ssh.ts";
 import { mesosc } from "../cli/in-memory.ts";
+import { backupArchive, snapshot } from "../helpers/backup-archive.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { findProgram, needsProgram, run } from "../helpers/installed.ts";
 import { closeLabs, openLab } from "./boot/lab.ts";
@@ -19,12 +21,13 @@ const unprivileged = "10.81.0.4";
 const refusing = "10.81.0.5";
 const silent = "10.81.0.6";
 const crowded = "10.81.0.7";
+const blank = "10.81.0.8";
 
 const source = `cluster c { os = debian12 }
 node z1 at ${healthy}
 node z2 at ${refusing}
 node z3 at ${withoutKey}
-ensemble main on z*
+ensemble main on z* { backup { to = "/mnt/my backups" } }
 `;
 
 /** Installs the files of z1 in a private /etc, and starts the servers. */
@@ -33,17 +36,23 @@ cd "$1"
 mkdir /run/sshd /run/etc /run/etc.work
 mount -t overlay overlay -o lowerdir=/etc,upperdir=/run/etc,workdir=/run/etc.work /etc
 mount -t tmpfs tmpfs /root
+mount -t tmpfs tmpfs /mnt
+mount -t tmpfs tmpfs /var/lib
+mkdir -m 700 '/mnt/my backups'
+cp backup.tar '/mnt/my backups/c-main-z1-20200102T030405Z.tar'
 rm -rf /etc/zookeeper /etc/hostname
 cp -r out/z1/etc /
+rm /etc/systemd/system/zookeeper-backup.timer
 chmod 600 /etc/zookeeper/conf/zoo.cfg
 echo z1.example.com >/etc/hostname
 echo '127.0.0.1 localhost' $(hostname) >/etc/hosts.new && mv /etc/hosts.new /etc/hosts
 echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/operator
-for host in 2 3 4 5 7; do ip address add 10.81.0.$host/32 dev lo scope host; done
+for host in 2 3 4 5 7 8; do ip address add 10.81.0.$host/32 dev lo scope host; done
 ip neighbor add ${silent} lladdr 02:00:00:00:00:01 dev bridge
 start() { "$sshd" -f sshd_config -h "$PWD/key" -o "AuthorizedKeysFile=$PWD/key.pub" -o PidFile=none "$@"; }
 sshd=$2
 start -o ListenAddress=${healthy} -o ListenAddress=${talkative} -o ListenAddress=${withoutKey} -o ListenAddress=${unprivileged}
+start -o ListenAddress=${blank}
 start -o ListenAddress=${crowded} -o MaxStartups=2`;
 
 const serverConfig = `StrictModes no
@@ -53,6 +62,8 @@ Match LocalAddress ${withoutKey}
   PubkeyAuthentication no
 Match LocalAddress ${unprivileged}
   ForceCommand cd / && setpriv --reuid nobody --regid nogroup --clear-groups sh -c "$SSH_ORIGINAL_COMMAND"
+Match LocalAddress ${blank}
+  ForceCommand unshare --mount sh -c 'for each in systemd init.d zookeeper; do mount -t tmpfs tmpfs /etc/$each; done; eval "$SSH_ORIGINAL_COMMAND"'
 `;
 
 const clientConfig = `Host alias
@@ -66,7 +77,12 @@ Host *
 `;
 
 describe.skipIf(!canBoot() || !needsProgram("ssh", "sshd", "sudo"))("over SSH", () => {
-  const files = { "c.mesos": source, sshd_config: serverConfig, ssh_config: clientConfig };
+  const files = {
+    "c.mesos": source,
+    "unprivileged.mesos": source.replace(healthy, unprivileged),
+    sshd_config: serverConfig,
+    ssh_config: clientConfig,
+  };
   const folder = temporaryFolder(files, (remove) => afterAll(remove));
   const environment = { PATH: `${folder}:${process.env["PATH"]}` };
   const command = (...words: readonly string[]) =>
@@ -75,6 +91,9 @@ describe.skipIf(!canBoot() || !needsProgram("ssh", "sshd", "sudo"))("over SSH", 
   afterAll(closeLabs);
   beforeAll(async () => {
     const lab = await openLab(healthy);
+    // Larger than a pipe's buffer, so that it arrives in pieces.
+    const data = { [snapshot]: randomBytes(2 ** 20) };
+    writeFileSync(join(folder, "backup.tar"), backupArchive({ properties: { node: "z1" }, data }));
     run("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(folder, "key")]);
     await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
     const { status, stderr } = await lab.run("sh", "-c", serve, "sh", folder, findProgram("sshd") ?? "");
@@ -139,6 +158,13 @@ describe.skipIf(!canBoot() || !needsProgram("ssh", "sshd", "sudo"))("over SSH", 
     expect([exitCode, existsSync(join(folder, "partial.mesos"))]).toEqual([2, false]);
   });
 
+  it("doesn't recommend --ssh for a host without daemons", async () => {
+    const { exitCode, messages } = await command("import", "--ssh", blank);
+    expect(messages).toContain("found no supported daemon on 1 node\n  check that these are the right hosts");
+    expect(messages).not.toContain("--ssh");
+    expect(exitCode).toBe(2);
+  });
+
   it("collects through sudo, and rejects a host that is named twice", async () => {
     const { messages } = await command("import", "--ssh", "alias", unprivileged, "--sudo");
     expect(messages).toContain(`alias and ${unprivileged} are the same host`);
@@ -148,8 +174,29 @@ describe.skipIf(!canBoot() || !needsProgram("ssh", "sshd", "sudo"))("over SSH", 
     const { exitCode, results } = await command("status", "c.mesos", "--ssh");
     expect(results).toMatch(/^z1 +zookeeper +it isn't running/m);
     expect(results).toMatch(/^z2 +zookeeper .*Connection refused/m);
+    expect(results).toMatch(/^z1 +zookeeper +backup overdue: the last was \d+d .* c\.mesos:5$/m);
     expect(results).toContain("2 unknown");
     expect(exitCode).toBe(1);
+  });
+
+  const archive = "z1:/mnt/my backups/c-main-z1-20200102T030405Z.tar";
+
+  it("lists the backups through sudo, and reports the hosts that it can't read as unknown", async () => {
+    const withoutRoot = await command("backups", "unprivileged.mesos", "--node", "z1");
+    expect(withoutRoot.results).toContain("unknown: only root can read the archives");
+    expect(withoutRoot.messages).toContain("add --sudo");
+    const { exitCode, results } = await command("backups", "unprivileged.mesos", "--sudo");
+    expect(results).toContain(`1.1 MB  '${archive}'\n`);
+    expect(results).toMatch(/^z2 +zookeeper +unknown: .*Connection refused/m);
+    expect(exitCode).toBe(1);
+  });
+
+  it("fetches an archive through sudo", async () => {
+    const words = ["restore", archive, "unprivileged.mesos", "--dry-run"];
+    expect((await command(...words)).messages).toMatch(/Permission denied\n +add --sudo/);
+    const { exitCode, results, messages } = await command(...words, "--sudo");
+    expect(results, messages).toContain("checksums verified");
+    expect(exitCode).toBe(0);
   });
 
   it("runs preflight through sudo, and reports the hosts that it can't reach as unknown", async () => {

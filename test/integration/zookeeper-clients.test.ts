@@ -1,4 +1,4 @@
-// The examples in docs/zookeeper.md admit only the intended clients, with each ZooKeeper version that Debian packages.
+// The documented examples admit only the intended clients, with each ZooKeeper version that Debian packages.
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,14 +6,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compile } from "../../src/surfaces/library/api.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
+import { docExample } from "../helpers/doc-examples.ts";
 import { needs, needsProgram, needsRoot } from "../helpers/installed.ts";
 import { certify } from "./boot/certificates.ts";
 import { eventually } from "./boot/eventually.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
-
-const page = readFileSync(join(import.meta.dirname, "../../docs/zookeeper.md"), "utf8");
-const exampleOf = (title: string): string =>
-  new RegExp(`## ${title}[^]*?\`\`\`mesos\n([^]*?)\`\`\``).exec(page)?.[1] ?? "";
 
 const environment = { KAFKA_PASSWORD: "s3cret" };
 const jaasFile = `Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="kafka" password="s3cret"; };`;
@@ -54,8 +51,8 @@ describe.skipIf(!canRun || newer === undefined).each([
   afterAll(() => rmSync(folder, { recursive: true }));
 
   /** An example with one server. e2e-ensemble.test.ts covers the connections between servers. */
-  function clusterOf(title: string): string {
-    return `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${exampleOf(title).replace("zk[1..3]", "zk1")}`;
+  function clusterOf(example: string): string {
+    return `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${example.replace("zk[1..3]", "zk1")}`;
   }
 
   function runOnNode(name: string, command: string) {
@@ -98,13 +95,13 @@ describe.skipIf(!canRun || newer === undefined).each([
   }
 
   it("admits clients with a password", async () => {
-    const script = await start("login", clusterOf("Authentication"));
+    const script = await start("login", clusterOf(docExample("authentication", "Passwords for clients")));
     await serving("exec 3<>/dev/tcp/127.0.0.1/2181; cat >&3; cat <&3");
     await expectOnly("login", script, "-Djava.security.auth.login.config=login.conf");
   });
 
   it("admits clients with a certificate", async () => {
-    const script = await start("tls", clusterOf("TLS"));
+    const script = await start("tls", clusterOf(docExample("tls", "Your own files")));
     await serving("openssl s_client -quiet -connect 127.0.0.1:2281 -cert client.pem");
     await expectOnly("tls", script, "-Dzookeeper.ssl.keyStore.location=client.pem");
   });

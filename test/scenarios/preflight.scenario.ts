@@ -276,7 +276,7 @@ const mesosFaults: Readonly<Record<string, Fault>> = {
   },
   "libmesos is damaged": {
     host: "z1",
-    cause: "mv /usr/lib/libmesos.so /root/hidden; head -c 1000 /usr/lib/libmesos-*.so >/usr/lib/libmesos.so",
+    cause: "f=/usr/lib/libmesos.so; head -c 1000 $f >/root/short; mv $f /root/hidden; mv /root/short $f",
     repair: "mv /root/hidden /usr/lib/libmesos.so",
     finding: "error[software-missing]",
     message: /libmesos.so doesn't load/,
@@ -299,7 +299,11 @@ const mesosFaults: Readonly<Record<string, Fault>> = {
   },
   "Docker doesn't respond": {
     host: "z2",
-    edit: ["launcher = posix", 'launcher = posix  containerizers = [mesos, docker]  docker_socket = "/run/off.sock"'],
+    // Older versions don't support Docker with cgroup v2.
+    edit: [
+      "launcher = posix",
+      'launcher = posix  version = 1.11.0-0.5.1  containerizers = [mesos, docker]  docker_socket = "/run/off.sock"',
+    ],
     finding: "error[software-missing]",
     message: /Docker doesn't respond|docker is not installed/,
   },

@@ -139,7 +139,9 @@ test("the changelog and the migration guide start with the current version", () 
 test("no page names a release by its day", () => {
   const months = "January|February|March|April|May|June|July|August|September|October|November|December";
   const day = new RegExp(`\\b\\d{1,2} (?:${months})\\b|\\b20\\d\\d-\\d\\d-\\d\\d\\b`);
-  expect(["README.md", ...pages].filter((page) => day.test(read(page)))).toEqual([]);
+  // Example output has the expiry dates of certificates.
+  const prose = (page: string): string => read(page).replaceAll(/^```text\n[^]*?^```/gm, "");
+  expect(["README.md", ...pages].filter((page) => day.test(prose(page)))).toEqual([]);
 });
 
 test("the README installs the command where an ordinary user may write", () => {

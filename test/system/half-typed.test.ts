@@ -53,7 +53,10 @@ function typos({ text }: Declaration): string[] {
     );
   return [
     ...changed(/[[\]{}]/g, () => ""),
-    ...changed(/\b(?:on|at|as|let|group|node|ensemble|masters|agents|framework|cluster) /g, (word) => word + word),
+    ...changed(
+      /\b(?:on|at|as|let|group|node|ensemble|masters|agents|framework|client|cluster) /g,
+      (word) => word + word,
+    ),
     ...changed(/[A-Za-z_]{3,}/g, (word) => word[0] + word.slice(2)),
   ];
 }

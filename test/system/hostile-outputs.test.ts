@@ -6,6 +6,7 @@ import { Marked } from "marked";
 import { expect, test } from "vitest";
 import { commands } from "../../src/surfaces/cli/commands.generated.ts";
 import { mesosc } from "../cli/in-memory.ts";
+import { backupArchive } from "../helpers/backup-archive.ts";
 import { contentsOf, temporaryFolder } from "../helpers/folder.ts";
 
 const value = "<b>@all</b> [x](http://e.x) ![y](z) |\\|`c`%h%0A::error::{{ a }}$(id)]]>&amp;";
@@ -19,8 +20,13 @@ masters on m[1..3] { cluster = ${quoted(text)} }
 const folderWith = (text: string): string =>
   temporaryFolder({
     "c.mesos": clusterFile(text),
+    "backup.tar": backupArchive({ properties: { reason: "\u001b[2J" } }),
     // Nothing listens on these addresses.
     "running.mesos": clusterFile(text).replace("10.0.0.", "127.9.9."),
+    "backups.mesos": `cluster c\nnode m1 at 127.9.9.1\nensemble main on m1 { backup { to = "/backup" } }\n`,
+    "tls.mesos":
+      "cluster c { os = debian13 }\nnode m1 at 127.9.9.1\nensemble main on m1 { packaging = tarball  tls = true }\n",
+    "certs/c/nodes/\u001b[2J.crt": "",
     "bad.mesos": `${clusterFile(text)}agents on m1 { port = ${quoted(`${value}\\u{1B}`).replace("\\\\u", "\\u")} }\n`,
   });
 
@@ -30,6 +36,17 @@ function folderWithSsh(): string {
   const folder = temporaryFolder({
     ssh: `#!/bin/sh\necho 'mesosc: start of output'; echo preflight begin 1; ${outcomes}; echo preflight end 2\n`,
   });
+  chmodSync(join(folder, "ssh"), 0o755);
+  return folder;
+}
+
+/** Its `ssh` connects to nothing, and lists backups with a control character in every free-form value. */
+function folderWithBackups(): string {
+  const head = "format=1\nnow=2020-01-02T03:04:05Z\nevery=60\nto=@\nlast_run=2020-01-02T03:04:05Z\nlast_error=@";
+  const properties =
+    "daemon=@\ncluster=@\nensemble=@\nnode=@\nversion=3\nzxid=0x1\ntime=2020-01-02T03:04:05Z\nreason=@";
+  const listing = `${head}\n\narchive=@\nsize=1\n${properties}\n\narchive=@`.replaceAll("@", "\u001b[2J");
+  const folder = temporaryFolder({ ssh: `#!/bin/sh\necho 'mesosc: start of output\n${listing}'\n` });
   chmodSync(join(folder, "ssh"), 0o755);
   return folder;
 }
@@ -53,6 +70,10 @@ function expectMarkdown(text: string): void {
 
 /** For each command and format: what to run, and what must hold for its output. */
 const checks: Readonly<Record<string, readonly [words: readonly string[], check: (text: string) => void]>> = {
+  "backups json": [["backups", "backups.mesos"], expectJson],
+  "backups text": [["backups", "backups.mesos"], expectVisible],
+  "certs json": [["certs", "tls.mesos", "--check"], expectJson],
+  "certs text": [["certs", "tls.mesos", "--check"], expectVisible],
   "check github": [
     ["check", "bad.mesos"],
     (text) => {
@@ -88,9 +109,15 @@ const checks: Readonly<Record<string, readonly [words: readonly string[], check:
   "plan json": [["plan", "c.mesos", "--from", "out"], expectJson],
   "plan markdown": [["plan", "c.mesos", "--from", "out"], expectMarkdown],
   "plan text": [["plan", "c.mesos", "--from", "out"], expectVisible],
+  "ports csv": [["ports", "c.mesos"], expectVisible],
+  "ports json": [["ports", "c.mesos"], expectJson],
+  "ports text": [["ports", "c.mesos"], expectVisible],
   "preflight json": [["preflight", "running.mesos"], expectJson],
   "preflight text": [["preflight", "running.mesos"], expectVisible],
+  "restore json": [["restore", "backup.tar", "running.mesos", "--dry-run"], expectJson],
+  "restore text": [["restore", "backup.tar", "running.mesos", "--dry-run"], expectVisible],
   "status json": [["status", "running.mesos"], expectJson],
+  "status prometheus": [["status", "running.mesos"], expectVisible],
   "status text": [["status", "running.mesos"], expectVisible],
   why: [["why", "m1:/etc/mesos-master/cluster", "c.mesos"], expectVisible],
 };
@@ -118,7 +145,12 @@ test.each(Object.entries(checks))("%s", async (output, [words, check]) => {
   const from = words[0] === "plan" ? [...words.slice(0, -1), `${folder}/out`] : words;
   const { results, messages } = await mesosc([...from, ...(format === undefined ? [] : ["--format", format])], {
     folder: changed,
-    environment: words[0] === "preflight" ? { PATH: folderWithSsh() } : {},
+    environment:
+      words[0] === "preflight"
+        ? { PATH: folderWithSsh() }
+        : words[0] === "backups"
+          ? { PATH: folderWithBackups() }
+          : {},
   });
   expect(results + messages).not.toContain("internal error");
   expectVisible(messages);

@@ -1,7 +1,8 @@
 // Every command can still open the output directories that released versions of mesosc wrote.
-import { appendFileSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { appendFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
@@ -55,6 +56,18 @@ describe.each([
     expect(changes.flatMap(({ differences }) => differences).filter(({ name }) => name === "release")).toEqual([]);
     expect(plan.messages.includes("warning: the installed versions")).toBe(release === "fdad47d");
     expect((await call(["import", out])).results).toMatch(/^framework marathon on m\[1\.\.2\]/m);
+  });
+
+  test.runIf(cluster === "secrets")("adding backups only installs their files", async () => {
+    const { folder, call } = unpacked(release);
+    const plan = async (): Promise<PlanJson> =>
+      JSON.parse((await call(["plan", file, "--from", out, "--format", "json"])).results) as PlanJson;
+    const { changes } = await plan();
+    const path = join(folder, file);
+    writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, '$& { backup { to = "/backup" } }'));
+    const withBackups = await plan();
+    expect(withBackups.changes).toEqual(changes);
+    expect(withBackups.bundles?.map(({ kind }) => kind)).toEqual(Array.from({ length: 6 }, () => "added"));
   });
 
   test("compile replaces it, a few nodes first, and then finds it up to date", async () => {

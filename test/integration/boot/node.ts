@@ -43,9 +43,10 @@ for group; do echo 0 >"$group/cgroup.procs"; done
 # Every node has only cgroup v2, regardless of the test host.
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 mount -t overlay mesosc-boot -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$layers/root"
+# nft needs the capability for the node's own network namespace.
 exec systemd-nspawn --quiet --boot --register=no --keep-unit --machine="$name" --uuid="$id" \
   --network-namespace-path="/run/netns/$name" --resolv-conf=off --timezone=off --link-journal=no \
-  --console=pipe --directory="$layers/root"`;
+  --capability=CAP_NET_ADMIN --console=pipe --directory="$layers/root"`;
 
 /** Creates nodes from compiled trees, each with its address on the bridge of the lab, without booting them. */
 export async function makeNodes<Name extends string>(

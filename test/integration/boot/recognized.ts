@@ -65,9 +65,10 @@ async function hideTestSetup(facts: string, host: Node): Promise<void> {
 function frameworkPackages({ folder }: Session, node: string): string {
   const lines = readFileSync(join(folder, "out.deployed"), "utf8").trim().split("\n");
   return lines
-    .map((line) => JSON.parse(line) as { node: string; service: { program: string; release?: string } })
-    .filter((line) => line.node === node && ["marathon", "chronos"].includes(line.service.program))
-    .map(({ service }) => `${service.program} ${service.release ?? ""}\n`)
+    .map((line) => JSON.parse(line) as { node: string; service?: { program: string; release?: string } })
+    .flatMap((line) => (line.node === node ? (line.service ?? []) : []))
+    .filter(({ program }) => ["marathon", "chronos"].includes(program))
+    .map((service) => `${service.program} ${service.release ?? ""}\n`)
     .join("");
 }
 

@@ -20,6 +20,8 @@ export interface Environment extends Controller {
   clone(name: string): Checkout;
   /** Copies the checkout and the disks of all hosts, and returns the directory for `openEnvironment`. */
   snapshot(): string;
+  /** Replaces the disk of a host that is off with its copy in a snapshot. */
+  replaceDisk(host: Node, snapshot: string): void;
 }
 
 const hostNames = Object.entries(addresses)
@@ -46,7 +48,8 @@ export async function openEnvironment(
   // Every scenario uses the same path, so that a restored checkout hasn't moved.
   const checkouts = join(currentRun().folders[0], "checkouts");
   const folder = join(checkouts, "operator");
-  const disks = Object.keys(hosts).map((name) => [name, join(lab.layers, name, "upper")] as const);
+  const diskOf = (name: string): string => join(lab.layers, name, "upper");
+  const disks = Object.keys(hosts).map((name) => [name, diskOf(name)] as const);
   rmSync(checkouts, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const [, disk] of disks) appendFileSync(join(disk, "etc/hosts"), hostNames);
@@ -76,6 +79,7 @@ export async function openEnvironment(
       for (const [name, path] of parts) archive(path, join(archives, name));
       return archives;
     },
+    replaceDisk: ({ name }, archives) => extract(join(archives, name), diskOf(name)),
   };
 }
 

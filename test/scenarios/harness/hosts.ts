@@ -16,13 +16,13 @@ export async function writeOnHost(host: Node, path: string, content: string): Pr
   await shell(host, 'mkdir -p "${1%/*}"; printf %s "$2" >"$1"', path, content);
 }
 
-/** Whether a process listens on port 2181 (0885 in hexadecimal). A connection would show up in the server's log. */
+/** Whether a process listens on port 2181 or 2281 (0885 and 08E9 in hexadecimal). A connection would show up in the server's log. */
 export function isListening(host: Node): boolean {
   const proc = host.proc();
   if (proc === undefined) return false;
   return ["tcp6", "tcp"].some((table) => {
     try {
-      return /:0885 0+:0000 0A /.test(readFileSync(`${proc}/net/${table}`, "utf8"));
+      return /:(?:0885|08E9) 0+:0000 0A /.test(readFileSync(`${proc}/net/${table}`, "utf8"));
     } catch {
       // The host has just lost power, or the kernel has no IPv6.
       return false;

@@ -118,7 +118,7 @@ files=/etc/supervisor/conf.d/*.conf
 };
 
 /** Copies the programs of a package of Debian 12 to a running host. */
-function install(host: Node, wanted: Omit<DebianPackage, "suite">): void {
+export function install(host: Node, wanted: Omit<DebianPackage, "suite">): void {
   const folder = unpackedDebianPackage({ suite: "bookworm", ...wanted });
   if (folder === undefined) throw new Error(`${wanted.name} can't be downloaded`);
   cpSync(`${folder}/usr`, `${host.proc()}/root/usr`, { recursive: true, verbatimSymlinks: true });

@@ -1,4 +1,6 @@
 // A client that writes continuously, and the measurements taken while it runs.
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import type { Lab } from "../../integration/boot/lab.ts";
@@ -17,6 +19,8 @@ export interface Measurements {
 export interface Workload {
   /** Resolves after this many further writes. */
   writes(count: number): Promise<void>;
+  /** The names of the znodes that have been created so far, oldest first. */
+  acknowledged(): readonly string[];
   outageSeconds(): number;
   /** The smallest number of servers that were running at the same time. */
   fewestRunning(): number;
@@ -24,10 +28,27 @@ export interface Workload {
   finish(hosts: readonly Node[]): Promise<Measurements>;
 }
 
-const endpoints = (hosts: readonly Node[]): string[] => hosts.map(({ address }) => `${address}:2181`);
+const tlsFile = "client-tls.json";
+
+function endpoints(lab: Lab, hosts: readonly Node[]): string[] {
+  return hosts.map(({ address }) => `${address}:2181:${join(lab.folder, tlsFile)}`);
+}
+
+/** Applies to the next connection of each client. `pem` has a key and its certificate. Without `tls`, clients use plaintext. */
+export function configureClients(lab: Lab, tls?: { readonly pem: string; readonly ca: string }): void {
+  const file = join(lab.layers, tlsFile);
+  if (tls === undefined) rmSync(file);
+  else writeFileSync(file, JSON.stringify({ port: 2281, key: tls.pem, cert: tls.pem, ca: tls.ca }));
+}
+
+/** The children of the root, on each of these hosts that serves clients. */
+export async function readTrees(lab: Lab, hosts: readonly Node[], password = ""): Promise<ReadonlySet<string>[]> {
+  const { stdout } = await lab.run(...scriptCommand("list"), password, ...endpoints(lab, hosts));
+  return (JSON.parse(stdout) as string[][]).map((names) => new Set(names));
+}
 
 export function startWorkload(lab: Lab, servers: readonly Node[], password = ""): Workload {
-  const writer = startInLab(lab, [...scriptCommand("write"), password, ...endpoints(servers)]);
+  const writer = startInLab(lab, [...scriptCommand("write"), password, ...endpoints(lab, servers)]);
   const acknowledged: string[] = [];
   let lastWrite: number | undefined;
   let longestGap = 0;
@@ -46,6 +67,7 @@ export function startWorkload(lab: Lab, servers: readonly Node[], password = "")
       const target = acknowledged.length + count;
       return waitFor("acknowledged writes", () => acknowledged.length >= target);
     },
+    acknowledged: () => [...acknowledged],
     outageSeconds,
     fewestRunning: () => fewest,
     async finish(hosts) {
@@ -56,8 +78,7 @@ export function startWorkload(lab: Lab, servers: readonly Node[], password = "")
       const expected = [...acknowledged];
       clearInterval(sampler);
       killGroup(writer);
-      const { stdout } = await lab.run(...scriptCommand("list"), password, ...endpoints(hosts));
-      const trees = (JSON.parse(stdout) as string[][]).map((names) => new Set(names));
+      const trees = await readTrees(lab, hosts, password);
       const missing = expected.filter((name) => trees.some((tree) => !tree.has(name)));
       return { ...measured, lost: trees.length === 0 ? undefined : missing.length };
     },

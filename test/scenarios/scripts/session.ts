@@ -1,9 +1,11 @@
 // A minimal ZooKeeper session. Unlike node-zookeeper-client, it supports SASL and never retries a request.
 import { createHash } from "node:crypto";
-import { connect } from "node:net";
+import { existsSync, readFileSync } from "node:fs";
+import { connect, type Socket } from "node:net";
+import { connect as connectTls, type ConnectionOptions } from "node:tls";
 
 export interface Session {
-  create(path: string): Promise<void>;
+  create(path: string, options?: { readonly isEphemeral?: boolean; readonly bytes?: number }): Promise<void>;
   /** The children of the root, after the server has caught up with its leader. */
   list(): Promise<string[]>;
   ping(): Promise<void>;
@@ -26,10 +28,18 @@ function sized(value: string | Buffer): Buffer {
   return Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 }
 
+/** In `HOST:PORT:FILE`, the file has TLS options as JSON. If it doesn't exist, the connection is plaintext. */
+function openSocket(server: string): Socket {
+  const [host = "", port, file = ""] = server.split(":");
+  if (!existsSync(file)) return connect({ host, port: Number(port) });
+  return connectTls({ host, ...(JSON.parse(readFileSync(file, "utf8")) as ConnectionOptions) });
+}
+
 /** Connects to `HOST:PORT`. With a password, authenticates as the user `writer`. Every failure rejects. */
 export async function openSession(server: string, password = ""): Promise<Session> {
-  const [host = "", port] = server.split(":");
-  const socket = connect({ host, port: Number(port), noDelay: true }).on("error", () => undefined);
+  const socket = openSocket(server)
+    .setNoDelay()
+    .on("error", () => undefined);
   const chunks = socket[Symbol.asyncIterator]() as AsyncIterator<Buffer, undefined>;
   let requestId = 0;
 
@@ -61,9 +71,9 @@ export async function openSession(server: string, password = ""): Promise<Sessio
     await request(opcodes.sasl, sized(digestResponse(challenge.toString(), "writer", password)));
   }
   return {
-    async create(path) {
+    async create(path, { isEphemeral = false, bytes = 0 } = {}) {
       const acl = [int(1), int(allPermissions), sized("world"), sized("anyone")];
-      await request(opcodes.create, sized(path), sized(""), ...acl, int(0));
+      await request(opcodes.create, sized(path), sized(Buffer.alloc(bytes)), ...acl, int(isEphemeral ? 1 : 0));
     },
     async list() {
       await request(opcodes.sync, sized("/"));

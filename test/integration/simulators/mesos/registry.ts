@@ -72,6 +72,8 @@ export async function openRegistry(options: RegistryOptions): Promise<Registry> 
   const { folder, quorum, autoInitialize, timeouts, ensemble } = options;
   const { session, at } = ensemble;
   mkdirSync(`${folder}/replicated_log`, { recursive: true });
+  // A backup recognizes a LevelDB database by this file.
+  writeFileSync(`${folder}/replicated_log/CURRENT`, "MANIFEST-000002\n");
   // The file exists once this replica votes.
   const file = `${folder}/replicated_log/log.json`;
   const isVoting = (): boolean => existsSync(file);

@@ -1,0 +1,46 @@
+// Resyncing one server from the others.
+import { assert } from "vitest";
+import type { Node } from "../integration/boot/node.ts";
+import { leaderOf } from "../integration/boot/zookeeper.ts";
+import { assertFinishes, assertNoOutage, assertRefuses, assertUntouched } from "./harness/assertions.ts";
+import { isServing, untilServing } from "./harness/assertions.ts";
+import { clusterFile } from "./harness/cluster-files.ts";
+import { pids, shell, within } from "./harness/hosts.ts";
+import { scenario, type Scenario } from "./harness/scenario.ts";
+
+/** Overwrites a transaction in the middle of each log, so that its checksum is wrong. */
+const corruptLogs = `systemctl stop zookeeper
+for log in /var/lib/zookeeper/version-2/log.*; do printf damaged | dd of="$log" bs=1 seek=40 conv=notrunc; done
+systemctl start zookeeper || true`;
+
+async function logsAside(host: Node): Promise<string> {
+  return shell(host, "find /var/lib/zookeeper -path '*/version-2.*/log.*'");
+}
+
+async function assertResyncs(run: Scenario, host: Node, name: string): Promise<void> {
+  const others = run.servers.filter((each) => each !== host);
+  const [before, aside] = [await pids(others), await logsAside(host)];
+  await assertFinishes(run, clusterFile(), `-e mesosc_resync=${name}`);
+  await assertUntouched(others, before);
+  assert.notEqual(await logsAside(host), aside, "no data was moved aside");
+}
+
+scenario("a server with a corrupt log is resynced, but not without a majority", {}, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  await shell(z1, corruptLogs);
+  assert.isFalse(await within(5, () => isServing(run, z1)), "the server started with its corrupt log");
+  await shell(z2, "systemctl stop zookeeper");
+  for (const name of ["z1", "z3:zookeeper"]) await assertRefuses(run, clusterFile(), [z3], `-e mesosc_resync=${name}`);
+  assert.isEmpty((await logsAside(z1)) + (await logsAside(z3)), "data was moved without a majority");
+  await shell(z2, "systemctl start zookeeper");
+  await untilServing(run, [z2, z3]);
+  await assertResyncs(run, z1, "z1");
+});
+
+scenario("the healthy leader is resynced, and then a server that hangs", {}, async (run) => {
+  const leader = await leaderOf(run.lab, run.servers);
+  await assertResyncs(run, leader, `${leader.name}:zookeeper`);
+  assertNoOutage(run);
+  await shell(leader, "systemctl kill --kill-whom=main --signal=STOP zookeeper");
+  await assertResyncs(run, leader, leader.name);
+});

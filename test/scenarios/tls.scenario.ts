@@ -1,0 +1,197 @@
+// The life cycle of `tls = true`. The workload verifies the servers, and changes its settings only when the playbook stops.
+import { setTimeout as sleep } from "node:timers/promises";
+import { assert, expect } from "vitest";
+import { scaledSeconds } from "../helpers/timeouts.ts";
+import { assertNoOutage, assertRefuses, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
+import type { Checkout } from "./harness/checkout.ts";
+import { clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
+import { firstToStop, pids, waitFor } from "./harness/hosts.ts";
+import { report } from "./harness/report.ts";
+import { scenario, type Scenario } from "./harness/scenario.ts";
+import { configureClients, readTrees, startWorkload } from "./harness/workload.ts";
+
+function cluster(settings: string, nodes = "1..3"): string {
+  const file = clusterFile({ settings, nodes: nodeRange(nodes) }).replace("debian12", "debian12  firewall = nftables");
+  return `${file}client app at ${controllerAddress} { zk = main/app }\n`;
+}
+
+const [plaintext, withTls] = [cluster(""), cluster("tls = true")];
+const playbook = `ansible-playbook -i out/inventory.yml out/rollout.yml -e tries=${scaledSeconds(30)}`;
+const updated = "-e mesosc_clients_updated=app";
+
+async function outputOf(checkout: Checkout, command: string): Promise<string> {
+  const result = await checkout.run(command);
+  assertSucceeded(result, command);
+  return result.output;
+}
+
+function issue(checkout: Checkout, flags = "", file = withTls): Promise<string> {
+  checkout.write("prod.mesos", file);
+  return outputOf(checkout, `mesosc certs prod.mesos ${flags}`);
+}
+
+function updateClient({ lab, checkout }: Scenario, pem = checkout.read("certs/c/clients/app.pem")): void {
+  configureClients(lab, { pem, ca: checkout.read("certs/c/trust.pem") });
+}
+
+async function rollOutUntilStop({ checkout }: Scenario, file: string, args = ""): Promise<void> {
+  const { output } = await checkout.rollOut(file, args);
+  assert.include(output, "run this playbook again to resume");
+  assert.include(output, "Client app must change");
+}
+
+async function assertComplete({ lab, checkout, verified }: Scenario): Promise<void> {
+  await waitFor("all servers to serve", async () => (await readTrees(lab, verified)).length === verified.length);
+  await outputOf(checkout, "mesosc plan --check");
+}
+
+/** Reports a change in a row of its own. */
+async function measure(name: string, run: Scenario, change: () => Promise<void>): Promise<void> {
+  const workload = startWorkload(run.lab, run.servers);
+  await workload.writes(15);
+  await change();
+  await assertComplete(run);
+  // A long outage fails the scenario, but the later changes are still measured.
+  const failure = await Promise.resolve({ ...run, workload })
+    .then(assertNoOutage)
+    .catch((error: unknown) => error);
+  expect.soft(failure).toBeUndefined();
+  const measurements = await workload.finish(run.verified);
+  assert.equal(measurements.lost, 0, `${name} lost writes`);
+  report({ name, failure, rollouts: [], measurements });
+}
+
+async function assertRejected(run: Scenario, pem: string): Promise<void> {
+  updateClient(run, pem);
+  assert.isEmpty(await readTrees(run.lab, run.servers), "a server accepts the certificate");
+  updateClient(run);
+  await assertComplete(run);
+}
+
+scenario("TLS is enabled, renewed, given a new CA and disabled", { baseline: plaintext }, async (run) => {
+  const { checkout } = run;
+  await measure("plaintext to TLS", run, async () => {
+    await issue(checkout);
+    await rollOutUntilStop(run, withTls);
+    updateClient(run);
+    await outputOf(checkout, `${playbook} ${updated}`);
+  });
+  // Another checkout creates its own CA, for the same cluster and client names.
+  const foreign = run.clone("foreign");
+  await outputOf(foreign, "rm out.deployed");
+  await issue(foreign);
+  await assertRejected(run, foreign.read("certs/c/clients/app.pem"));
+
+  await measure("renewal", run, async () => {
+    await issue(checkout, "--renew");
+    assert.include(await outputOf(checkout, "mesosc plan"), "certificate renewed");
+    assertSucceeded(await checkout.rollOut(withTls));
+  });
+
+  const oldCertificate = checkout.read("certs/c/clients/app.pem");
+  await measure("CA rotation", run, async () => {
+    await issue(checkout, "--new-ca");
+    await outputOf(checkout, "mesosc plan");
+    await rollOutUntilStop(run, withTls);
+    updateClient(run);
+    await outputOf(checkout, `${playbook} ${updated}`);
+  });
+  await assertRejected(run, oldCertificate);
+
+  await measure("TLS to plaintext", run, async () => {
+    await rollOutUntilStop(run, plaintext);
+    configureClients(run.lab);
+    await outputOf(checkout, `${playbook} ${updated}`);
+  });
+});
+
+/** Kills the playbook while it restarts a server for the `count`th time. Then refreshes the state file. */
+async function interrupt(run: Scenario, count: number, args = ""): Promise<void> {
+  const job = run.checkout.rollOut(withTls, args);
+  for (let restart = 1; restart <= count; restart++) {
+    const { first } = await firstToStop(run.servers);
+    if (restart === count) job.kill();
+    await waitFor(`${first.name} to serve`, async () => (await readTrees(run.lab, [first])).length === 1);
+  }
+  assert.equal((await job).exit, "killed");
+  await outputOf(run.checkout, `${playbook} --check ${args}; mesosc plan`);
+}
+
+scenario("a CA rotation is interrupted in each phase, and servers join", { hosts: 5, baseline: false }, async (run) => {
+  const { checkout, servers, hosts } = run;
+  await issue(checkout);
+  updateClient(run);
+  assertSucceeded(await checkout.rollOut(withTls));
+  await issue(checkout, "--new-ca");
+
+  // The first run has no state file, and the second one lacks only the digest key.
+  const colleague = run.clone("colleague");
+  await outputOf(colleague, `rm out.deployed; cp -a "${checkout.folder}/certs" .`);
+  const before = await pids(servers);
+  for (const reason of ["depend on the deployed state", "can't find the deployed CA certificates"])
+    assert.include((await colleague.rollOut(withTls, `${updated} -e mesosc_replace_secrets=true`)).output, reason);
+  await assertUntouched(servers, before);
+
+  await measure("interrupted CA rotation", run, async () => {
+    await interrupt(run, 1);
+    await rollOutUntilStop(run, withTls);
+    await assertRefuses(run, withTls);
+    updateClient(run);
+    await interrupt(run, 1, updated);
+    await interrupt(run, 4, updated);
+    assertSucceeded(await checkout.rollOut(withTls, updated));
+  });
+
+  const five = cluster("tls = true", "1..5");
+  await issue(checkout, "", five);
+  assertSucceeded(await checkout.rollOut(five));
+  run.verified.push(hosts.z4, hosts.z5);
+  await assertComplete(run);
+});
+
+/** Signs the nodes' keys again, and optionally the CA's. Unlike `mesosc certs`, `openssl ca` accepts an exact expiry time. */
+async function shortenValidity(checkout: Checkout, expiry: number, includesCa: boolean): Promise<void> {
+  const end = new Date(expiry).toISOString().replace(/[-:T]|\.\d+/g, "");
+  const settings =
+    "database=index\nserial=serial\nnew_certs_dir=.\ndefault_md=sha256\npolicy=names\ncopy_extensions=copy";
+  checkout.write("ca.cnf", `[ca]\ndefault_ca=own\n[own]\n${settings}\n[names]\ncommonName=supplied\n`);
+  const sign = `openssl ca -batch -notext -preserveDN -config ca.cnf -rand_serial -keyfile certs/c/ca.key -enddate ${end} -in request.pem`;
+  const script = `set -e; : >index
+if ${includesCa}; then
+  openssl x509 -x509toreq -copy_extensions copy -in certs/c/ca.pem -key certs/c/ca.key -out request.pem
+  ${sign} -selfsign -out certs/c/ca.pem
+fi
+for id in 1 2 3; do
+  openssl pkey -in certs/c/nodes/z$id.pem -out key.pem
+  openssl req -new -key key.pem -subj /CN=z$id -addext subjectAltName=IP:${network}.$id -out request.pem
+  ${sign} -cert certs/c/ca.pem -out cert.pem
+  cat key.pem cert.pem >certs/c/nodes/z$id.pem
+done`;
+  await outputOf(checkout, script);
+}
+
+for (const includesCa of [false, true]) {
+  scenario(
+    `recovery from ${includesCa ? "an expired CA" : "expired certificates"}`,
+    { baseline: false },
+    async (run) => {
+      const { checkout } = run;
+      await issue(checkout);
+      updateClient(run);
+      const expiry = Date.now() + scaledSeconds(75) * 1000;
+      await shortenValidity(checkout, expiry, includesCa);
+      assertSucceeded(await checkout.rollOut(withTls));
+      await run.workload.writes(15);
+      await sleep(expiry + 1000 - Date.now());
+      assert.isEmpty(await readTrees(run.lab, run.servers), "a client accepts an expired certificate");
+
+      await issue(checkout, includesCa ? "--new-ca" : "");
+      assert.include(await outputOf(checkout, "mesosc plan"), "mesosc_full_restart=zookeeper");
+      updateClient(run);
+      await assertRefuses(run, withTls, run.servers, updated);
+      assert.include(run.rollouts.at(-1)?.output, "mesosc certs");
+      assertSucceeded(await checkout.rollOut(withTls, `${updated} -e mesosc_full_restart=zookeeper`));
+      await assertComplete(run);
+    },
+  );
+}
