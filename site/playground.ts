@@ -15,7 +15,7 @@ const file = (path: string): State => ({
 const ensembleFor = (name: string): State => {
   const client = linkedBuiltinTargets().clients.get(name);
   if (client === undefined) throw new Error(`targets/clients has no ${name}`);
-  return { files: { "cluster.mesos": starterEnsemble(client) } };
+  return { files: { "cluster.mesos": starterEnsemble([client]) } };
 };
 
 export const firstCluster = file("site/first.mesos");
@@ -36,6 +36,7 @@ const examples: Readonly<Record<string, State>> = {
   "A small cluster": firstCluster,
   "Nodes in a separate file": withInclude(firstCluster),
   "Three masters, Marathon and Chronos": file("fixtures/walkthrough/cluster.mesos"),
+  "ZooKeeper with backups": file("site/backups.mesos"),
   "ZooKeeper for Kafka": ensembleFor("kafka"),
   "ZooKeeper for Solr": ensembleFor("solr"),
   "A quorum that allows split brain": file("docs/examples/broken.mesos"),

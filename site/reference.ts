@@ -189,7 +189,7 @@ function messageItem(message: LogMessage, page: string, id?: string): string {
   const reported =
     links.length === 0 || page.startsWith("diagnostics/") ? "" : ` mesosc reports it as ${links.join(", ")}.`;
   const anchor = id === undefined ? "" : ` id="${id}"`;
-  const advice = [facts.help, facts.prevented].map((text) =>
+  const advice = [facts.help, facts.recovery, facts.prevented].map((text) =>
     text === undefined ? "" : ` ${prose(capitalize(text))}.`,
   );
   return `<li${anchor}><code>${escape(facts.text)}</code><p><b>${escape(daemonVersionsOf(message))}:</b> ${prose(facts.cause)}.${reported}${advice.join("")}</p></li>`;

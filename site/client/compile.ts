@@ -1,6 +1,7 @@
 // Compiles a cluster for the playground: the files of its nodes, its diagram, and the plan for a change.
 import type { Analysis } from "../../src/compiler/analysis.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
+import type { Cluster } from "../../src/compiler/model/cluster.ts";
 import { drawCluster } from "../../src/surfaces/graph/draw-cluster.ts";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import { memoryDisk } from "../../src/compiler/workspace/memory-disk.ts";
@@ -23,8 +24,10 @@ export interface Result {
   /** The node whose files are shown. */
   readonly node: string;
   readonly files: readonly ShownFile[];
-  /** Markdown; undefined if the previous cluster file has errors. */
-  readonly plan: string | undefined;
+  /** Markdown. */
+  readonly plan: string;
+  /** The cluster file that the plan starts from: the first version of this cluster without errors. */
+  readonly before: string;
 }
 
 export interface ShownFile {
@@ -40,12 +43,13 @@ export interface CompileRequest {
   readonly theme?: Theme | undefined;
 }
 
-export async function compile({ state: { files, before }, node: wanted, theme }: CompileRequest): Promise<CompileView> {
-  const [file = "cluster.mesos", text = ""] = Object.entries(files)[0] ?? [];
-  const deployed =
-    before === undefined || before === text ? undefined : await analysisOf({ ...files, [file]: before }, file);
-  const previous = deployed?.checked && recordOf(deployed.checked);
-  const analysis = await analysisOf(files, file, previous);
+export async function compile({ state, node: wanted, theme }: CompileRequest): Promise<CompileView> {
+  const [file = "cluster.mesos", text = ""] = Object.entries(state.files)[0] ?? [];
+  const { files, before = text } = state;
+  const current = await analysisOf(files, file);
+  const deployed = before === text ? undefined : (await analysisOf({ ...files, [file]: before }, file)).checked;
+  const previous = deployed && isSameCluster(deployed, current.cluster) ? recordOf(deployed) : undefined;
+  const analysis = previous === undefined ? current : await analysisOf(files, file, previous);
   const picture = drawCluster(analysis, { theme });
   if (analysis.checked === undefined) return { picture, result: undefined };
   const trees = generate(analysis.checked);
@@ -55,9 +59,15 @@ export async function compile({ state: { files, before }, node: wanted, theme }:
     path,
     text: kind === "link" ? `→ ${String(content)}\n` : String(content),
   }));
-  const after = recordOf(analysis.checked);
-  const plan = planOf(deployed === undefined ? after : previous, analysis);
-  return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan } };
+  const plan = printPlan(planChange(previous ?? recordOf(analysis.checked), analysis.checked, analysis), "markdown");
+  return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan, before: previous ? before : text } };
+}
+
+/** Distinguishes an edit from a different cluster that was pasted over the example. */
+function isSameCluster(deployed: Cluster, current: Cluster | undefined): boolean {
+  const hosts = ({ nodes }: Cluster): string[] => nodes.flatMap(({ name, address }) => [name, address?.text ?? name]);
+  const known = new Set(hosts(deployed));
+  return current?.name === deployed.name && hosts(current).some((host) => known.has(host));
 }
 
 function analysisOf(files: State["files"], file: string, previous?: ClusterRecord): Promise<Analysis> {
@@ -71,11 +81,6 @@ function analysisOf(files: State["files"], file: string, previous?: ClusterRecor
     standardInput: () => "",
     previous,
   });
-}
-
-function planOf(before: ClusterRecord | undefined, analysis: Analysis) {
-  if (before === undefined || analysis.checked === undefined) return undefined;
-  return printPlan(planChange(before, analysis.checked, analysis), "markdown");
 }
 
 /** The requests that the page sends to the worker, in addition to those of the Language Server Protocol. */

@@ -13,6 +13,7 @@ const rules: readonly (readonly [RegExp, string | undefined])[] = [
   [/^(?:#|\/\/).*/, "comment"],
   [/^"(?:[^"\\]|\\.)*"?/, "string"],
   [/^\$\w+/, "variableName"],
+  [/^(?:\d+(?:\.\d+){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)(?:\/\d+)?(?![\w.])/i, "number"],
   [/^[\w.-]+(?=\s*(?:=|:|\{))/, "propertyName"],
   [/^(?:true|false)\b/, "bool"],
   [/^\d[\w.]*/, "number"],
@@ -32,7 +33,7 @@ export const mesos = StreamLanguage.define<State>({
       return state.kind;
     }
     if (stream.eatSpace()) return null;
-    const isFirst = stream.string.slice(0, stream.pos).trim() === "";
+    const isFirst = /^(?:\s*|(?:amend|drop)\s+)$/.test(stream.string.slice(0, stream.pos));
     for (const [pattern, style] of rules) {
       const from = stream.pos;
       if (!stream.match(pattern)) continue;

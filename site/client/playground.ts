@@ -43,11 +43,11 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     const state = { files: source.files(), ...(before === undefined ? {} : { before }) };
     latest = state;
     const theme = document.documentElement.dataset["theme"] as Theme | undefined;
-    const [link, shown] = await Promise.all([
-      encodeState(state),
-      request("compile", { state, node: result?.node, theme }),
-    ]);
+    const shown = await request("compile", { state, node: result?.node, theme });
+    const next = shown.result === undefined ? state : { ...state, before: shown.result.before };
+    const link = await encodeState(next);
     if (state !== latest) return;
+    before = next.before;
     if (isPage) history.replaceState(null, "", `#${link}`);
     for (const anchor of document.querySelectorAll<HTMLAnchorElement>("a[data-link]")) anchor.hash = link;
     if (shown.picture !== undefined) picture.innerHTML = shown.picture;
@@ -57,8 +57,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     result = shown.result;
     files.innerHTML = filesView(result, path);
     showOpenFile();
-    if (plan !== null)
-      plan.innerHTML = marked.parse(result.plan ?? "The original cluster file has errors.", { async: false });
+    if (plan !== null) plan.innerHTML = marked.parse(result.plan, { async: false });
   }
 
   /** Scrolls the list of files, but not the page. */
