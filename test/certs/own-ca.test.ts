@@ -325,3 +325,14 @@ test("completion and explain cover the command", async () => {
   expect(await complete("c.mesos", "--accept", "a.crt")).toBe(":files\n");
   expect((await mesosc(["explain", "certs"])).results).toContain("mesosc certs --accept");
 });
+
+test("expired certificates don't prevent listing backups or ports", async () => {
+  const project = await issued();
+  project.edit(/tls = true/, 'tls = true  backup { to = "/backup" }');
+  advanceDays(4000);
+  // Without `ssh` on the PATH, nothing is connected to.
+  const run = (command: string) => mesosc([command], { folder: project.folder, environment: { PATH: project.folder } });
+  expect((await run("check")).results).toContain("certificate-rejected");
+  expect(await run("ports")).toMatchObject({ exitCode: 0, results: expect.stringContaining("2281") });
+  expect((await run("backups")).messages).toContain("cannot run `ssh`");
+});

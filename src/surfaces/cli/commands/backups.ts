@@ -11,7 +11,7 @@ import { parseListing, type BackupListing, type UnknownListing } from "../../../
 import { printBackups } from "../../../operations/backup/print-backups.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { ifKnown } from "../../../support/secret.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -37,7 +37,7 @@ export const backups: CliCommand = {
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const ssh = sshSettings(flags, shell);
-    const analysis = await analyzeFile(shell, file, flags);
+    const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const cluster = analysis.checked;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);

@@ -2,7 +2,7 @@
 import { Option } from "commander";
 import { portsJson } from "../../../operations/ports/ports-json.ts";
 import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -27,7 +27,7 @@ export const ports: CliCommand = {
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const { results, messages } = shell;
-    const analysis = await analyzeFile(shell, file, flags);
+    const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const { checked: cluster } = analysis;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
