@@ -7,12 +7,17 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { isSameValue, type NotCompared } from "../../compiler/record/compare.ts";
 import { isFirewall, parseRule } from "../../compiler/record/firewall-rules.ts";
-import { driftedFiles, type BundleRecord, type NodeRecord, type RecordText } from "../../compiler/record/record.ts";
+import {
+  driftedFiles,
+  type BundleRecord,
+  type NodeRecord,
+  type RecordText,
+  type FileDigests,
+} from "../../compiler/record/record.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { missingIn, Secret } from "../../support/secret.ts";
 import { fileReasons, type Row } from "./change-table.ts";
 import { describeSetting } from "./describe-change.ts";
-import type { DigestFiles } from "./file-changes.ts";
 import type { PlannedChange } from "./planned-change.ts";
 
 export interface BundleChange {
@@ -40,11 +45,11 @@ export interface BundleComparison {
   readonly notCompared: readonly NotCompared[];
 }
 
-/** `deployed` has the nodes under their new names. Without `digestFiles`, only settings are compared. */
+/** `deployed` has the nodes under their new names. Without `digestsOf`, only settings are compared. */
 export function compareBundles(
   deployed: readonly NodeRecord[],
   cluster: CheckedCluster,
-  digestFiles?: DigestFiles,
+  digestsOf?: (node: Node) => FileDigests,
 ): BundleComparison {
   const changes: BundleChange[] = [];
   const notCompared: NotCompared[] = [];
@@ -67,8 +72,7 @@ export function compareBundles(
         const missing = after instanceof Secret ? missingIn(after) : [];
         notCompared.push({ node: node.name, service: bundle.name, name, missing });
       }
-      const planned =
-        differences.length > 0 ? undefined : digestFiles && bundleRecord(bundle, digestFiles(cluster, node));
+      const planned = differences.length > 0 ? undefined : digestsOf && bundleRecord(bundle, digestsOf(node));
       const files = compareFiles(previous, planned);
       if (differences.length > 0 || files !== undefined)
         changes.push({ ...change, kind: "changed", differences, files });

@@ -9,19 +9,16 @@ export type DigestFiles = (cluster: CheckedCluster, node: Node) => FileDigests;
 /** Returns the `compareFiles` argument of `compare`. */
 export function fileComparer(
   cluster: CheckedCluster,
-  digestFiles: DigestFiles,
+  digestsOf: (node: Node) => FileDigests,
 ): (pairing: ServicePairing) => ServiceChange["files"] {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
-  // The services of a node are compared consecutively.
-  let latest: { readonly node: Node; readonly digests: FileDigests } | undefined;
   return ({ node: name, previous, service, changes }) => {
     if (previous.files === driftedFiles) return "drifted";
     const node = nodes.get(name);
     // A changed setting or a handover is already the reason for a restart, and generating files takes time.
     if (changes.length > 0 || previous.predecessor !== undefined || node === undefined) return undefined;
     if (previous.files === undefined) return "unknown";
-    if (latest?.node !== node) latest = { node, digests: digestFiles(cluster, node) };
-    const digest = latest.digests.get(service.name);
+    const digest = digestsOf(node).get(service.name);
     if (digest === undefined) return "unknown";
     return digest === previous.files ? undefined : "changed";
   };

@@ -5,7 +5,7 @@ import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
 import { codes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import type { CheckedCluster } from "../../compiler/model/cluster.ts";
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
 import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../compiler/record/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
@@ -13,6 +13,7 @@ import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts"
 import { unreachableHosts, type UnreachableHost } from "../../compiler/record/unreachable-hosts.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { memoize } from "../../support/memoize.ts";
 import { backupSteps, riskOf, withSavedLogs } from "./backup-steps.ts";
 import { compareBundles, type BundleChange } from "./bundle-changes.ts";
 import { withDeployedFiles } from "./certificates/deployed-files.ts";
@@ -72,7 +73,8 @@ export function planChange(
   digestFiles?: DigestFiles,
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
-  const compareFiles = digestFiles && fileComparer(cluster, digestFiles);
+  const digestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node));
+  const compareFiles = digestsOf && fileComparer(cluster, digestsOf);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);
@@ -92,7 +94,7 @@ export function planChange(
     withRunningDependents(withSavedLogs(order.steps, groups, cluster), cluster, changes),
     changes,
   );
-  const bundles = compareBundles(deployed, cluster, digestFiles);
+  const bundles = compareBundles(deployed, cluster, digestsOf);
   const inUse = new Set(deployed.filter((node) => node.services.length > 0).map(({ name }) => name));
   const steps = withFirewallSteps(serviceSteps, bundles.changes, inUse, cluster);
   const downtime = downtimeLimits(cluster, changes);
