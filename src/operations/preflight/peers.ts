@@ -8,6 +8,7 @@ import { isLoopback } from "../../compiler/model/loopback.ts";
 import { portsOf } from "../../compiler/model/ports.ts";
 import { destinationsAt } from "../../compiler/model/session-destinations.ts";
 import { zkUses } from "../../compiler/model/zk-uses.ts";
+import { isFirewall } from "../../compiler/record/firewall-rules.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -75,7 +76,7 @@ const protectedRoles = memoize(
 );
 
 const deployedFirewalls = memoize(({ nodes }: ClusterRecord) =>
-  nodes.flatMap(({ bundles = [] }) => bundles.filter(({ name }) => name.includes("firewall"))),
+  nodes.flatMap(({ bundles = [] }) => bundles.filter(isFirewall)),
 );
 
 /** Evenly spaced, and different for each member of the source's role. */
