@@ -33,8 +33,6 @@ export interface ClientAccess extends ClientTls {
   readonly users: readonly string[];
   /** Undefined without `login` or `digest`, or if the cluster file doesn't determine the user. */
   readonly user: string | undefined;
-  /** The servers' `jute.maxbuffer` in bytes, if they set it. */
-  readonly serverMaxBuffer: number | undefined;
   /** The client's `jute.maxbuffer` in bytes. Defaults to the servers'. */
   readonly maxBuffer: number | undefined;
 }
@@ -85,7 +83,6 @@ export function ensembleAccess(ensemble: Ensemble, { ensembles }: Cluster, reque
     ...clientTlsOf(members),
     requiredSchemes,
     ...credentialsOf(original, { ...request, tls }, requiredSchemes),
-    serverMaxBuffer,
     maxBuffer: request.maxBuffer ?? serverMaxBuffer,
   };
 }

@@ -60,7 +60,7 @@ export function findOnDisk(disk: Disk, main: FoundFile, folder: string): FindFil
 }
 
 /** The absolute path of a file that the cluster file called `name` refers to. */
-export function resolveReference(path: string, name: string, main: FoundFile): string {
+export function resolveReference(path: string, name: string, main: Pick<FoundFile, "identity">): string {
   return resolve(dirname(main.identity), dirname(name), path);
 }
 

@@ -2,6 +2,7 @@
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Ensemble } from "../../compiler/model/cluster.ts";
+import { majority } from "../../compiler/model/voters.ts";
 import { usesEnsemble } from "../../compiler/model/zk-uses.ts";
 import type { NodeRecord } from "../../compiler/record/record.ts";
 import type { BackupMetadata } from "../backup/metadata.ts";
@@ -65,7 +66,7 @@ export function planRestore(
     ensemble: ensemble.name,
     backup,
     servers,
-    quorum: Math.floor(servers.filter(({ isVoter }) => isVoter).length / 2) + 1,
+    quorum: majority(servers.filter(({ isVoter }) => isVoter).length),
     steps,
     downtime:
       `Ensemble ${ensemble.name} is unavailable from step ${String(first)} until the end of step ${String(last)}, ` +

@@ -12,6 +12,7 @@ import { nearestVersions } from "../../compiler/link/roles/nearest-versions.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
+import type { Disk } from "../../support/disk.ts";
 import { inputFile } from "./input-files.ts";
 import { unknownName, UsageError, type Shell } from "./shell.ts";
 import { definitionsOf, repeated, type Flags } from "./flags.ts";
@@ -54,10 +55,15 @@ export async function analyzeFile(shell: Shell, file: string, flags: Flags, more
   return analysis;
 }
 
+/** Without a PEM reader, the checks skip certificate files. */
+export function diskWithoutPem(): Disk {
+  const { pem: _, ...disk } = realDisk;
+  return disk;
+}
+
 /** Skips the checks of certificate files, for the commands that must work after a certificate has expired. */
 export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Flags): Promise<Analysis> {
-  const { pem: _, ...disk } = realDisk;
-  return analyzeFile(shell, file, flags, { disk });
+  return analyzeFile(shell, file, flags, { disk: diskWithoutPem() });
 }
 
 const suggestions = new Set([defaultRecommended.code, runsAsRoot.code]);

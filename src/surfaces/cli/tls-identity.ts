@@ -1,7 +1,8 @@
 // Reads the files with which mesosc connects to services that have `tls = true`.
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { certificateFiles } from "../../compiler/model/certificates.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
+import { resolveReference } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { companionsOf, PREVIOUS } from "../../operations/certs/layout.ts";
 import type { TlsIdentity } from "../../operations/live/service.ts";
@@ -14,8 +15,8 @@ import type { Shell } from "./shell.ts";
 
 /** Omits missing files, because not every service requires them. */
 export function readTlsIdentity(shell: Shell, clusterFile: string, { certificates }: Cluster): TlsIdentity {
-  const main = realDisk.identity(resolve(shell.folder, clusterFile));
-  const root = resolve(dirname(main), dirname(certificates.from.name), certificates.directory);
+  const identity = realDisk.identity(resolve(shell.folder, clusterFile));
+  const root = resolveReference(certificates.directory, certificates.from.name, { identity });
   const read = (...path: readonly string[]): string | undefined => tryTo(() => realDisk.text(join(root, ...path)));
   const runs = realDisk
     .entries(join(root, PREVIOUS))

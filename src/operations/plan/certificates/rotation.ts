@@ -44,7 +44,7 @@ interface DomainPlan {
   readonly both: PemFile;
   /** Whether some service doesn't trust the new CA yet. */
   readonly addsTrust: boolean;
-  readonly obstacle: "expired" | "same-name" | "truststore" | "key" | undefined;
+  readonly problem: "expired" | "same-name" | "truststore" | "key" | undefined;
 }
 
 type RotatingStore = StoreChange & DomainPlan;
@@ -94,12 +94,12 @@ function planDomain(
   if (hasFinalTrust && dropsTrust) return undefined;
   const all = [...running.flatMap(({ before = [] }) => before), ...stores.flatMap(({ after }) => after)];
   const plan = { both: truststoreOf(all), addsTrust };
-  if (addsTrust && running.some((each) => expired.has(each))) return { ...plan, obstacle: "expired" };
-  if (running.some(({ before }) => before === undefined)) return { ...plan, obstacle: "truststore" };
+  if (addsTrust && running.some((each) => expired.has(each))) return { ...plan, problem: "expired" };
+  if (running.some(({ before }) => before === undefined)) return { ...plan, problem: "truststore" };
   if (stores.some(({ facts }) => facts.bySubject) && sharesName(plan.both, pem))
-    return { ...plan, obstacle: "same-name" };
+    return { ...plan, problem: "same-name" };
   const lacksKey = addsTrust && running.flatMap(deployedIdentity).some(({ value }) => value instanceof SecretDigest);
-  return { ...plan, obstacle: lacksKey ? "key" : undefined };
+  return { ...plan, problem: lacksKey ? "key" : undefined };
 }
 
 /** Whether CAs with different keys have the same subject. */
@@ -118,10 +118,10 @@ function includesAll(whole: StoreChange["before"], part: StoreChange["before"]):
 const setOf = memoize((items: readonly string[]): ReadonlySet<string> => new Set(items));
 
 function rotationOf(stores: readonly RotatingStore[], cluster: Cluster): Rotation {
-  const obstacle = stores.find((each) => each.obstacle !== undefined)?.obstacle;
-  if (obstacle === "expired") return { phases: [], blockers: [] };
-  if (obstacle !== undefined)
-    return { phases: [], blockers: [obstacle === "same-name" ? sameName : unknownFile(obstacle, cluster)] };
+  const problem = stores.find((each) => each.problem !== undefined)?.problem;
+  if (problem === "expired") return { phases: [], blockers: [] };
+  if (problem !== undefined)
+    return { phases: [], blockers: [problem === "same-name" ? sameName : unknownFile(problem, cluster)] };
   const byNode = [...groupBy(stores, ({ change }) => change.node)];
   const phase = (name: RotationPhase["name"], of: (store: RotatingStore) => readonly InterimSetting[]) => ({
     name,
@@ -181,10 +181,10 @@ function expiryAction({ change: { service, target } }: StoreChange): readonly Ma
   return [{ service: service.name, text }];
 }
 
-function actions({ change, facts, addsTrust, obstacle }: RotatingStore, context: RotationContext): ManualAction[] {
+function actions({ change, facts, addsTrust, problem }: RotatingStore, context: RotationContext): ManualAction[] {
   if (facts.outside === undefined) return [];
   let when = addsTrust ? "when the playbook stops" : "before you continue";
-  if (obstacle !== undefined) when = "during the rollout";
+  if (problem !== undefined) when = "during the rollout";
   const text = `${when}, ${facts.outside.replaceAll("{directory}", () => context.cluster.certificates.directory)}`;
   return [{ service: change.service.name, text }];
 }

@@ -6,7 +6,7 @@ import { readMain, resolveReference } from "../../../compiler/workspace/cluster-
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { needsAction, printCertificates, printNextSteps } from "../../../operations/certs/print-certs.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { readCertsFlags, splitClusterFile } from "../certs-flags.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { single, withClusterFlags } from "../flags.ts";
@@ -40,9 +40,7 @@ export const certs: CliCommand = {
   async run(shell, call): Promise<ExitCode> {
     const { results, messages, folder } = shell;
     const { file = onlyClusterFile(folder), flags } = splitClusterFile(call);
-    // Without a PEM reader, the checks skip the certificates that this command is about to replace.
-    const { pem: _, ...disk } = realDisk;
-    const analysis = await analyzeFile(shell, file, flags, { disk });
+    const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const { checked: cluster } = analysis;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
@@ -52,7 +50,7 @@ export const certs: CliCommand = {
     const root = resolveReference(
       directory,
       from.name,
-      readMain(disk, file, folder, () => shell.readStandardInput()),
+      readMain(realDisk, file, folder, () => shell.readStandardInput()),
     );
     const options = readCertsFlags(flags, cluster, folder);
     const now = Date.now();

@@ -14,7 +14,7 @@ import { countChanges, planFormats, printPlan } from "../../../operations/plan/p
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { printUnknownVersions, readInstalled, saveInstalled, withInstalled } from "../installed-versions.ts";
 import { atRevision, isRevision } from "../revision.ts";
-import { analyzeFile, analyzeFiles, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile, analyzeFiles, diskWithoutPem, printDiagnostics } from "../analyze-files.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
@@ -29,7 +29,6 @@ import { hostsIn } from "../node-sources.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import syntaxError from "../../../compiler/syntax/codes/syntax-error.ts";
-import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 
 /** The state that a plan compares the cluster file with. */
@@ -182,8 +181,7 @@ async function fromRevision(shell: Shell, file: string, revision: string, flags:
   const original = resolve(shell.folder, file);
   const baseline = await atRevision(original, revision, async (copy, formerName) => {
     // The revision's certificates may have expired, and their keys may be gone.
-    const { pem: _, ...disk } = realDisk;
-    const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk });
+    const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk: diskWithoutPem() });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
     if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
       throw new UsageError(
