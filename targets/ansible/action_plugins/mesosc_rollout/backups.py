@@ -109,7 +109,9 @@ class BackupSurvey:
         backups = [each for each in self._backups if each.service == ensemble.service and each.host in ensemble.members]
         if self._begun:
             return any(each.id == self._begun.id for each in backups)
-        return not self._serving(ensemble) and any(each.change == self.project.plan.change for each in backups)
+        members = [host for host in ensemble.members if self._is_deployed(host, ensemble)]
+        may_serve = self._serving(ensemble) or any(self._report(host, ensemble).is_serving is None for host in members)
+        return not may_serve and any(each.change == self.project.plan.change for each in backups)
 
     @cached_property
     def _backups(self) -> list[Backup]:

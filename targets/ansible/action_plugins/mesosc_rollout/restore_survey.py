@@ -132,11 +132,8 @@ class RestoreSurvey:
             self.old.require_harmless_returns()
             self.old.require_declared_down()
         self.require_usable_hosts(restore)
-        if not restore.before("finished") and not any(each.is_serving for each in self.reports.values()):
-            raise RolloutError(
-                f"This backup was already restored, but no server of {self.plan.ensemble} is healthy now. If the servers "
-                f"are starting, wait. To restore it once more, and lose the writes since, add {restore.again}"
-            )
+        if not restore.before("finished"):
+            self.require_healthy(restore)
         return restore, self._checked(self._rollout(restore))
 
     def require_request(self) -> None:
@@ -197,14 +194,30 @@ class RestoreSurvey:
                 f"To begin the restore anew with this file, and lose any writes since, add {restore.again}"
             )
 
+    def require_healthy(self, restore: Restore) -> None:
+        """For a restore that has already finished."""
+        if any(each.is_serving for each in self.reports.values()):
+            return
+        unknown = [report.describe(host) for host, report in self.reports.items() if report.is_serving is None]
+        if unknown:
+            raise RolloutError(
+                f"This backup was already restored, but the health of {self.plan.ensemble} is unknown: "
+                f"{'; '.join(unknown)}. Check the servers with `mesosc status`. If they are unhealthy, stop them, and "
+                "run the restore again."
+            )
+        raise RolloutError(
+            f"This backup was already restored, but no server of {self.plan.ensemble} is healthy now. If the servers "
+            f"are starting, wait. To restore it once more, and lose the writes since, add {restore.again}"
+        )
+
     def require_usable_hosts(self, restore: Restore) -> None:
         for host in restore.before("finished"):
             service, report, facts = self.plan.services[host], self.reports[host], self.facts[host]
             problem = host_problem(host, service, report)
             is_known = service in facts.owners or host in self.run.plan.imported
-            if problem is None and not is_known and report.is_serving and not report.is_empty:
+            if problem is None and not is_known and report.is_serving is not False and not report.is_empty:
                 problem = (
-                    f"{service} on {host} serves data, and mesosc didn't deploy it. Check the node's address. "
+                    f"{service} on {host} may be serving data, and mesosc didn't deploy it. Check the node's address. "
                     f"To replace that data, stop {service} on this host first."
                 )
             if problem is None and report.data in NO_DATA and host not in restore.before("started"):

@@ -1,0 +1,67 @@
+// The executor's decisions about backups and restores don't treat a server of unknown health as one that is down.
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { needsProgram, runAsync } from "../helpers/installed.ts";
+
+const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
+
+/** Prints the result of `decide` for each status of the server z1. `Fake` holds only what the decision reads. */
+const script = (decide: string): string => `
+import json, sys
+sys.path.insert(0, sys.argv[1])
+from types import SimpleNamespace as Fake
+from mesosc_rollout.backups import BackupSurvey
+from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.report import Report
+from mesosc_rollout.restore_survey import RestoreSurvey
+def decide(report):${decide}
+def outcome(status):
+    try:
+        return decide(Report(status, data="present"))
+    except RolloutError as error:
+        return str(error)
+print(json.dumps({status: outcome(status) for status in ("working", "stopped", "unknown", "refused")}))`;
+
+async function outcomes(decide: string): Promise<unknown> {
+  const { stdout, stderr } = await runAsync("python3", ["-B", "-c", script(decide), plugins]);
+  expect(stderr).toBe("");
+  return JSON.parse(stdout);
+}
+
+const restoreSurvey = `
+    survey = object.__new__(RestoreSurvey)
+    survey.plan, survey.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
+    survey.reports, survey.facts = {"z1": report}, {"z1": Fake(owners={})}
+    restore = Fake(before=lambda phase: ["z1"], servers={}, former=(), again="AGAIN")`;
+
+describe.skipIf(!needsProgram("python3"))("unknown health", () => {
+  test("a restore replaces data that mesosc didn't deploy only if its server is known not to serve", async () => {
+    const refused = expect.stringContaining("mesosc didn't deploy it");
+    expect(await outcomes(`${restoreSurvey}\n    survey.require_usable_hosts(restore)`)).toEqual({
+      working: refused,
+      stopped: null,
+      unknown: refused,
+      refused,
+    });
+  });
+
+  test("a finished restore offers to discard the later writes only if every server is known not to serve", async () => {
+    const unknown = expect.stringMatching(/^(?!.*AGAIN).*the health of main is unknown: z1 /);
+    expect(await outcomes(`${restoreSurvey}\n    survey.require_healthy(restore)`)).toEqual({
+      working: null,
+      stopped: expect.stringContaining("add AGAIN"),
+      unknown,
+      refused: unknown,
+    });
+  });
+
+  test("a rerun keeps the backup of an earlier run only if the ensemble is known not to serve", async () => {
+    const decide = `
+    backup = Fake(service="zookeeper", host="z1", change="c", time=0, origin="")
+    facts = {"z1": Fake(files={"zookeeper": "changed"}, reports={"zookeeper": report}, backups=[backup])}
+    survey = BackupSurvey(Fake(plan=Fake(change="c"), record=lambda *_: None), facts, (), None, (), 0)
+    vars(survey)["_begun"] = None
+    return survey._is_kept(Fake(service="zookeeper", members=["z1"]))`;
+    expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: false, refused: false });
+  });
+});
