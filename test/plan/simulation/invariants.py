@@ -20,6 +20,9 @@ if TYPE_CHECKING:
 REACTION_SECONDS = 60
 """No executor can detect a fault that follows its last probe, so such a fault is excused for this long."""
 
+HEALTH_PROBLEMS = ("is not healthy", "isn't registered", "can't lead with its files")
+"""A run doesn't check the health of the services that --tags excludes."""
+
 
 def announces_downtime(step: Step) -> bool:
     """A start that requires no healthy member ends a downtime, or is the first start. It is repeated if interrupted."""
@@ -200,7 +203,8 @@ class Watch:
                 continue
             for name in sorted({*host.services, *(name for address, name in planned if address == host.address)}):
                 problem = self._problem(host.service(name), planned.get((host.address, name)))
-                if problem and name in (self.run.flags.tags or (name,)):
+                is_excluded = name not in (self.run.flags.tags or (name,))
+                if problem and not (is_excluded and problem in HEALTH_PROBLEMS):
                     self.world.violate("false success", f"exit status 0, but {name} on {host.name} {problem}")
             self._check_bundles(host)
 
