@@ -111,7 +111,7 @@ test.skipIf(!canRun)("ZooKeeper 3.9.4, whose default FIPS mode rejects passwords
   const home = installed("zookeeper-metrics", `${maven} -Dzookeeper=3.9.4`, "zookeeper-metrics.pom.xml") ?? skip();
   const ensemble = await openEnsemble();
   await ensemble.shell('ln -s "$2" "$1/server-jars"', home);
-  await ensemble.start(clusterWith(`version = 3.9.4  ${users}  ${peers("first")}`, "debian13"), ...all);
+  await ensemble.start(clusterWith(`packaging = tarball  version = 3.9.4  ${users}  ${peers("first")}`), ...all);
   await ensemble.serving(...all);
   expect(await ensemble.srvr("zk1")).toContain("3.9.4");
 });

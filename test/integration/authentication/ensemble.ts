@@ -33,15 +33,17 @@ for jar in zookeeper zookeeper-jute; do
   [ -z "$2" ] || mount --bind "$(realpath "$2/$jar.jar")" "$(realpath "/usr/share/java/$jar.jar")"
 done`;
 
-/** Jars in `server-jars` take precedence over Debian's. */
+/** Reads the variables of Debian's packaging or of a tarball. Jars in `server-jars` take precedence over Debian's. */
 const serve = `cd "$1"
 echo $$ >"$3.pid"
 mkdir -p "$3.data"
-cp -a "$2/$3/var/lib/zookeeper/." "$3.data"
+cp "$2/$3/etc/zookeeper/conf/myid" "$3.data"
 mount --bind "$2/$3/etc/zookeeper" /etc/zookeeper
 mount --bind "$3.data" /var/lib/zookeeper
 mount -t tmpfs none /var/log
-. /etc/zookeeper/conf/environment
+JAVA=java CLASSPATH=/usr/share/java/zookeeper.jar ZOOCFG=/etc/zookeeper/conf/zoo.cfg
+ZOOMAIN=org.apache.zookeeper.server.quorum.QuorumPeerMain
+. /etc/zookeeper/conf/*env*
 exec $JAVA -Xmx96m -Djava.security.krb5.conf=krb5.conf $SERVER_JVMFLAGS -cp "server-jars/*:$CLASSPATH" $ZOOMAIN $ZOOCFG`;
 
 export type TestEnsemble = Awaited<ReturnType<typeof openEnsemble>>;
