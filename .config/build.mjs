@@ -53,20 +53,26 @@ const withoutCharacterTable = {
 };
 
 /** The synchronous functions that mesosc calls in modules that are slow to load and that most runs don't need. */
-const lazyFunctions = { "fast-glob": ["sync"], "tar-stream": ["pack", "extract"], "node:module": ["createRequire"] };
+const lazyFunctions = {
+  "fast-glob": ["sync"],
+  "tar-stream": ["pack", "extract"],
+  "node:module": ["createRequire"],
+  "certificate-issuer.ts": ["issuerKeyOf"],
+};
 
 /** Loads each of these modules on the first call. */
 const lazyModules = {
   name: "lazy modules",
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: new RegExp(`^(${Object.keys(lazyFunctions).join("|")})$`) }, ({ path, namespace }) =>
-      namespace === "lazy" ? undefined : { path, namespace: "lazy" },
+    const filter = new RegExp(`(^|/)(${Object.keys(lazyFunctions).join("|")})$`);
+    onResolve({ filter }, ({ path, namespace, resolveDir }) =>
+      namespace === "lazy" ? undefined : { path, namespace: "lazy", pluginData: resolveDir },
     );
-    onLoad({ filter: /./, namespace: "lazy" }, ({ path }) => ({
-      contents: lazyFunctions[path]
+    onLoad({ filter: /./, namespace: "lazy" }, ({ path, pluginData: resolveDir }) => ({
+      contents: lazyFunctions[basename(path)]
         .map((name) => `exports.${name} = (...values) => require("${path}").${name}(...values);`)
         .join("\n"),
-      resolveDir: root,
+      resolveDir,
     }));
   },
 };
@@ -81,7 +87,7 @@ const onlyCommand = (command) => ({
   },
 });
 
-/** Omits the X.509 libraries, which would slow down the start of every command. They are in certs.cjs. */
+/** Omits the libraries that issue certificates, which would slow down the start of every command. They are in certs.cjs. */
 const withoutX509 = {
   name: "without X.509",
   setup({ onResolve }) {
@@ -119,7 +125,7 @@ const launcher = `#!/usr/bin/env node
 const { existsSync, readFileSync } = require("node:fs");
 const { Script } = require("node:vm");
 // check.cjs is the part of program.cjs that "mesosc check" needs. It loads faster, and is optional.
-// Only certs.cjs has the X.509 libraries.
+// Only certs.cjs has the libraries that issue certificates.
 const command = process.argv[process.argv[2] === "--" ? 3 : 2];
 const hasOwnBundle = command === "certs" || (command === "check" && existsSync(__dirname + "/check.cjs"));
 const bundle = __dirname + "/" + (hasOwnBundle ? command : "program");

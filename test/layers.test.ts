@@ -76,7 +76,12 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   {
     name: /^(@peculiar\/x509|reflect-metadata|pkijs|asn1js)$/,
     may: /^src\/\w+\/certs\/(x509|containers)\.ts$/,
-    why: "only `mesosc certs` may load the X.509 libraries",
+    why: "only `mesosc certs` may load the libraries that issue certificates",
+  },
+  {
+    name: /^@peculiar\/asn1-/,
+    may: /^src\/support\/certificate-issuer\.ts$/,
+    why: "the build loads this module on demand, so that the X.509 parser doesn't slow down every command",
   },
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {

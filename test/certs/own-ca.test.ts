@@ -5,6 +5,8 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { issuerKeyOf } from "../../src/support/certificate-issuer.ts";
+import { certificatesIn } from "../../src/support/pem-text.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { contentsOf } from "../helpers/folder.ts";
 import { needsProgram } from "../helpers/installed.ts";
@@ -58,6 +60,21 @@ test("certificates are backdated, and a second run changes nothing", async () =>
 
 test("a client's subject is the identity in its ACLs", async () => {
   expect(new X509Certificate((await issued()).read("pki/clients/solr.pem")).subject).toBe("CN=solr");
+});
+
+test.skipIf(!needsProgram("openssl"))("a certificate's issuer is identified by the CA's key", async () => {
+  const project = await issued();
+  const hex = project.sh("openssl x509 -in pki/ca.pem -noout -ext subjectKeyIdentifier | tail -1 | tr -d ' :\\n'");
+  const [certificate = ""] = certificatesIn(project.read("pki/nodes/zk1.pem"));
+  expect(issuerKeyOf(certificate)).toBe(Buffer.from(hex, "hex").toString("base64"));
+  for (const damaged of ["", "?", certificate.slice(0, -400)]) expect(issuerKeyOf(damaged)).toBeUndefined();
+});
+
+test("the built command records the same issuer as the sources", async () => {
+  const project = await issued();
+  project.sh(`'${process.execPath}' '${dist}/mesosc.js' compile`);
+  expect(project.read("out/mesosc.json")).toContain('"issuer"');
+  expect((await mesosc(["compile", "--check"], { folder: project.folder })).exitCode).toBe(0);
 });
 
 test("why explains a key file once", async () => {
@@ -284,7 +301,7 @@ async function suspendedAt(project: Project, target: string): Promise<ChildProce
   const words = ["-r", "./suspend.cjs", join(dist, "mesosc.js"), "certs", "--new-ca"];
   const child = spawn(process.execPath, words, { cwd: project.folder });
   onTestFinished(() => void child.kill("SIGKILL"));
-  expect(String(await once(child.stdout, "data"))).toBe("suspended");
+  expect(String(await Promise.race([once(child.stdout, "data"), once(child, "exit")]))).toBe("suspended");
   return child;
 }
 
@@ -311,7 +328,7 @@ test("the next run completes a run that was killed between the CA's key and its 
   expect(Object.keys(files).filter((file) => file.startsWith(".mesosc"))).toEqual([]);
 });
 
-test("only the bundle of `certs` has the X.509 libraries", () => {
+test("only the bundle of `certs` has the libraries that issue certificates", () => {
   const hasLibrary = (name: string): boolean => readFileSync(join(dist, `${name}.cjs`)).includes("AuthenticatedSafe");
   expect(["program", "check", "certs"].filter(hasLibrary)).toEqual(["certs"]);
 });

@@ -1,5 +1,6 @@
 // Splits the files that control access to a service into the parts that matter to a client: passwords and CAs.
-import { certificatesIn, issuerKeyOf } from "../../support/certificate-issuer.ts";
+import { issuerKeyOf } from "../../support/certificate-issuer.ts";
+import { certificatesIn } from "../../support/pem-text.ts";
 import { joinTexts, revealOutline, Secret, SecretDigest } from "../../support/secret.ts";
 import { credentialsIn } from "../catalog/types/credentials.ts";
 import type { DaemonTarget } from "../targets/target.ts";

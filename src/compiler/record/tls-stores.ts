@@ -1,5 +1,5 @@
 // The keys, certificates and truststores in a service's record.
-import { certificatesIn } from "../../support/certificate-issuer.ts";
+import { certificatesIn } from "../../support/pem-text.ts";
 import { memoize } from "../../support/memoize.ts";
 import { revealOutline, Secret } from "../../support/secret.ts";
 import type { StoreFacts } from "../targets/rollout-facts.ts";

@@ -1,4 +1,4 @@
-// Brings the certificate directory up to date, or checks it. The X.509 libraries are only reachable from this module.
+// Brings the certificate directory up to date, or checks it. Only this module leads to the libraries that issue certificates.
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles, requiredCertificates, type RequiredCertificate } from "../../compiler/model/certificates.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";

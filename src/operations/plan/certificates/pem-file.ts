@@ -1,5 +1,5 @@
 // A key or truststore that a phase can deploy although the cluster file doesn't refer to it.
-import { certificatesIn } from "../../../support/certificate-issuer.ts";
+import { certificatesIn } from "../../../support/pem-text.ts";
 import { Secret, type Text } from "../../../support/secret.ts";
 
 /** As a record value, it equals the `contentValue` of its text. */
