@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { compile } from "../../src/surfaces/library/api.ts";
 import { issuerKeyOf } from "../../src/support/certificate-issuer.ts";
 import { certificatesIn } from "../../src/support/pem-text.ts";
 import { mesosc } from "../cli/in-memory.ts";
@@ -286,6 +287,21 @@ test.each(["out/pki", "link/pki", "build/pki"])("refuses the directory %s", asyn
   project.sh("mkdir out build; ln -s out link; touch build/.mesosc.key");
   expect((await project.certs()).messages).toContain("output directory");
   expect(existsSync(project.path(directory))).toBe(false);
+});
+
+test.each([".", "pki", "link"])("compile doesn't write to %s, which has the CA's key", async (output) => {
+  const project = await issued();
+  const { folder } = project;
+  project.sh("ln -s pki link");
+  const before = contentsOf(folder);
+  for (const flag of ["--force", "--check"]) {
+    const outcome = await mesosc(["compile", "-o", output, flag], { folder });
+    expect(outcome).toMatchObject({ exitCode: 2, messages: expect.stringContaining("certs-in-output") });
+  }
+  const compiled = await compile({ source: { text: project.read("c.mesos") }, folder });
+  await expect(compiled.write(output, { force: true })).rejects.toThrow("inside the output directory");
+  expect(contentsOf(folder)).toEqual(before);
+  expect((await mesosc(["compile", "-o", "pk"], { folder })).exitCode).toBe(0);
 });
 
 /** Starts `mesosc certs --new-ca`, and suspends it before it renames a file to `target`. */

@@ -4,7 +4,7 @@ import { compareNodes, directoryLookup, validateCluster, type OldTree } from "./
 import { createKey, digestWith, readKey } from "./digest.ts";
 import { commonRecord, createManifestWriter, headerText, readManifest, writtenFiles } from "./manifest.ts";
 import { MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
-import { locate } from "./output-folder.ts";
+import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import type { WriteOptions } from "./write.ts";
@@ -28,7 +28,7 @@ type Changes = AsyncIterable<ChangedFile | OutputProblem>;
 /** The changes that `writeOutput` would make, and the problems that would stop it. */
 export async function* compareOutput(output: ClusterOutput, directory: string, options: CompareOptions): Changes {
   try {
-    const folder = locate(directory);
+    const folder = locateFor(output.trees, directory);
     const manifest = "code" in folder ? undefined : readManifest(folder.root, directory);
     if ("code" in folder) yield folder;
     else if (manifest !== undefined && "code" in manifest) yield manifest;

@@ -12,6 +12,14 @@ The lock file contains the ID of the process that holds it. mesosc automatically
   help: ({ pid, lock }) => `wait for it to finish and try again; if process ${pid} is not mesosc, remove ${lock}`,
 };
 
+export const containsCertificates: OutputCode<{ path: string; output: string }> = {
+  code: "certs-in-output",
+  title: "certificate directory inside the output directory",
+  why: `The output directory is copied to other hosts, and can be deleted and generated again. The CA's key must not be copied, and can't be generated again. --force doesn't override this error.`,
+  message: ({ path, output }) => `the certificate directory ${path} is inside the output directory ${output}`,
+  help: () => "compile to a different directory with -o, or change `directory` in the `certificates` section",
+};
+
 export const damaged: OutputCode<{ path: string; line?: number; what: string }> = {
   code: "output-damaged",
   title: "unreadable manifest",

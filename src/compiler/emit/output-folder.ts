@@ -1,12 +1,13 @@
 // Resolves the output directory, and rolls it back if a compile was interrupted while replacing files.
 import { lstatSync, readlinkSync, realpathSync, statSync, type Stats } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import type { ClusterTrees } from "../generate/tree.ts";
 import { journalPath } from "./exchange.ts";
 import { STAGING } from "./output.ts";
-import { notDirectory } from "./output-codes.ts";
+import { containsCertificates, notDirectory } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { closeStaging, openStaging } from "./staging.ts";
-import { attempt, pathExists, kindOf } from "./system.ts";
+import { attempt, pathExists, physicalPath, kindOf } from "./system.ts";
 
 export interface OutputFolder {
   /** The path as the user typed it, for messages. */
@@ -27,6 +28,15 @@ export function locate(directory: string): OutputFolder | OutputProblem {
   if (status !== undefined) return outputProblem(notDirectory, { directory, is: kindOf(status) });
   if (isLink(resolve(directory))) return outputProblem(notDirectory, { directory, is: "a broken symbolic link" });
   return { shown: directory, root, status };
+}
+
+/** Like `locate`, but refuses a directory that contains the cluster's certificates, and thus the CA's key. */
+export function locateFor({ certificateDirectory }: ClusterTrees, directory: string): OutputFolder | OutputProblem {
+  const folder = locate(directory);
+  if ("code" in folder || certificateDirectory === undefined) return folder;
+  const inside = relative(folder.root, physicalPath(certificateDirectory));
+  if (inside.split(sep)[0] === ".." || isAbsolute(inside)) return folder;
+  return outputProblem(containsCertificates, { path: join(directory, inside), output: directory });
 }
 
 /** Cleans up after interrupted compiles. A running compile is a problem only while it is exchanging files. */

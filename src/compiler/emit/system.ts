@@ -1,5 +1,6 @@
 // Helpers for file system calls and their errors.
-import { constants, existsSync, lstatSync, openSync, type Stats } from "node:fs";
+import { constants, existsSync, lstatSync, openSync, realpathSync, type Stats } from "node:fs";
+import { basename, dirname, join } from "node:path";
 
 /** The name of a system error, such as ENOSPC; undefined for any other error. */
 export function errnoOf(error: unknown): string | undefined {
@@ -32,6 +33,11 @@ export function attempt<Value>(
 export function pathExists(path: string): boolean {
   const status = attempt(() => lstatSync(path, { throwIfNoEntry: false }), "ENOTDIR");
   return status !== undefined && !("errno" in status);
+}
+
+/** Resolves the symbolic links in a path that may not exist yet. */
+export function physicalPath(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(physicalPath(dirname(path)), basename(path));
 }
 
 /** The type of a file, for messages. */

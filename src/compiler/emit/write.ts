@@ -6,7 +6,7 @@ import { createKey, digestWith, readKey } from "./digest.ts";
 import { exchange, type Exchange } from "./exchange.ts";
 import { commonRecord, createManifestWriter, headerText, readManifest } from "./manifest.ts";
 import { KEY, MANIFEST, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
-import { locate, type OutputFolder } from "./output-folder.ts";
+import { locateFor, type OutputFolder } from "./output-folder.ts";
 import { busy, notOurs, settings, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { createStage, writeToStage, type Stage } from "./stage.ts";
@@ -68,7 +68,7 @@ export async function writeOutput(
 ): Promise<WriteOutcome> {
   const shown = directory.replace(/(?<=.)\/+$/, "");
   try {
-    const folder = locate(shown);
+    const folder = locateFor(output.trees, shown);
     if ("code" in folder) return failed(folder);
     const firstCreated = folder.status === undefined ? makeDirectories(folder.root) : undefined;
     let isBusy = false;

@@ -1,4 +1,5 @@
 // Generates the files of every node from a checked cluster.
+import { requiredCertificates } from "../model/certificates.ts";
 import type { CheckedCluster, Member, Node } from "../model/cluster.ts";
 import { memoizeByText } from "../../support/memoize.ts";
 import { nodeRecord } from "../record/record-of.ts";
@@ -18,6 +19,7 @@ export function generate(cluster: CheckedCluster): ClusterTrees {
   return {
     cluster: cluster.name,
     nodeNames: cluster.nodes.map(({ name }) => name),
+    certificateDirectory: requiredCertificates(cluster).length > 0 ? cluster.certificates.root : undefined,
     *nodes() {
       const latest: LatestFiles = new Map();
       for (const node of cluster.nodes) yield generateNode(cluster, node, latest);

@@ -119,5 +119,7 @@ export interface ClusterTrees {
   readonly cluster: string;
   /** The names of all nodes, in the order of the cluster file. */
   readonly nodeNames: readonly string[];
+  /** An absolute path, which the output directory must not contain. Undefined unless a role has `tls = true`. */
+  readonly certificateDirectory?: string | undefined;
   nodes(): Iterable<NodeTree>;
 }

@@ -89,7 +89,7 @@ export function link(
   });
   const selectors = createSelectors(nodes, groups, findings);
   const declared = { name: clusterName, span: clusterSpan, block: clusterBlock };
-  const certificateSettings = readCertificateSettings(mainSource, { cluster: declared, resolver, report });
+  const certificateSettings = readCertificateSettings(mainSource, host, { cluster: declared, resolver, report });
   const certificates = createCertificateReader(certificateSettings, host, report);
   const context: LinkContext = {
     targets,

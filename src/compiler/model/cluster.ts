@@ -34,6 +34,8 @@ export interface CertificateSettings {
   readonly directory: string;
   /** The file that sets `directory`, or else the main cluster file. */
   readonly from: Source;
+  /** The absolute path of `directory`, if the cluster file is on a disk. */
+  readonly root: string;
   readonly validitySeconds: number;
   readonly renewBeforeSeconds: number;
   readonly issuer: "mesosc" | "external";

@@ -110,6 +110,7 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
   return {
     secret: (kind, name, from) => (kind === "env" ? request.environment[name] : read(name, from)),
     file: read,
+    resolvePath: (path, from) => resolveReference(path, from.name, main),
     filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
     whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),
     definitions: definitionValues(request.definitions),

@@ -28,14 +28,6 @@ export const damaged: OutputCode<{ path: string; reason: string; help: string | 
   help: ({ help }) => help ?? "restore or decrypt the file; if it is lost, remove it and run `mesosc certs` again",
 };
 
-export const inOutput: OutputCode<{ path: string; output: string }> = {
-  code: "certs-in-output",
-  title: "certificate directory inside the output directory",
-  why: `The output directory is copied to other machines, and can be deleted and generated again. The CA's key must not be copied, and can't be generated again.`,
-  message: ({ path, output }) => `the certificate directory ${path} is inside the output directory ${output}`,
-  help: () => "set `directory` in the `certificates` section to a different path",
-};
-
 export const interrupted: OutputCode<{ path: string }> = {
   code: "certs-interrupted",
   title: "unfinished update of the certificate directory",

@@ -1,10 +1,12 @@
 // Detects keys that could reach other people: through the output directory, Git or file permissions.
 import { spawnSync } from "node:child_process";
-import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
 import { KEY, STATE_SUFFIX } from "../../compiler/emit/output.ts";
+import { containsCertificates } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../../compiler/emit/problem.ts";
-import { inOutput, keyExposed, keyTracked } from "./codes.ts";
+import { physicalPath } from "../../compiler/emit/system.ts";
+import { keyExposed, keyTracked } from "./codes.ts";
 import type { CertificateDirectory } from "./directory.ts";
 import { isPrivate } from "./layout.ts";
 
@@ -15,13 +17,8 @@ export function rejectOutputDirectory(directory: CertificateDirectory, defaultOu
     if (path !== physicalPath(defaultOutput) && !existsSync(join(path, KEY)) && !existsSync(path + STATE_SUFFIX))
       continue;
     const output = directory.shown(relative(directory.root, path));
-    throw new OutputError(outputProblem(inOutput, { path: directory.shown(), output }));
+    throw new OutputError(outputProblem(containsCertificates, { path: directory.shown(), output }));
   }
-}
-
-/** Resolves the symbolic links in a path that may not exist yet. */
-function physicalPath(path: string): string {
-  return existsSync(path) ? realpathSync(path) : join(physicalPath(dirname(path)), basename(path));
 }
 
 export function findExposedKeys(directory: CertificateDirectory): readonly OutputProblem[] {

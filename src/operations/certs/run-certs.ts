@@ -17,8 +17,7 @@ import { writeRequests } from "./requests.ts";
 import type { Subject } from "./x509.ts";
 
 export interface CertsOptions extends IssueOptions {
-  /** The absolute path of the certificate directory, and its path for messages. */
-  readonly root: string;
+  /** The path of the certificate directory, for messages. */
   readonly shown: string;
   /** The absolute path of the default output directory. */
   readonly output: string;
@@ -32,7 +31,7 @@ export interface CertsOptions extends IssueOptions {
 
 /** Throws `OutputError` or a system error if the directory can't be used. */
 export async function runCerts(cluster: Cluster, options: CertsOptions): Promise<CertsJson> {
-  const directory = new CertificateDirectory(options.root, options.shown);
+  const directory = new CertificateDirectory(cluster.certificates.root, options.shown);
   rejectOutputDirectory(directory, options.output);
   const required = requiredCertificates(cluster);
   const check = options.check || required.length === 0;

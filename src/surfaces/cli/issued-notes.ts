@@ -1,7 +1,7 @@
 // The notes of `mesosc client-config` about the files that `mesosc certs` issues for a client.
 import { existsSync } from "node:fs";
-import { dirname, isAbsolute, join, resolve } from "node:path";
-import { certificatePath, clientCertificate } from "../../compiler/model/certificates.ts";
+import { isAbsolute, join, relative } from "node:path";
+import { clientCertificate } from "../../compiler/model/certificates.ts";
 import type { ClientFiles } from "../../compiler/model/client-files.ts";
 import type { Client } from "../../compiler/model/client.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
@@ -15,10 +15,8 @@ export function issuedNotes(
   cluster: Cluster,
   folder: string,
 ): ReadonlyMap<string, string> {
-  const source = (file: string): string => {
-    const path = certificatePath(cluster, file);
-    return isAbsolute(path) ? path : join(dirname(cluster.certificates.from.uri), path);
-  };
+  const { directory, root } = cluster.certificates;
+  const source = (file: string): string => join(isAbsolute(directory) ? root : relative(folder, root), file);
   const copy = (file: string, path: string): string => `copy ${source(file)} to ${path}`;
   const notes = new Map([[files.trustStore, copy(TRUST, files.trustStore)]]);
   const own = declared && clientCertificate(declared, cluster)?.file;
@@ -30,7 +28,7 @@ export function issuedNotes(
   }
   const { chain, keyStore, trustStore, password } = companionsOf(own);
   // A checkout without keys has only the chain.
-  const isIssued = [own, chain].some((file) => existsSync(resolve(folder, source(file))));
+  const isIssued = [own, chain].some((file) => existsSync(join(root, file)));
   const firstStep = isIssued ? "" : "run `mesosc certs`, and ";
   return notes
     .set(files.keyStore, `${firstStep}${copy(own, files.keyStore)}, readable only by the client's user`)

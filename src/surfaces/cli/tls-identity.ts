@@ -1,8 +1,7 @@
 // Reads the files with which mesosc connects to services that have `tls = true`.
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { certificateFiles } from "../../compiler/model/certificates.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
-import { resolveReference } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { companionsOf, PREVIOUS } from "../../operations/certs/layout.ts";
 import type { TlsIdentity } from "../../operations/live/service.ts";
@@ -12,12 +11,9 @@ import { firstOfEach } from "../../support/group-by.ts";
 import { readPem } from "../../support/pem.ts";
 import { Secret } from "../../support/secret.ts";
 import { tryTo } from "../../support/try-to.ts";
-import type { Shell } from "./shell.ts";
 
 /** Omits missing files, because not every service requires them. */
-export function readTlsIdentity(shell: Shell, clusterFile: string, { certificates }: Cluster): TlsIdentity {
-  const identity = realDisk.identity(resolve(shell.folder, clusterFile));
-  const root = resolveReference(certificates.directory, certificates.from.name, { identity });
+export function readTlsIdentity({ certificates: { root } }: Cluster): TlsIdentity {
   const read = (...path: readonly string[]): string | undefined => tryTo(() => realDisk.text(join(root, ...path)));
   const runs = realDisk
     .entries(join(root, PREVIOUS))

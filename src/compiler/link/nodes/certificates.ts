@@ -10,6 +10,7 @@ import certificatesInvalid from "../codes/certificates-invalid.ts";
 import type { LinkContext } from "../context.ts";
 import { readOptions } from "../roles/sections.ts";
 import type { Entry } from "../values/blocks.ts";
+import type { CompilerHost } from "../values/compiler-host.ts";
 import { sectionOptions } from "../values/language-settings.ts";
 import type { NodeView } from "../values/node-view.ts";
 import { viewOf, type Nodes } from "./nodes.ts";
@@ -17,7 +18,11 @@ import { viewOf, type Nodes } from "./nodes.ts";
 type Context = Pick<LinkContext, "cluster" | "resolver" | "report">;
 
 /** Everything except `names`, which is read only for the nodes that turn out to use TLS. */
-export function readCertificateSettings(main: Source, context: Context): Omit<CertificateSettings, "names"> {
+export function readCertificateSettings(
+  main: Source,
+  host: CompilerHost,
+  context: Context,
+): Omit<CertificateSettings, "names"> {
   const { cluster, resolver, report } = context;
   const section = cluster.block.sections.get("certificates");
   const span = section?.keySpan ?? cluster.span;
@@ -26,11 +31,13 @@ export function readCertificateSettings(main: Source, context: Context): Omit<Ce
 
   const entry = section?.entries.get("directory");
   const datum = entry && resolver.datum(entry.value, undefined);
-  const directory = ((datum && plainText(datum)) ?? "").replace(/\/+$/, "");
+  const given = ((datum && plainText(datum)) ?? "").replace(/\/+$/, "");
   // mesosc doesn't expand `~`, so the keys would end up in a directory of that name.
-  const isUsable = directory !== "" && !directory.startsWith("~");
+  const isUsable = given !== "" && !given.startsWith("~");
   if (datum !== undefined && !isUsable)
     rejectValue(datum, { name: "directory" }, 'a directory such as "certs/prod" or "/srv/pki"', report);
+  const directory = isUsable ? given : `certs/${cluster.name}`;
+  const from = entry?.keySpan.source ?? main;
 
   const validitySeconds = secondsOf("validity", written);
   const longest = written.has("renew_before") ? Infinity : Math.floor(validitySeconds / 3);
@@ -41,8 +48,9 @@ export function readCertificateSettings(main: Source, context: Context): Omit<Ce
     report(diagnose(certificatesInvalid, written.get("renew_before")?.valueSpan ?? span, words));
   }
   return {
-    directory: isUsable ? directory : `certs/${cluster.name}`,
-    from: entry?.keySpan.source ?? main,
+    directory,
+    from,
+    root: host.resolvePath?.(directory, from) ?? directory,
     validitySeconds,
     renewBeforeSeconds,
     issuer: written.get("issuer")?.text === "external" ? "external" : "mesosc",

@@ -9,6 +9,8 @@ export interface CompilerHost {
   readonly secret: (kind: "env" | "file", name: string, from: Source) => string | undefined;
   /** The contents of `file("PATH")`. */
   readonly file: (path: string, from: Source) => string | undefined;
+  /** Makes a path absolute. */
+  readonly resolvePath?: (path: string, from: Source) => string;
   /** The files in a directory and its subdirectories, relative to that directory. */
   readonly filesBelow?: (directory: string, from: Source) => readonly string[];
   /** Why a file that exists can't be read: `it is larger than 64 MB`. */

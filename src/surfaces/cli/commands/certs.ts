@@ -2,8 +2,6 @@
 import { Option } from "commander";
 import { dirname, isAbsolute, relative, resolve } from "node:path";
 import { printProblems } from "../../../compiler/emit/problem.ts";
-import { readMain, resolveReference } from "../../../compiler/workspace/cluster-files.ts";
-import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { needsAction, printCertificates, printNextSteps } from "../../../operations/certs/print-certs.ts";
 import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
@@ -46,12 +44,7 @@ export const certs: CliCommand = {
       printDiagnostics(shell, analysis);
       return 1;
     }
-    const { directory, from } = cluster.certificates;
-    const root = resolveReference(
-      directory,
-      from.name,
-      readMain(realDisk, file, folder, () => shell.readStandardInput()),
-    );
+    const { directory, root } = cluster.certificates;
     const options = readCertsFlags(flags, cluster, folder);
     const now = Date.now();
     // The build keeps this module out of the other commands' bundle.
@@ -59,7 +52,6 @@ export const certs: CliCommand = {
     const report = await runCerts(cluster, {
       ...options,
       now,
-      root,
       shown: isAbsolute(directory) ? root : relative(folder, root),
       output: resolve(folder, dirname(file), defaultOutputDirectory),
       progress(done, total) {

@@ -12,7 +12,7 @@ import { openProblems } from "../../../operations/live/status.ts";
 import { analyzeFile, analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import { UsageError, type ExitCode } from "../shell.ts";
 import { readTlsIdentity } from "../tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 
@@ -38,7 +38,7 @@ export const graph: CliCommand = {
     const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeFile;
     const analysis = await analyze(shell, file, flags);
     printDiagnostics(shell, analysis);
-    const text = draw(flags["live"] === true ? await withLiveStatus(analysis, shell, file) : analysis);
+    const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);
     if (text === undefined) shell.messages.write("nothing was drawn\n");
     else if (output === undefined) shell.results.write(text);
     else replaceFile(resolve(shell.folder, output), text);
@@ -47,10 +47,10 @@ export const graph: CliCommand = {
 };
 
 /** Replaces the diagnostics with the problems of the running cluster. */
-async function withLiveStatus(analysis: Analysis, shell: Shell, file: string): Promise<Analysis> {
+async function withLiveStatus(analysis: Analysis): Promise<Analysis> {
   const { checked, files } = analysis;
   if (checked === undefined) return analysis;
-  const probed = await probeCluster(checked, undefined, undefined, readTlsIdentity(shell, file, checked));
+  const probed = await probeCluster(checked, undefined, undefined, readTlsIdentity(checked));
   const { status } = allowProblems(withCertificateProblems(probed, Date.now()), files);
   return { ...analysis, diagnostics: openProblems(status).map(({ diagnostic }) => diagnostic) };
 }

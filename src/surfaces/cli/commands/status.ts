@@ -76,7 +76,7 @@ export const status: CliCommand = {
     const assess = (found: ClusterStatus): AnnotatedStatus =>
       allowProblems(withCertificateProblems(found, Date.now()), files);
     const probe = async (): Promise<AnnotatedStatus> => {
-      const identity = readTlsIdentity(shell, file, cluster);
+      const identity = readTlsIdentity(cluster);
       if (ssh !== undefined) {
         const selected = cluster.nodes.filter(({ name }) => nodes?.has(name) ?? true);
         const hosts = await collectNodes(selected, { cluster, targets }, ssh, shell);
