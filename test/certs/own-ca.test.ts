@@ -239,6 +239,27 @@ test.skipIf(!needsProgram("git"))("reports keys that Git tracks or that others c
   ]);
 });
 
+test.skipIf(!needsProgram("git")).each(["index", "HEAD", "config"])(
+  "a damaged .git/%s doesn't hide a tracked key",
+  async (file) => {
+    const project = await issued();
+    project.sh(`git init -q; git add -f pki/ca.key; echo '[' > .git/${file}`);
+    expect(await project.certs("--check")).toMatchObject({
+      exitCode: 1,
+      messages: expect.stringContaining("can't check whether Git tracks the keys in pki: "),
+    });
+    const compiled = await mesosc(["compile"], { folder: project.folder });
+    expect(compiled).toMatchObject({ exitCode: 0, messages: expect.stringContaining("can't check that Git ignores") });
+  },
+);
+
+test("Git is required only in a repository", async () => {
+  const project = await issued();
+  const check = `PATH=/nonexistent '${process.execPath}' '${dist}/mesosc.js' certs --check 2>&1`;
+  expect(project.sh(check)).not.toContain("Git");
+  expect(project.sh(`mkdir .git; ! ${check}`)).toContain("`git` is not on the PATH");
+});
+
 test.each([
   ["echo encrypted > ca.key", "pki/ca.key has no unencrypted RSA private key"],
   ["ln -sf unmounted/ca.key ca.key", "pki/ca.key is a broken symbolic link"],

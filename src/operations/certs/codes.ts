@@ -28,6 +28,14 @@ export const damaged: OutputCode<{ path: string; reason: string; help: string | 
   help: ({ help }) => help ?? "restore or decrypt the file; if it is lost, remove it and run `mesosc certs` again",
 };
 
+export const gitFailed: OutputCode<{ path: string; reason: string }> = {
+  code: "certs-git-failed",
+  title: "unreadable Git repository",
+  why: `The certificate directory is in a Git repository, but Git couldn't list its files, so a committed key would go unnoticed. In CI, the usual causes are an image without Git, and a checkout that belongs to a different user. The certificates are still issued and checked.`,
+  message: ({ path, reason }) => `can't check whether Git tracks the keys in ${path}: ${reason}`,
+  help: () => "make sure that `git ls-files` works in that directory",
+};
+
 export const interrupted: OutputCode<{ path: string }> = {
   code: "certs-interrupted",
   title: "unfinished update of the certificate directory",

@@ -1,12 +1,12 @@
 // Detects keys that could reach other people: through the output directory, Git or file permissions.
-import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { KEY, STATE_SUFFIX } from "../../compiler/emit/output.ts";
 import { containsCertificates } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../../compiler/emit/problem.ts";
 import { physicalPath } from "../../compiler/emit/system.ts";
-import { keyExposed, keyTracked } from "./codes.ts";
+import { queryWorkTree, type GitFailure } from "../stores/work-tree.ts";
+import { gitFailed, keyExposed, keyTracked } from "./codes.ts";
 import type { CertificateDirectory } from "./directory.ts";
 import { isPrivate } from "./layout.ts";
 
@@ -22,27 +22,24 @@ export function rejectOutputDirectory(directory: CertificateDirectory, defaultOu
 }
 
 export function findExposedKeys(directory: CertificateDirectory): readonly OutputProblem[] {
-  const found = [
-    { code: keyTracked, files: trackedFiles(directory.root).filter(isPrivate) },
-    { code: keyExposed, files: directory.exposedFiles() },
-  ];
-  return found
-    .filter(({ files }) => files.length > 0)
-    .map(({ code, files }) => outputProblem(code, { paths: files.map((file) => directory.shown(file)) }));
+  const report = (code: typeof keyExposed, files: readonly string[]): readonly OutputProblem[] =>
+    files.length === 0 ? [] : [outputProblem(code, { paths: files.map((file) => directory.shown(file)) })];
+  const tracked = trackedFiles(directory.root);
+  const inGit =
+    "reason" in tracked
+      ? [outputProblem(gitFailed, { path: directory.shown(), reason: tracked.reason })]
+      : report(keyTracked, tracked.filter(isPrivate));
+  return [...inGit, ...report(keyExposed, directory.exposedFiles())];
 }
 
-/** Omits files with a filter, which tools like git-crypt encrypt. Empty without Git, or outside a work tree. */
-function trackedFiles(root: string): readonly string[] {
-  const git = (words: readonly string[], input = ""): string => {
-    const { status, stdout } = spawnSync("git", ["-C", root, ...words], {
-      encoding: "utf8",
-      maxBuffer: Infinity,
-      input,
-    });
-    return status === 0 ? stdout : "";
-  };
+/** Omits files with a filter, which tools like git-crypt encrypt. */
+function trackedFiles(root: string): readonly string[] | GitFailure {
+  const files = queryWorkTree(root, ["ls-files", "-z"]);
+  if (typeof files !== "string") return files;
+  const attributes = queryWorkTree(root, ["check-attr", "-z", "--stdin", "filter"], files);
+  if (typeof attributes !== "string") return attributes;
   // Each file has three fields: its path, the attribute and the value.
-  const fields = git(["check-attr", "-z", "--stdin", "filter"], git(["ls-files", "-z"])).split("\0");
+  const fields = attributes.split("\0");
   return fields.filter(
     (_, index) => index % 3 === 0 && ["unspecified", "unset", "lfs"].includes(fields[index + 2] ?? ""),
   );
