@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { messageOf } from "../../src/compiler/diagnostics/describe.ts";
+import { recordOf } from "../../src/compiler/record/record-of.ts";
 import { requirementsOf } from "../../src/operations/preflight/requirements.ts";
 import { analysisOf, diagnosticsOf, type Given } from "../helpers/analyze.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
@@ -136,6 +137,34 @@ describe("plan", () => {
 
   test("names the clients that must switch to Kerberos", async () => {
     expect(await plan(users, kerberos("peers = false"))).toMatch(/kafka must .*Kerberos settings/);
+  });
+});
+
+describe("the users in your own JAAS file", () => {
+  const module = "org.apache.zookeeper.server.auth.DigestLoginModule required";
+  const withFile = (settings: string): string =>
+    `${cluster(`authProvider.1 = org.apache.zookeeper.server.auth.SASLAuthenticationProvider
+      java.security.auth.login.config = secret("file:jaas.conf")  ${settings}`)}client kafka { user = app }`;
+  const twoSections = `Server { ${module} user_app="x"; }; Clients { ${module} user_other="x"; };`;
+
+  test.each([
+    ["", `Server { ${module}\n// user_app="x"\nuser_other="x"; };`],
+    ["", `Server { ${module} /* user_app="x" */ user_other="x"; };`],
+    ["", `Server { ${module} user_other=" user_app=x"; };`],
+    ["", `Server { /* clients */ ${module} user_other="x"; };`],
+    ["", `Server { ${module} user_other="x"; }; QuorumServer { ${module} user_app="x"; };`],
+    ["sasl.serverconfig = Clients", twoSections],
+  ])("with { %s }, %j lacks the client's user", (settings, jaas) => {
+    expect(findings(withFile(settings), { otherFiles: { "jaas.conf": jaas } })).toContain(
+      "error ensemble main has no user `app`",
+    );
+  });
+
+  test("the record has the passwords of the section that the servers use", () => {
+    const text = withFile("sasl.serverconfig = Clients").replace("= app", "= other");
+    const { checked } = analysisOf(text, { otherFiles: { "jaas.conf": twoSections } });
+    const service = checked && recordOf(checked).nodes[0]?.services[0];
+    expect(Object.keys(service?.access?.["credentials"] ?? {})).toEqual(["other"]);
   });
 });
 

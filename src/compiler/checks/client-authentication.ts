@@ -1,9 +1,11 @@
 // client-authentication: a client that can't authenticate as its ensemble requires.
-import { matches } from "../../support/secret.ts";
+import { isKnown } from "../../support/secret.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../diagnostics/wording.ts";
 import type { Written } from "../model/client.ts";
-import { writtenSettings } from "../model/member-settings.ts";
+import type { Member } from "../model/cluster.ts";
+import { jaasOption, sectionName, sectionOf, usersIn } from "../model/jaas.ts";
+import { settingSpan } from "../model/spans.ts";
 import type { ClientAbilities } from "../targets/target.ts";
 import { declareCheck, type Finding } from "./check.ts";
 import { eitherOf, inEachSession, relatedSetting, upgradeAdvice, type Session } from "./client-sessions.ts";
@@ -106,11 +108,15 @@ function invalidUser({ value: user, span }: Written<string>, session: Session): 
     return { span, message, label: didYouMean(near, "unknown user"), help, nearest: near };
   }
   if (access.login !== "password") return undefined;
-  const entry = new RegExp(String.raw`[\s"]user_${user.replaceAll(/\W/g, String.raw`\$&`)}"?\s*=`);
-  const file = writtenSettings(ensemble.members, "java.security.auth.login.config").find(
-    ({ setting: { value } }) => value.kind === "content" && !matches(value.text, entry),
-  );
-  if (file === undefined) return undefined;
-  const help = `add \`user_${user}="PASSWORD"\` to the JAAS file`;
-  return { span, message, label: "unknown user", help, related: [{ span: file.span, message: "the JAAS file" }] };
+  const server = ensemble.members.find((member) => lacksUser(member, user));
+  if (server === undefined) return undefined;
+  const help = `add \`user_${user}="PASSWORD"\` to the section \`${sectionName(server, "clients")}\` of the JAAS file`;
+  const file = { span: settingSpan(server.settings.get(jaasOption), server.role), message: "the JAAS file" };
+  return { span, message, label: "unknown user", help, related: [file] };
+}
+
+/** False if mesosc can't read the server's JAAS file. */
+function lacksUser(member: Member, user: string): boolean {
+  const section = sectionOf(member, "clients");
+  return section.length > 0 && section.every(isKnown) && !usersIn(section).some(([name]) => name === user);
 }

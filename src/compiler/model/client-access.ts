@@ -1,5 +1,5 @@
 // Decides how a client connects to its ensemble: addresses, TLS, authentication and buffer size.
-import { ifKnown, matches } from "../../support/secret.ts";
+import { ifKnown, isKnown, matches } from "../../support/secret.ts";
 import { isIPv4 } from "../catalog/ip-address.ts";
 import type { HostPort } from "../catalog/value.ts";
 import { compareVersions, versionParts } from "../catalog/version.ts";
@@ -7,7 +7,7 @@ import type { ClientAbilities, ClientFacts } from "../targets/target.ts";
 import type { Client } from "./client.ts";
 import { clientTlsOf, type ClientTls } from "./client-tls.ts";
 import { featureOf, settingOf, type Cluster, type Ensemble, type EnsembleServer, type Member } from "./cluster.ts";
-import { jaasOption, kerberosLogin } from "./jaas.ts";
+import { jaasOption, kerberosLogin, loginModuleIn, sectionOf } from "./jaas.ts";
 import { isLoopback, isWildcard } from "./loopback.ts";
 import { effectiveText, effectiveValue, numericValue, wordsOf } from "./member-settings.ts";
 
@@ -182,12 +182,10 @@ function loginOf(member: Member): ClientAccess["login"] {
   if (!requiredSchemesOf(member).includes("sasl") && !hasSaslProvider(member)) return undefined;
   if (kerberosLogin(member, "clients") !== undefined) return "kerberos";
   const file = settingOf(member, jaasOption)?.value;
-  if (file?.kind !== "content") return "unknown";
-  const section = (effectiveText(member, "sasl.serverconfig") ?? "").replaceAll(/\W/g, String.raw`\$&`);
-  const has = (module: string): boolean | undefined =>
-    ifKnown(() => matches(file.text, new RegExp(String.raw`(?:^|[\s;}"])${section}"?\s*\{\s*${module}`)));
-  if (has("") === false) return undefined;
-  return has(String.raw`\S*DigestLoginModule`) === true ? "password" : "unknown";
+  if (file?.kind !== "content" || !isKnown(file.text)) return "unknown";
+  const module = loginModuleIn(sectionOf(member, "clients"));
+  if (module === undefined) return undefined;
+  return module === "DigestLoginModule" ? "password" : "unknown";
 }
 
 function hasSaslProvider({ settings }: Member): boolean {

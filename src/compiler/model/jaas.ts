@@ -9,7 +9,7 @@ import { settingSpan } from "./spans.ts";
 export const jaasOption = "java.security.auth.login.config";
 
 /** The options that name the section for each purpose. A learner is a server that connects to another server. */
-const sectionOptions = {
+export const sectionOptions = {
   clients: "sasl.serverconfig",
   peers: "quorum.auth.server.saslLoginContext",
   learner: "quorum.auth.learner.saslLoginContext",
@@ -48,7 +48,7 @@ export interface KerberosLogin {
 /** Undefined if the server doesn't use Kerberos for this purpose, or if mesosc can't read its JAAS file. */
 export function kerberosLogin(member: Member, purpose: LoginPurpose): KerberosLogin | undefined {
   const tokens = sectionOf(member, purpose);
-  if (!unquoted(tokens[0]).endsWith(".Krb5LoginModule")) return undefined;
+  if (loginModuleIn(tokens) !== "Krb5LoginModule") return undefined;
   const values = new Map(assignmentsIn(tokens).filter(([, value]) => isKnown(value) && !/\$\{|^\*$/.test(value)));
   const principal = values.get("principal");
   return {
@@ -100,6 +100,18 @@ export function assignmentsIn(tokens: readonly string[]): readonly (readonly [na
   return tokens.flatMap((each, index) =>
     each === "=" ? [[unquoted(tokens[index - 1]), unquoted(tokens[index + 1])] as const] : [],
   );
+}
+
+/** The class of a section's first login module, without its package. Undefined for an empty section. */
+export function loginModuleIn([module]: readonly string[]): string | undefined {
+  return module && unquoted(module).split(".").at(-1);
+}
+
+/** The users that a server's section accepts. */
+export function usersIn(tokens: readonly string[]): readonly (readonly [user: string, password: string])[] {
+  return assignmentsIn(tokens)
+    .filter(([name]) => name.startsWith("user_"))
+    .map(([name, password]) => [name.slice("user_".length), password]);
 }
 
 function unquoted(text = ""): string {

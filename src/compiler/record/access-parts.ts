@@ -28,15 +28,15 @@ export function accessValue(
 export function accessParts(service: ServiceRecord, target: DaemonTarget, file: AccessFile): AccessParts | undefined {
   const value = accessValue(service, target, file);
   if (value instanceof SecretDigest) return service.access?.[file];
-  const parts = value instanceof Secret ? split(value, target, file) : [];
+  const parts = value instanceof Secret ? split(value, service, target, file) : [];
   return parts.length === 0 ? undefined : Object.fromEntries(parts);
 }
 
 type Part = readonly [name: string, value: RecordText];
 
-function split(content: Secret, { role }: DaemonTarget, file: AccessFile): readonly Part[] {
+function split(content: Secret, service: ServiceRecord, { role }: DaemonTarget, file: AccessFile): readonly Part[] {
   if (file === "credentials") {
-    if (role === "ensemble") return clientPasswordsIn(content);
+    if (role === "ensemble") return clientPasswordsIn(content, service);
     const pairs = credentialsIn(content).map(({ principal, secret }) => joinTexts([principal, secret], ":"));
     // A framework has a single `user:password`.
     return numbered(pairs.length === 0 ? [content] : pairs);

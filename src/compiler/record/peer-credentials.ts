@@ -2,7 +2,7 @@
 import { isKnown, revealOutline, Secret } from "../../support/secret.ts";
 import type { Version } from "../catalog/version.ts";
 import type { Member } from "../model/cluster.ts";
-import { assignmentsIn, sectionOf, sectionsIn } from "../model/jaas.ts";
+import { assignmentsIn, loginModuleIn, sectionOf, sectionOptions, sectionsIn, usersIn } from "../model/jaas.ts";
 import type { DaemonTarget } from "../targets/target.ts";
 import type { PeerCredentials, ServiceRecord } from "./record.ts";
 import { defaultOf, printRecordValue } from "./value.ts";
@@ -29,14 +29,21 @@ export function peerCredentialsIn(
 export const kerberosPart = "@kerberos";
 
 /** The users that a JAAS file accepts from clients, each with a secret that represents the user and the password. */
-export function clientPasswordsIn(file: Secret): readonly (readonly [user: string, credentials: Secret])[] {
-  const options = assignmentsIn(sectionsIn(revealOutline(file)).get("Server") ?? []);
-  const principal = new Map(options).get("principal");
+export function clientPasswordsIn(
+  file: Secret,
+  { options }: ServiceRecord,
+): readonly (readonly [user: string, credentials: Secret])[] {
+  const name = printRecordValue(options[sectionOptions.clients] ?? "Server");
+  const section = sectionsIn(revealOutline(file)).get(name) ?? [];
+  const principal = new Map(assignmentsIn(section)).get("principal");
   // Clients derive the host from each server's name.
   if (principal !== undefined) return [[kerberosPart, new Secret(principal.replace(/\/[^@]*/, ""))]];
-  return options
-    .filter(([name]) => name.startsWith("user_"))
-    .map(([name, password]) => [name.slice("user_".length), new Secret(`${name}\n${password}`)]);
+  return usersIn(section).map(([user, password]) => [user, new Secret(loginText(user, password))]);
+}
+
+/** State files have digests of this string, so its format must not change. */
+function loginText(user: string, password: string): string {
+  return `user_${user}\n${password}`;
 }
 
 /** The arguments are the tokens of the two sections. */
@@ -48,10 +55,9 @@ function credentialsOf(learner: readonly string[], server: readonly string[]): P
     const whole = new Secret([...learner, ...server].join(" "));
     return { presents: whole, accepts: [whole] };
   }
-  const users = assignmentsIn(server).filter(([name]) => name.startsWith("user_"));
   return {
-    presents: new Secret(`user_${username}\n${password}`),
-    accepts: users.map((user) => new Secret(user.join("\n"))),
+    presents: new Secret(loginText(username, password)),
+    accepts: usersIn(server).map((user) => new Secret(loginText(...user))),
   };
 }
 
@@ -61,11 +67,11 @@ export function rejectedLearner(members: readonly Member[]): { learner: Member; 
   const servers = new Map<Member, ReadonlySet<string>>();
   for (const member of members) {
     const [learner, server] = [sectionOf(member, "learner"), sectionOf(member, "peers")];
-    if (![learner, server].every(([module]) => module?.endsWith(".DigestLoginModule"))) continue;
+    if (![learner, server].every((section) => loginModuleIn(section) === "DigestLoginModule")) continue;
     if (![...learner, ...server].every((each) => isKnown(each) && !each.includes("${"))) continue;
     const own = new Map(assignmentsIn(learner));
-    learners.set(`user_${own.get("username") ?? ""}\n${own.get("password") ?? ""}`, member);
-    servers.set(member, new Set(assignmentsIn(server).map((user) => user.join("\n"))));
+    learners.set(loginText(own.get("username") ?? "", own.get("password") ?? ""), member);
+    servers.set(member, new Set(usersIn(server).map((user) => loginText(...user))));
   }
   for (const [server, accepted] of servers) {
     for (const [presented, learner] of learners)
