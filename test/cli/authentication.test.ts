@@ -204,8 +204,17 @@ describe("client-config", () => {
     const text = `${cluster('tls = true  X509AuthenticationProvider.superUser = "CN=admin"')}client kafka`;
     expect((await run(text, "--acls")).results).toContain("setAcl -R /kafka x509:CN=kafka:cdrwa");
     const external = await run(text.replace("debian12", "debian12  certificates { issuer = external }"), "--acls");
-    expect(external.messages).toContain("the subject is unknown");
-    expect(external.results).toBe("");
+    expect(external.messages).toContain("with the certificate of client kafka, and run: setAcl -R /kafka auth::cdrwa");
+    expect(external.results).not.toContain("x509");
+  });
+
+  test("--acls doesn't give a shared path to one client whose subject is unknown", async () => {
+    const text = `${cluster('tls = true  X509AuthenticationProvider.superUser = "CN=admin,O=Example"')}
+      client kafka  client solr { zk = main/kafka/solr }  client app { zk = main/app }  client zkcli as admin`;
+    const external = await run(text.replace("debian12", "debian12  certificates { issuer = external }"), "--acls");
+    expect(external.messages.match(/setAcl.*/g)).toEqual(["setAcl -R /app auth::cdrwa"]);
+    expect(external.messages).toContain("share /kafka, so its ACLs stay unchanged");
+    expect(external.results).toContain("setAcl / world:anyone:r\n");
   });
 
   test.each([

@@ -55,6 +55,15 @@ krb5kdc`;
   expect(status, stderr).toBe(0);
 }
 
+/** Acts as a company's CA with an intermediate, and writes all certificates to `signed`. */
+const signRequests = `set -e; cd "$1"; mkdir signed
+ca() { openssl req -x509 -newkey rsa:2048 -nodes -days 900 -subj "/CN=$1" -keyout "$1.key" -out "signed/$1.crt" $2; }
+ca root
+ca issuing "-CA signed/root.crt -CAkey root.key"
+for request in $(find certs/c/requests -name '*.csr'); do
+  openssl x509 -req -in "$request" -CA signed/issuing.crt -CAkey issuing.key -days 90 -copy_extensions copy
+done >signed/all.pem`;
+
 describe.skipIf(!canRun || newer === undefined).each([
   ["debian12", ""],
   ["debian13", `${newer}/usr/share/java`],
@@ -89,6 +98,19 @@ describe.skipIf(!canRun || newer === undefined).each([
   ])("with TLS and passwords between servers, ACLs separate %s", async (_, settings) => {
     const ensemble = await openEnsemble(jars);
     await ensemble.start(withTls(`${peers("first")}  ${settings}`), ...all);
+    await ensemble.serving(...all);
+    await expectConfinement(ensemble, certificate, "--tls");
+  });
+
+  test("ACLs separate certificates from a company's CA, whose subjects have several attributes", async () => {
+    const ensemble = await openEnsemble(jars);
+    const superuser = 'X509AuthenticationProvider.superUser = "CN=admin,O=Example,C=DE"';
+    const text = withTls(superuser).replace(os, `${os}  certificates { issuer = external }`);
+    writeFileSync(join(ensemble.folder, "c.mesos"), text);
+    await ensemble.command("certs", "--subject", "/C=DE/O=Example");
+    expect(await ensemble.shell(signRequests)).toMatchObject({ status: 0 });
+    await ensemble.command("certs", "--accept", "signed");
+    await ensemble.start(text, ...all);
     await ensemble.serving(...all);
     await expectConfinement(ensemble, certificate, "--tls");
   });

@@ -15,8 +15,16 @@ import { prefixesOf, presentsCertificate } from "./connection-settings.ts";
 export interface Acls {
   /** For zkCli.sh. Only a superuser can run them more than once. Empty if no path can be protected. */
   readonly commands: readonly string[];
+  /** Commands that need a client's own credentials, because its identity is unknown. They run after the others. */
+  readonly clientCommands: readonly ClientCommand[];
   /** What the commands don't achieve. */
   readonly limits: readonly string[];
+}
+
+export interface ClientCommand {
+  /** `the certificate of client kafka` */
+  readonly credentials: string;
+  readonly command: string;
 }
 
 /** A client or a role that uses a path. */
@@ -26,6 +34,8 @@ interface Owner {
   readonly path: string;
   /** `sasl:kafka` or `x509:CN=kafka`. Undefined if the owner is anonymous, or if its identity is unknown. */
   readonly identity: string | undefined;
+  /** Set if the identity is unknown, but ZooKeeper can take it from a session with these credentials. */
+  readonly credentials?: string | undefined;
   readonly limit: string | undefined;
 }
 
@@ -41,15 +51,20 @@ export function aclsOf(ensemble: Ensemble, cluster: Cluster, superusers: readonl
   }
   const subtrees = groupBySubtree(owners.filter(({ path }) => path !== ""));
   const protect: string[] = [];
+  const clientCommands: ClientCommand[] = [];
   for (const [path, sharing] of subtrees) {
     const entries = fullAccess(sharing);
     if (entries !== undefined) protect.push(`setAcl -R ${quoted(path)} ${entries.join(",")}`);
-    if (sharing.length > 1 && sharing.some(({ identity }) => identity !== undefined))
+    const credentials = sharing.length === 1 ? sharing[0]?.credentials : undefined;
+    // `auth` stands for the session's identities. zkCli.sh can't name a subject with commas in any other way.
+    if (credentials !== undefined)
+      clientCommands.push({ credentials, command: `setAcl -R ${quoted(path)} auth::cdrwa` });
+    if (sharing.length > 1 && sharing.some((owner) => (owner.identity ?? owner.credentials) !== undefined))
       limits.push(
         `${titles(sharing)} share ${path}, so ${entries === undefined ? "its ACLs stay unchanged" : "they can change each other's znodes"}`,
       );
   }
-  if (protect.length === 0) return { commands: [], limits };
+  if (protect.length + clientCommands.length === 0) return { commands: [], clientCommands, limits };
   // The ACL of a parent controls who can create and delete its children, so all paths must exist before it becomes read-only.
   const paths = [...new Set([...subtrees.keys()].flatMap(prefixesOf))];
   const parents = [...paths.filter((path) => !subtrees.has(path)), "/"];
@@ -62,7 +77,7 @@ export function aclsOf(ensemble: Ensemble, cluster: Cluster, superusers: readonl
   ];
   if (atRoot === undefined)
     limits.push("the ACL of the root stays unchanged, so any client can still create top-level znodes");
-  return { commands, limits: [...new Set(limits)] };
+  return { commands, clientCommands, limits: [...new Set(limits)] };
 }
 
 function titles(owners: readonly Owner[]): string {
@@ -90,33 +105,46 @@ function* clientOwners(ensemble: Ensemble, cluster: Cluster, superusers: readonl
     const access = clientAccess(client, cluster);
     if (client.zk === undefined || access?.original !== ensemble) continue;
     const identity = identityOf(client, access, cluster);
-    // SASLAuthenticationProvider matches the user `super` with every SASL ACL.
-    const isSuperuser = [identity, certificateIdentity(client, access)].some(
-      (each) => each !== undefined && (each === "sasl:super" || superusers.includes(each)),
-    );
+    const isSuperuser = mayBeSuperuser(client, access, identity, superusers);
     if (isSuperuser && client.product?.interactive === true) continue;
     const title = `client ${client.name}`;
-    const limit = isSuperuser ? "can't be confined, because it is a superuser" : limitOf(client, access, identity);
-    yield { title, path: client.zk.path, identity, limit: limit && `${title} ${limit}` };
+    const credentials = identity === undefined ? sessionCredentials(title, access) : undefined;
+    const isAnonymous = identity === undefined && credentials === undefined;
+    const limit = isSuperuser ? "can't be confined, because it is a superuser" : limitOf(client, access, isAnonymous);
+    yield { title, path: client.zk.path, identity, credentials, limit: limit && `${title} ${limit}` };
   }
 }
 
-function limitOf({ zk, product }: Client, access: ClientAccess, identity: string | undefined): string | undefined {
+function mayBeSuperuser(
+  client: Client,
+  access: ClientAccess,
+  identity: string | undefined,
+  superusers: readonly string[],
+): boolean {
+  // SASLAuthenticationProvider matches the user `super` with every SASL ACL.
+  if (identity !== undefined && ["sasl:super", ...superusers].includes(identity)) return true;
+  if (identity?.startsWith("x509:") === true || !presentsCertificate(access)) return false;
+  // A company's CA can add attributes to the requested subject.
+  return superusers.some((each) => each.split(/^x509:|,/).includes(certificateSubject(client.name)));
+}
+
+function sessionCredentials(title: string, access: ClientAccess): string | undefined {
+  if (access.digest) return `the digest password of ${title}`;
+  return presentsCertificate(access) ? `the certificate of ${title}` : undefined;
+}
+
+function limitOf({ zk, product }: Client, access: ClientAccess, isAnonymous: boolean): string | undefined {
   if (zk?.path === "") return "can't be confined, because it uses the root; the ACLs of its znodes stay unchanged";
-  if (identity === undefined) return `isn't protected: ${whyAnonymous(access)}`;
+  if (isAnonymous) return `isn't protected: ${whyAnonymous(access)}`;
   const credentials = [access.login, access.digest && "digest", presentsCertificate(access) && "certificate"];
   if (product?.setsAclsWith?.some((each) => credentials.includes(each)) === true) return undefined;
   return "must set ACLs on the znodes that it creates later, or any client can change them: ACLs aren't inherited";
 }
 
-function whyAnonymous(access: ClientAccess): string {
-  const { login, digest } = access;
-  if (digest) return "mesosc doesn't have its digest password; as that user, run `setAcl -R PATH auth::cdrwa`";
+function whyAnonymous({ login }: ClientAccess): string {
   if (login === "kerberos")
     return "its name in ACLs is known only with `kerberos.removeHostFromPrincipal = true`, in the servers' realm, and without `security.auth_to_local`";
   if (login === "unknown") return "mesosc can't read the servers' JAAS file";
-  if (presentsCertificate(access))
-    return "mesosc doesn't issue its certificate, so the subject is unknown; with that certificate, run `setAcl -R PATH auth::cdrwa`";
   return "it has neither a user nor a client certificate";
 }
 
@@ -126,11 +154,7 @@ function identityOf(client: Client, access: ClientAccess, cluster: Cluster): str
   if (name !== undefined && /^[\w.@-]+$/.test(name)) return `sasl:${name}`;
   // Another CA can choose a different subject, and an ACL with the wrong subject would lock out the client.
   const isIssued = cluster.certificates.issuer === "mesosc" && clientCertificate(client, cluster) !== undefined;
-  return isIssued ? certificateIdentity(client, access) : undefined;
-}
-
-function certificateIdentity({ name }: Client, access: ClientAccess): string | undefined {
-  return presentsCertificate(access) ? `x509:${certificateSubject(name)}` : undefined;
+  return isIssued && presentsCertificate(access) ? `x509:${certificateSubject(client.name)}` : undefined;
 }
 
 /** The name that the servers derive from the client's principal (SaslServerCallbackHandler.java). */

@@ -26,7 +26,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
   if (members.some((member) => effectiveText(member, "skipACL") === "yes"))
     throw new UsageError(`ensemble ${name} ignores ACLs`, "remove `skipACL`");
   const superusers = superusersOf(access);
-  const { commands, limits } = aclsOf(access.original, cluster, superusers);
+  const { commands, clientCommands, limits } = aclsOf(access.original, cluster, superusers);
   if (commands.length === 0) {
     const help = "declare each client with its own path, and with a user or a client certificate";
     throw new UsageError(
@@ -38,7 +38,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
   if (superuser === undefined)
     throw new UsageError(
       `ensemble ${name} has no superuser, so ACLs would lock out its operators`,
-      superuserAdvice(access),
+      superuserAdvice(access, cluster),
     );
   shell.results.write([...commands, "quit", ""].join("\n"));
   const connect = `mesosc client-config ${name}/ --for zkcli${superuser.startsWith("x509:") ? " --tls" : ""}`;
@@ -48,6 +48,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
     ...(commands.at(-1)?.startsWith("setAcl / ") === true
       ? ["afterwards, a client that creates its path without checking whether it exists fails with NoAuth"]
       : []),
+    ...clientCommands.map(({ credentials, command }) => `then connect with ${credentials}, and run: ${command}`),
     "undeclared clients lose access to these paths; other paths keep their ACLs",
     ...limits,
   ];
@@ -77,8 +78,15 @@ function superusersOf({
   return found;
 }
 
-function superuserAdvice({ login, users, original }: ClientAccess): string {
+function superuserAdvice(
+  { login, users, original, hasIssuedCertificates }: ClientAccess,
+  { certificates }: CheckedCluster,
+): string {
   if (users.length > 0) return "add `admin` to `users`, set `superUser = admin`, and roll out that change first";
   if (login !== undefined) return "set `superUser` to an operator's SASL name, and roll out that change first";
-  return `declare \`client zkcli as admin { zk = ${original.name}/  tls = true }\`, set \`X509AuthenticationProvider.superUser = "CN=admin"\`, and roll out that change first`;
+  const setting =
+    hasIssuedCertificates && certificates.issuer === "mesosc"
+      ? '`X509AuthenticationProvider.superUser = "CN=admin"`'
+      : "`X509AuthenticationProvider.superUser` to the subject of its certificate (`openssl x509 -noout -subject -nameopt RFC2253,-esc_msb -in FILE`)";
+  return `declare \`client zkcli as admin { zk = ${original.name}/  tls = true }\`, set ${setting}, and roll out that change first`;
 }

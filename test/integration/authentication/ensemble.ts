@@ -116,8 +116,16 @@ export async function expectConfinement(ensemble: TestEnsemble, files = "", ...f
   const file = "/solr/security.json";
   const before = await run("kafka", "create /solr", `create ${file} old`);
   expect(before, before).toContain(`Created ${file}`);
-  const printed = await ensemble.command("client-config", "c.mesos", "--acls");
-  expect(denied(await ensemble.session("admin", printed, files, ...flags))).toEqual([]);
+  const { results, messages } = await mesosc(["client-config", "--acls"], {
+    folder: ensemble.folder,
+    environment: passwords,
+  });
+  expect(results, messages).toContain("setAcl");
+  expect(denied(await ensemble.session("admin", results, files, ...flags))).toEqual([]);
+  for (const user of ["kafka", "solr"] as const) {
+    const command = new RegExp(`client ${user}, and run: (.*)`).exec(messages)?.[1];
+    if (command !== undefined) expect(denied(await run(user, command))).toEqual([]);
+  }
 
   const foreign = [
     `set ${file} x`,
