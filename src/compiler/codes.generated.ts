@@ -42,6 +42,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["certificates-invalid", { layer: "link", severity: "error", allowable: false, load: () => import("./link/codes/certificates-invalid.ts") }],
   ["cgroups-unsupported", { layer: "checks", severity: "error", load: () => import("./checks/cgroups-unsupported.ts") }],
   ["ciphers-mismatch", { layer: "checks", severity: "warning", load: () => import("./checks/ciphers-mismatch.ts") }],
+  ["ciphers-unusable", { layer: "checks", severity: "warning", load: () => import("./checks/ciphers-unusable.ts") }],
   ["class-unknown", { layer: "checks", severity: "warning", load: () => import("./checks/class-unknown.ts") }],
   ["client-authentication", { layer: "checks", severity: "error", load: () => import("./checks/client-authentication.ts") }],
   ["client-buffer", { layer: "checks", severity: "warning", load: () => import("./checks/client-buffer.ts") }],

@@ -26,6 +26,17 @@ export function ciphersIn(list: string): readonly string[] | undefined {
   return added.every(isCipherName) ? added.filter((cipher) => mayAllowCipher(list, cipher)) : undefined;
 }
 
+/** Whether a server with this type of key (`rsa`, `ec` or `dsa`) can use a cipher. Accepts OpenSSL's and Java's names. */
+export function fitsKey(cipher: string, keyType: string): boolean {
+  if (isTls13Suite(cipher)) return keyType !== "dsa";
+  if (cipher.includes("ECDSA")) return keyType !== "rsa" && keyType !== "dsa";
+  return keyType === (cipher.includes("DSS") ? "dsa" : "rsa");
+}
+
+export function isTls13Suite(cipher: string): boolean {
+  return /^TLS_(?:AES|CHACHA20)_/.test(cipher);
+}
+
 /** Without `+ITEM` and `@STRENGTH`, which add no cipher. */
 function itemsOf(list: string): readonly string[] {
   return list.split(/[:, ]+/).filter((item) => /^[^+@]/.test(item));

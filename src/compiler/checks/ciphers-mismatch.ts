@@ -1,10 +1,9 @@
 // ciphers-mismatch: agents or frameworks that have no TLS cipher in common with the masters.
-import { optionIn } from "../catalog/option.ts";
 import { inVersionRange } from "../catalog/version.ts";
 import type { Fix } from "../diagnostics/code.ts";
-import type { Cluster, EnvironmentVariable, Member } from "../model/cluster.ts";
+import type { Cluster, Member } from "../model/cluster.ts";
 import { libraryOf } from "../model/libraries.ts";
-import { findEnabled, tlsVariablesOf } from "../model/libprocess-tls.ts";
+import { cipherListOf, type CipherList } from "../model/libprocess-tls.ts";
 import { hasValue, isNameSet } from "../model/option-values.ts";
 import { roleTitle } from "../model/role-title.ts";
 import type { CipherVariables } from "../targets/contracts.ts";
@@ -12,17 +11,6 @@ import { partOf, type Span } from "../text/source.ts";
 import { ciphersIn, mayAllowCipher } from "../../support/cipher-list.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { declareCheck } from "./check.ts";
-
-/** The cipher list of a member that uses libprocess for TLS. */
-interface CipherList {
-  /** The name of the variable. */
-  readonly name: string;
-  readonly text: string;
-  /** Undefined if the list is the default. */
-  readonly written: EnvironmentVariable | undefined;
-  /** The variable that enables TLS. */
-  readonly enabled: EnvironmentVariable;
-}
 
 export default declareCheck({
   code: "ciphers-mismatch",
@@ -103,18 +91,6 @@ function offeredBy(
       (entry) => inVersionRange(entry, member.version) && (entry.variable === undefined || isEnabled(entry.variable)),
     )
     .flatMap(({ names }) => names);
-}
-
-/** Undefined without TLS, or if the list is a secret. `mesos` provides the member's libmesos. */
-function cipherListOf(member: Member, mesos: Member, { list }: CipherVariables): CipherList | undefined {
-  const enabled = findEnabled(member.environment, tlsVariablesOf(mesos));
-  if (enabled === undefined) return undefined;
-  const known = mesos.role.target.variables.flatMap((library) => list.flatMap((name) => library.known.get(name) ?? []));
-  const options = known.flatMap((facts) => optionIn(facts, mesos.version) ?? []);
-  const [written] = options.flatMap((option) => member.environment.filter(({ name }) => name === option.name));
-  const name = written?.name ?? options[0]?.name;
-  const text = written?.text ?? options[0]?.default;
-  return name === undefined || typeof text !== "string" ? undefined : { name, text, written, enabled };
 }
 
 /** Undefined if the written list isn't a string literal. */

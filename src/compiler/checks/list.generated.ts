@@ -11,6 +11,7 @@ export { default as certificateRejected } from "./certificate-rejected.ts";
 export { default as certificateUnusable } from "./certificate-unusable.ts";
 export { default as cgroupsUnsupported } from "./cgroups-unsupported.ts";
 export { default as ciphersMismatch } from "./ciphers-mismatch.ts";
+export { default as ciphersUnusable } from "./ciphers-unusable.ts";
 export { default as classUnknown } from "./class-unknown.ts";
 export { default as clientAuthentication } from "./client-authentication.ts";
 export { default as clientBuffer } from "./client-buffer.ts";

@@ -1,4 +1,5 @@
 // What ZooKeeper servers require of TLS clients. The notes in targets/zookeeper/options/tls.yaml cite the sources.
+import { isTls13Suite } from "../../support/cipher-list.ts";
 import { inVersionRange } from "../catalog/version.ts";
 import { settingOf, type Member } from "./cluster.ts";
 import { effectiveText, optionOf, wordsOf } from "./member-settings.ts";
@@ -20,26 +21,34 @@ export function clientTlsOf(members: readonly Member[]): ClientTls {
   return {
     needsCertificate: members.some((member) => effectiveText(member, "ssl.clientAuth")?.toLowerCase() === "need"),
     tlsVersions: accepted.includes(undefined) ? undefined : common,
-    cipherSuites: [...new Set(members.flatMap(cipherSuitesOf))],
+    cipherSuites: [...new Set(members.flatMap((member) => cipherSuitesOf(member, "ssl")))],
   };
 }
 
+/** The prefix of the options for connections from clients, or from other servers. Both have the same defaults. */
+export type TlsScope = "ssl" | "ssl.quorum";
+
 /** The enabled versions for which a server has a cipher suite. Undefined without TLS support, or with a custom TLS context. */
 export function tlsVersionsOf(member: Member): readonly string[] | undefined {
-  const protocol = effectiveText(member, "ssl.protocol");
-  if (protocol === undefined || member.settings.has("ssl.context.supplier.class")) return undefined;
-  const listed = wordsOf(settingOf(member, "ssl.enabledProtocols")?.value);
-  const defaults = allowedByDefault(member, "ssl.enabledProtocols") ?? [protocol];
-  return (listed.length > 0 ? listed : defaults).filter((version) => hasSuiteFor(member, version));
+  const suites = cipherSuitesOf(member, "ssl");
+  return enabledVersionsOf(member, "ssl")?.filter((version) => {
+    if (hasSuiteFor(member, "ssl", version, suites)) return true;
+    return suites.length === 0 && (allowedByDefault(member, "ssl.ciphersuites")?.includes(version) ?? true);
+  });
 }
 
-function hasSuiteFor(member: Member, version: string): boolean {
-  const suites = cipherSuitesOf(member);
+export function enabledVersionsOf(member: Member, scope: TlsScope): readonly string[] | undefined {
+  const protocol = effectiveText(member, `${scope}.protocol`);
+  if (protocol === undefined || member.settings.has(`${scope}.context.supplier.class`)) return undefined;
+  const listed = wordsOf(settingOf(member, `${scope}.enabledProtocols`)?.value);
+  return listed.length > 0 ? listed : (allowedByDefault(member, "ssl.enabledProtocols") ?? [protocol]);
+}
+
+export function hasSuiteFor(member: Member, scope: TlsScope, version: string, suites: readonly string[]): boolean {
   const isTls13 = version === "TLSv1.3";
   // OpenSSL always enables its TLS 1.3 suites.
-  if (isTls13 && effectiveText(member, "ssl.sslProvider")?.startsWith("OPENSSL") === true) return true;
-  if (suites.length === 0) return allowedByDefault(member, "ssl.ciphersuites")?.includes(version) ?? true;
-  return suites.some((suite) => /^TLS_(?:AES|CHACHA20)_/.test(suite) === isTls13);
+  if (isTls13 && effectiveText(member, `${scope}.sslProvider`)?.startsWith("OPENSSL") === true) return true;
+  return suites.some((suite) => isTls13Suite(suite) === isTls13);
 }
 
 function allowedByDefault(member: Member, key: string): readonly string[] | undefined {
@@ -47,6 +56,7 @@ function allowedByDefault(member: Member, key: string): readonly string[] | unde
     ?.allows;
 }
 
-function cipherSuitesOf(member: Member): readonly string[] {
-  return wordsOf(settingOf(member, "ssl.ciphersuites")?.value);
+/** Empty if the server uses the default. */
+export function cipherSuitesOf(member: Member, scope: TlsScope): readonly string[] {
+  return wordsOf(settingOf(member, `${scope}.ciphersuites`)?.value);
 }
