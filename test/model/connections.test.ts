@@ -98,7 +98,7 @@ masters on m2 { advertise_ip = 203.0.113.2 }`;
 });
 
 test("`source_addresses` replaces a node's name, also for a client on that node", () => {
-  const text = "cluster c\nnode z { source_addresses = [10.0.0.9/24] }\nensemble main on z\nclient solr at z";
+  const text = "cluster c\nnode z { source_addresses = [10.0.0.0/24] }\nensemble main on z\nclient solr at z";
   expect([addressesOf(text, "ensemble main"), addressesOf(text, "client solr")]).toEqual([
     "10.0.0.0/24",
     "10.0.0.0/24",
@@ -173,7 +173,9 @@ test.each([
   ["", "firewall = nftables", client, true, []],
   ["firewall = nftables", "firewall = none", client, false, []],
   ["firewall = nftables", "firewall = off", client, false, ["not-in-enum"]],
-  ["firewall = nftables", 'source_addresses = ["10.0.0.0/33"]', client, true, ["wrong-type"]],
+  ["firewall = nftables", 'source_addresses = ["10.0.0.0/33"]', client, true, ["network-malformed"]],
+  ["firewall = nftables", "source_addresses = [10.0.0.5/8]", client, true, ["network-malformed"]],
+  ["firewall = nftables", "source_addresses = [gateway]", client, true, ["wrong-type"]],
 ])("cluster { %s }, node { %s }, %s", (cluster, node, rest, hasFirewall, codes) => {
   const text = `cluster c { ${cluster} }\nnode z[1..3] at 10.0.0.[1..3] { ${node} }\nensemble main on z*\n${rest}`;
   expect(diagnosticsOf(text).map(({ code }) => code.code)).toEqual(codes);

@@ -1,6 +1,5 @@
 // Reads `firewall` and `source_addresses`. In a node's block, both names can also be labels.
 import { plainText, type Datum } from "../../catalog/datum.ts";
-import { networkAddress } from "../../catalog/ip-address.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
@@ -14,6 +13,7 @@ import { languageOption } from "../values/language-settings.ts";
 import type { NodeView } from "../values/node-view.ts";
 import { readSetting } from "../values/read-setting.ts";
 import type { Resolver } from "../values/resolve.ts";
+import { readNetwork } from "./networks.ts";
 
 export type NodeFirewall = Pick<Node, "firewall" | "sourceAddresses">;
 
@@ -75,13 +75,8 @@ const onlyLabel = {
 
 function readSource(datum: Datum, report: Report): Address | undefined {
   const text = plainText(datum) ?? "";
-  const [, host = "", length] = /^([^/]*)(?:\/(0|[1-9]\d*))?$/.exec(text) ?? [];
-  const kind = addressKind(host);
-  if (kind !== "name" && Number(length ?? 0) <= (kind === "ipv4" ? 32 : 128))
-    return {
-      text: length === undefined ? host : `${networkAddress(host, Number(length))}/${length}`,
-      kind,
-      span: datum.span,
-    };
+  if (text.includes("/")) return readNetwork({ text, span: datum.span }, report);
+  const kind = addressKind(text);
+  if (kind !== "name") return { text, kind, span: datum.span };
   return rejectValue(datum, { name: "source_addresses" }, "an IP address, or a network such as 10.0.0.0/24", report);
 }
