@@ -26,7 +26,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         controller = AnsibleController(variables, self._templar, self._loader)
         node = str(arguments.get("node", variables["inventory_hostname"]))
         own, run = controller.of_host(node), current_run(controller)
-        host = Host(run, node, AnsibleConnection(self, controller))
+        host = Host(run, node, AnsibleConnection(self, controller, node))
         task = Task(run, host, int(arguments.get("step", 0)), Options(own.variable), own.variable("mesosc_inventory"))
         result: dict[str, object] = {**perform(arguments["do"], task)}
         # As with `debug`, the message is shown without -v.

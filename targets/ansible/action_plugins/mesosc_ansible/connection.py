@@ -32,6 +32,7 @@ class DeadlinePassed(BaseException):
 class AnsibleConnection:
     action: ActionBase
     controller: AnsibleController
+    host: str
 
     def run(self, command: Command) -> Reply:
         if command.upload:
@@ -59,11 +60,13 @@ class AnsibleConnection:
 
     def _run_with_upload(self, command: Command) -> Reply:
         """Only root and the SSH user can read Ansible's temporary directory."""
+        # Hosts can share a home directory, so each one has its own file name.
+        name = f"{UPLOAD}-{self.host}"
         with self._guarded(command.seconds):
             directory = self.action._make_tmp_path()
-            file = self.action._connection._shell.join_path(directory, UPLOAD)
+            file = self.action._connection._shell.join_path(directory, name)
             # A run that was killed has left its copy behind.
-            self.action._low_level_execute_command(f"rm -f {quote(directory)}/../*/{UPLOAD}")
+            self.action._low_level_execute_command(f"rm -f {quote(directory)}/../*/{quote(name)}")
             self.action._transfer_file(command.upload, file)
         reply = self.run(replace(command, words=(*command.words, file), upload=""))
         with self._guarded(command.seconds), suppress(AnsibleError):
