@@ -31,7 +31,7 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare"))("a restore on one host
     const steps = `
 step stage; echo "$(phase) $(running)"
 step stop; echo "$(phase) $(running) $(</var/lib/mesosc/zk.paused)"
-bash /programs/zk.sh change 'c 1' | head -n 1
+bash /programs/zk.sh change 'c 1' | sed -n 1p
 step swap 'c 1'; step start; step finish; echo "$(phase) $(running) $(</etc/t/zoo.cfg) $(gather zk)"
 see
 bash /programs/zk.sh probe zk | grep -E ' (epoch|data-id) '
@@ -101,6 +101,18 @@ step start; restore >/dev/null; echo "$(phase) $(running) $(</srv/logs/version-2
   The unpacked backup is missing from /srv/logs/version-2.
 ${unchanged}
 finished running saved transactions`);
+  });
+
+  test("replaces data with an unreadable epoch only if the server is known to be down", async () => {
+    const steps = `
+echo damaged >/srv/data/version-2/currentEpoch
+# The server runs, but doesn't answer its health check.
+printf '%s\\n' port=2181 request=srvr works=Mode >>/var/lib/mesosc/zk.facts
+step stage; rm /running-zk; step stage; phase`;
+    expect(await printedBy(server + steps))
+      .toBe(`The epoch of zk can't be read, and the server may be serving. Stop it first.
+${unchanged}
+staged`);
   });
 
   // CI kills it at a sample of the commands that change something, and FUZZ at each of them.

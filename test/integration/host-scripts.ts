@@ -66,7 +66,7 @@ roll() {
   return $1
 }
 gather() {
-  bash /node.sh gather "$1" "$(sha256sum <"/programs/$1.tar" | cut -d' ' -f1)" '' "\${winning-}" '' | head -n 1
+  bash /node.sh gather "$1" "$(sha256sum <"/programs/$1.tar" | cut -d' ' -f1)" '' "\${winning-}" '' | sed -n 1p
 }
 now() { (cd /etc/t && echo $(find . -type f | sort)); }
 END

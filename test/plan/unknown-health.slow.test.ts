@@ -12,6 +12,7 @@ sys.path.insert(0, sys.argv[1])
 from types import SimpleNamespace as Fake
 from mesosc_rollout.backups import BackupSurvey
 from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.facts import parse_facts
 from mesosc_rollout.report import Report
 from mesosc_rollout.restore_survey import RestoreSurvey
 def decide(report):${decide}
@@ -63,5 +64,29 @@ describe.skipIf(!needsProgram("python3"))("unknown health", () => {
     vars(survey)["_begun"] = None
     return survey._is_kept(Fake(service="zookeeper", members=["z1"]))`;
     expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: false, refused: false });
+  });
+});
+
+describe.skipIf(!needsProgram("python3"))("an unreadable record", () => {
+  test.each(["", "abc", "abc 7", "abc x finished", "abc 7 fini"])(
+    "the progress `%s` doesn't count as no restore",
+    async (text) => {
+      expect(await outcomes(` return parse_facts("z1", ["restore zk ${text}", "end"], 0).problem`)).toMatchObject({
+        working: expect.stringContaining("zk.restore/progress doesn't show"),
+      });
+    },
+  );
+
+  test.each([
+    ["changed", "True", "data-move"],
+    ["changed", "False", "upgrade"],
+    ["same", "True", ""],
+  ])("with %s files and is_known=%s, the reason for a backup is `%s`", async (files, isKnown, reason) => {
+    const decide = `
+    facts = {"z1": parse_facts("z1", ["${files} zk", "end"], 0)}
+    project = Fake(plan=Fake(is_known=${isKnown}), record=lambda *_: Fake())
+    survey = BackupSurvey(project, facts, [Fake(group="main", hosts=["z1"])], None, (), 0)
+    return survey._risk_of(Fake(name="main", service="zk", risk="data-move"))`;
+    expect(await outcomes(decide)).toMatchObject({ working: reason });
   });
 });

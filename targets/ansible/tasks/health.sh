@@ -37,6 +37,11 @@ is_healthy() {
   [[ $1 == working || $1 == leading || $1 == sole || $1 == forwarding ]]
 }
 
+# Not the opposite of is_healthy: a service that doesn't answer the health check, or rejects it, may still serve clients.
+is_down() {
+  [[ $1 == new || $1 == stopped || $1 == paused || $1 == restarting || $1 == starting ]]
+}
+
 # Whether any process on this host listens on a port. A leader that serves no clients still listens for its followers.
 listens() {
   [ -n "$1" ] && grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 0A " /proc/net/tcp /proc/net/tcp6

@@ -89,8 +89,11 @@ require_phase() {
 refuse_later_epoch() {
   local highest
   highest=$(highest_epoch "$(data_directories)")
-  # A damaged epoch file keeps the server from starting, so it hasn't joined.
-  if [ "$highest" = unknown ]; then ! is_healthy "$(current_state)" || refuse_restore "The epoch of $service can't be read."; return; fi
+  if [ "$highest" = unknown ]; then
+    # A damaged epoch file keeps the server from starting, so a server that is down hasn't joined.
+    is_down "$(current_state)" || refuse_restore "The epoch of $service can't be read, and the server may be serving. Stop it first."
+    return
+  fi
   # Restored data that has never served is in the epoch itself. Every leader begins a later one.
   [ "$highest" -le "$epoch" ] || refuse_restore "$service is already in epoch $highest, so a restore into epoch $epoch would discard later writes."
 }

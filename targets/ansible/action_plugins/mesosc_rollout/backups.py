@@ -101,6 +101,9 @@ class BackupSurvey:
         facts, planned = self.facts[host], self.project.record(host, group.service)
         if planned is None or facts.files.get(group.service) == "new":
             return ["all settings"]
+        if facts.files.get(group.service) == "changed" and group.service not in facts.records:
+            # The deployed version is unknown, so the change may be an upgrade.
+            return ["release"]
         records = (facts.records.get(group.service), facts.pending.get(group.service))
         return [name for record in records if record for name in differences(record, planned)]
 

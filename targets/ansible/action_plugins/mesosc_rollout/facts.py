@@ -102,7 +102,7 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
     try:
         deployed, pending, bundles = records("deployed"), records("pending"), records("bundle-record")
-        restores = {each[0]: RestoreProgress.parse(*each[1:]) for each in words("restore") if len(each) == 4}
+        restores = {service: RestoreProgress.parse(service, fields) for service, *fields in words("restore")}
     except ValueError as error:
         return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
     files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 PHASES = ("staged", "stopped", "swapping", "swapped", "started", "finished")
@@ -20,10 +21,14 @@ class RestoreProgress:
         return PHASES.index(self.phase) >= PHASES.index(phase)
 
     @staticmethod
-    def parse(backup: str, epoch: str, phase: str) -> RestoreProgress:
-        """Raises ValueError."""
-        if phase not in PHASES:
-            raise ValueError(f"a restore has the unknown phase {phase}")
+    def parse(service: str, fields: Sequence[str]) -> RestoreProgress:
+        """Raises ValueError. An unreadable file has no fields."""
+        if len(fields) != 3 or not fields[1].isdecimal() or fields[2] not in PHASES:
+            raise ValueError(
+                f"{service}.restore/progress doesn't show whether the last restore finished. "
+                "Remove that file, and run the restore again unless it had finished"
+            )
+        backup, epoch, phase = fields
         return RestoreProgress(backup, int(epoch), phase)
 
 
