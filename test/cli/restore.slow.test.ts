@@ -166,6 +166,11 @@ test("warns about a backup of a server without a quorum", async () => {
   expect((await restore(["a.tar", "--dry-run"])).results).toContain("m1 was stopped or had no quorum");
 });
 
+test("warns about a backup of a stopped server", async () => {
+  const { restore } = project(backupArchive({ properties: { stopped: "true" } }));
+  expect((await restore(["a.tar", "--dry-run"])).results).toContain("m1 was stopped during the backup");
+});
+
 test("reports an archive that the host doesn't have", async () => {
   const { restore, folder, copies } = project(backupArchive());
   const { messages } = await restore([`m2:${folder}/none.tar`]);

@@ -24,11 +24,24 @@ export interface BackupJson {
   readonly reason: string;
   /** Whether the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
   readonly stale: boolean;
+  /** Whether the ensemble's only voter was stopped, which corrupt data may have caused. */
+  readonly stopped: boolean;
 }
 
 /** `now` is in milliseconds since 1970. */
 export function backupJson(archive: string, bytes: number, metadata: BackupMetadata, now: number): BackupJson {
-  const { time, daemon, cluster, ensemble, node, version, zxid = null, reason, stale = false } = metadata;
+  const {
+    time,
+    daemon,
+    cluster,
+    ensemble,
+    node,
+    version,
+    zxid = null,
+    reason,
+    stale = false,
+    stopped = false,
+  } = metadata;
   const ageSeconds = ageInSeconds(metadata, now);
-  return { archive, bytes, time, ageSeconds, daemon, cluster, ensemble, node, version, zxid, reason, stale };
+  return { archive, bytes, time, ageSeconds, daemon, cluster, ensemble, node, version, zxid, reason, stale, stopped };
 }

@@ -26,6 +26,8 @@ export interface BackupMetadata {
   readonly id: string | undefined;
   /** Set if the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
   readonly stale?: true;
+  /** Set if the ensemble's only voter was stopped, which corrupt data may have caused. */
+  readonly stopped?: true;
 }
 
 const formats = {
@@ -60,6 +62,7 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
     reason: value("reason"),
     id: value("id") || undefined,
     ...(value("stale") === "true" && { stale: true }),
+    ...(value("stopped") === "true" && { stopped: true }),
   };
 }
 

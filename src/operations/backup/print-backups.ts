@@ -29,8 +29,9 @@ function table(services: readonly ServiceBackupsJson[], palette: Palette): reado
   return [palette.strong(title), ...lines];
 }
 
-function backupRow({ ageSeconds, reason, stale, version, bytes, archive }: BackupJson): readonly string[] {
-  const cells = [formatAgo(ageSeconds), stale ? `${reason}, stale` : reason, version, formatSize(bytes)];
+function backupRow({ ageSeconds, reason, stale, stopped, version, bytes, archive }: BackupJson): readonly string[] {
+  const kind = [reason, stale && "stale", stopped && "stopped"].filter(Boolean).join(", ");
+  const cells = [formatAgo(ageSeconds), kind, version, formatSize(bytes)];
   return [...cells, quoteShell(archive)].map(visible);
 }
 

@@ -18,7 +18,10 @@ export function printRestore(restore: RestoreJson, palette: Palette): string {
     ? `All data of ensemble ${ensemble} is replaced with that of a different ensemble.`
     : `Ensemble ${ensemble} loses every write since ${backup.time} (${formatAgo(backup.ageSeconds)}).`;
   const stale = `${backup.node} was stopped or had no quorum during the backup, so earlier writes may be lost too.`;
-  const warnings = [loss, ...(backup.stale ? [stale] : [])].map((line) => palette.warning(visible(line)));
+  const stopped = `${backup.node} was stopped during the backup. If corrupt data stopped it, use an earlier backup.`;
+  const warnings = [loss, ...(backup.stale ? [stale] : []), ...(backup.stopped ? [stopped] : [])].map((line) =>
+    palette.warning(visible(line)),
+  );
   const restarts = clients.map(({ service, nodes, effect }) => `${service} on ${joinNames(nodes)}: ${effect}`);
   const declared = (restore.declaredClients ?? []).map(({ name, action }) => `${name}: ${action}`);
   const paragraphs = [
