@@ -23,6 +23,11 @@ async function connectString(input: string, ...words: readonly string[]): Promis
   return (await clientConfig(input, "--for", "plain", ...words)).results.trim();
 }
 
+test("a client gets the servers' buffer size even if that is a JVM option", async () => {
+  const input = `${nodes}ensemble main on zk* { jvm { options = ["-Djute.maxbuffer=0x800000"] } }\nclient kafka`;
+  expect((await clientConfig(input, "--for", "kafka")).results).toContain("-Djute.maxbuffer=8388608");
+});
+
 describe("the connection string", () => {
   test("lists the voting servers, followed by the path", async () => {
     const input = `${nodes}node o1 at 10.0.0.9\nensemble main on zk[1..3] { observers = o1  clientPort = 2182 }\n`;

@@ -1,9 +1,9 @@
 // client-buffer: a client whose `jute.maxbuffer` differs from its ensemble's.
 import type { Member } from "../model/cluster.ts";
 import { effectiveValue, numericValue } from "../model/member-settings.ts";
+import { bufferProperty } from "../model/service-settings.ts";
 import { declareCheck, type Finding } from "./check.ts";
 import { inEachSession, relatedSetting, type Session } from "./client-sessions.ts";
-import { bufferProperty } from "./smaller-buffers.ts";
 
 export default declareCheck({
   code: "client-buffer",

@@ -1,9 +1,9 @@
 // Finds frameworks whose `jute.maxbuffer` is smaller than their ensemble's.
 import { sectionsOf } from "../link/values/language-settings.ts";
-import { settingOf, type Cluster, type Member } from "../model/cluster.ts";
+import { settingOf, type Cluster } from "../model/cluster.ts";
 import { numericValue } from "../model/member-settings.ts";
 import { roleTitle } from "../model/role-title.ts";
-import { jvmArguments } from "../model/service-settings.ts";
+import { bufferProperty } from "../model/service-settings.ts";
 import { settingSpan } from "../model/spans.ts";
 import { usesEnsemble } from "../model/zk-uses.ts";
 import type { Finding } from "./check.ts";
@@ -33,14 +33,4 @@ export function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
       };
     }
   }
-}
-
-/** `-Djute.maxbuffer` in bytes. Start scripts forward variables such as `JAVA_OPTS`, and the last value wins. */
-export function bufferProperty(member: Member): number | undefined {
-  const texts = [...member.environment.map(({ text }) => text), ...jvmArguments(member)];
-  const words = texts.filter((text) => typeof text === "string").flatMap((text) => text.split(/\s+/));
-  const prefix = `-D${property}=`;
-  const bytes = Number(words.findLast((word) => word.startsWith(prefix))?.slice(prefix.length));
-  // Java uses the default if the value isn't a plain number, such as `16M`.
-  return Number.isInteger(bytes) ? bytes : undefined;
 }

@@ -10,6 +10,7 @@ import { featureOf, settingOf, type Cluster, type Ensemble, type EnsembleServer,
 import { jaasOption, kerberosLogin, loginModuleIn, sectionOf } from "./jaas.ts";
 import { isLoopback, isWildcard } from "./loopback.ts";
 import { effectiveText, effectiveValue, numericValue, wordsOf } from "./member-settings.ts";
+import { bufferProperty } from "./service-settings.ts";
 
 export interface ClientAccess extends ClientTls {
   /** The ensemble or alias that the client names. */
@@ -72,7 +73,9 @@ export function ensembleAccess(ensemble: Ensemble, { ensembles }: Cluster, reque
   const prefersTls = offersTls && supportsTls(request.product, request.version);
   const tls = request.tls ?? (prefersTls || members.some(isTlsOnly) || requiredSchemes.join() === "x509");
   const voters = ensemble.servers.filter(({ observer }) => !observer);
-  const [serverMaxBuffer] = members.flatMap((member) => numericValue(settingOf(member, "jute.maxbuffer")?.value) ?? []);
+  const [serverMaxBuffer] = members.flatMap(
+    (member) => bufferProperty(member) ?? numericValue(settingOf(member, "jute.maxbuffer")?.value) ?? [],
+  );
   return {
     ensemble,
     original,

@@ -50,3 +50,13 @@ export function jvmArguments({ jvm }: Member): readonly Text[] {
     ...(options?.kind === "list" ? options.items : []),
   ];
 }
+
+/** `-Djute.maxbuffer` in bytes. Start scripts forward variables such as `JAVA_OPTS`, and the last value wins. */
+export function bufferProperty(member: Member): number | undefined {
+  const texts = [...member.environment.map(({ text }) => text), ...jvmArguments(member)];
+  const words = texts.filter((text) => typeof text === "string").flatMap((text) => text.split(/\s+/));
+  const prefix = "-Djute.maxbuffer=";
+  const bytes = Number(words.findLast((word) => word.startsWith(prefix))?.slice(prefix.length));
+  // Java uses the default if the value isn't a plain number, such as `16M`.
+  return Number.isInteger(bytes) ? bytes : undefined;
+}
