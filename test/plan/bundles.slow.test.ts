@@ -151,6 +151,16 @@ describe("collected files", () => {
     );
   });
 
+  test("are compared although a secret in the JVM options is missing", async () => {
+    const { folder, run } = project(`packaging = kafka  jvm { options = [secret("env:PW")] }  ${hourly}`);
+    await run("compile -o nodes", "-Dpassword=x");
+    rmSync(join(folder, "nodes/mesosc.json"));
+    appendFileSync(join(folder, "nodes/z1", timer), "#\n");
+    const status = await mesosc(["status", "--from", "nodes"], { folder, environment: {} });
+    expect(linesOf(status)).toContainEqual(expect.stringContaining(`${timer} differs`));
+    expect(linesOf(status)).toContain("1 of 3 services out of sync");
+  });
+
   test("are in sync after a rollout", async () => {
     const { run } = await collected("active");
     expect(await run("status --from nodes")).toMatchObject({ exitCode: 0 });

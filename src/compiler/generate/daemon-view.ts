@@ -6,7 +6,7 @@ import { generatedEnvironmentOf } from "../model/java-environment.ts";
 import { isLaunchName, launchOf, launchSetting } from "../model/launch.ts";
 import { memoryOptionPattern } from "../model/java-options.ts";
 import { serviceUser, jvmArguments, limitsOf } from "../model/service-settings.ts";
-import { joinTexts, matches } from "../../support/secret.ts";
+import { isKnown, joinTexts, matches } from "../../support/secret.ts";
 import { serverLineOf, suffixOf } from "../record/server-line.ts";
 import { secretFileNamed, settingNamed } from "../targets/available-values.ts";
 import type { View } from "../targets/render.ts";
@@ -60,8 +60,10 @@ export function viewValue(
     case "jvm.arguments":
     case "jvm.memory":
     case "jvm.options": {
+      // A missing secret could belong to either group, so it makes both unknown.
       const words = jvmArguments(member).filter(
-        (word) => path === "jvm.arguments" || matches(word, memoryOptionPattern) === (path === "jvm.memory"),
+        (word) =>
+          path === "jvm.arguments" || !isKnown(word) || matches(word, memoryOptionPattern) === (path === "jvm.memory"),
       );
       const origin = (member.jvm.get("options") ?? member.jvm.get("heap"))?.origin;
       return words.length === 0 ? undefined : quoter.quote({ text: joinTexts(words, " "), origin });

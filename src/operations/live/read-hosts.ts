@@ -3,7 +3,6 @@ import { createNodeFiles, type FileStore, type NodeFiles } from "../arguments/no
 import { runningProcesses } from "../arguments/processes.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { generateNode } from "../../compiler/generate/generate.ts";
-import { ifKnown } from "../../support/secret.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { nodeWithoutFiles, readNode, type ImportedNode, type NodeSource } from "../import/imported-node.ts";
@@ -85,7 +84,7 @@ export async function readHosts(
     found.push({ now: { ...host, name, address }, next: { ...next, name, address } });
     const winning = node === undefined ? [] : winningFilesOn(node, cluster, files);
     const overridden = winning.map(({ service }) => service);
-    const tree = node && ifKnown(() => generateNode(cluster, node));
+    const tree = node && generateNode(cluster, node);
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
       restoring: restoringServices(files),
