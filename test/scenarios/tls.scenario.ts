@@ -4,7 +4,8 @@ import { assert, expect } from "vitest";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertNoOutage, assertRefuses, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
-import { clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
+import { clusterFile, controllerAddress, nodeRange } from "./harness/cluster-files.ts";
+import { shortenValidity } from "./harness/expiry.ts";
 import { firstToStop, pids, waitFor } from "./harness/hosts.ts";
 import { report } from "./harness/report.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
@@ -148,27 +149,6 @@ scenario("a CA rotation is interrupted in each phase, and servers join", { hosts
   run.verified.push(hosts.z4, hosts.z5);
   await assertComplete(run);
 });
-
-/** Signs the nodes' keys again, and optionally the CA's. Unlike `mesosc certs`, `openssl ca` accepts an exact expiry time. */
-async function shortenValidity(checkout: Checkout, expiry: number, includesCa: boolean): Promise<void> {
-  const end = new Date(expiry).toISOString().replace(/[-:T]|\.\d+/g, "");
-  const settings =
-    "database=index\nserial=serial\nnew_certs_dir=.\ndefault_md=sha256\npolicy=names\ncopy_extensions=copy";
-  checkout.write("ca.cnf", `[ca]\ndefault_ca=own\n[own]\n${settings}\n[names]\ncommonName=supplied\n`);
-  const sign = `openssl ca -batch -notext -preserveDN -config ca.cnf -rand_serial -keyfile certs/c/ca.key -enddate ${end} -in request.pem`;
-  const script = `set -e; : >index
-if ${includesCa}; then
-  openssl x509 -x509toreq -copy_extensions copy -in certs/c/ca.pem -key certs/c/ca.key -out request.pem
-  ${sign} -selfsign -out certs/c/ca.pem
-fi
-for id in 1 2 3; do
-  openssl pkey -in certs/c/nodes/z$id.pem -out key.pem
-  openssl req -new -key key.pem -subj /CN=z$id -addext subjectAltName=IP:${network}.$id -out request.pem
-  ${sign} -cert certs/c/ca.pem -out cert.pem
-  cat key.pem cert.pem >certs/c/nodes/z$id.pem
-done`;
-  await outputOf(checkout, script);
-}
 
 for (const includesCa of [false, true]) {
   scenario(

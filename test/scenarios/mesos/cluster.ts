@@ -126,8 +126,8 @@ export function rollOut(cluster: Cluster, change: Settings, args = ""): Promise<
   });
 }
 
-export function rollOutFile(cluster: Cluster, source: string): Promise<Rollout> {
-  return measure(cluster, () => runPlaybook(cluster, source));
+export function rollOutFile(cluster: Cluster, source: string, args = ""): Promise<Rollout> {
+  return measure(cluster, () => runPlaybook(cluster, source, args));
 }
 
 /** Measures until the cluster has recovered, because an outage can outlast the playbook. */

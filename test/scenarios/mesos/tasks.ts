@@ -19,8 +19,8 @@ export interface Task {
 const command = (kind: TaskKind): string => `exec sleep ${durations[kind]}`;
 
 /** Starts one pinned task on each of two agents, and one that can run on either. */
-export async function startApps(lab: Lab): Promise<void> {
-  const url = `http://${marathonAddresses[0]}:8080/v2/apps`;
+export async function startApps(lab: Lab, marathon = `http://${marathonAddresses[0]}:8080`): Promise<void> {
+  const url = `${marathon}/v2/apps`;
   const size = { cpus: 0.1, mem: 32 };
   const constraints = [["hostname", "UNIQUE"]];
   await post(lab, url, { id: "/pinned", cmd: command("pinned"), instances: 2, constraints, ...size });
@@ -33,7 +33,7 @@ export async function startJob(lab: Lab): Promise<void> {
 }
 
 async function post(lab: Lab, url: string, body: object): Promise<void> {
-  const request = ["--header", "Content-Type: application/json", "--data", JSON.stringify(body), url];
+  const request = ["--insecure", "--header", "Content-Type: application/json", "--data", JSON.stringify(body), url];
   await waitFor(url, async () => {
     const { stdout } = await lab.run("curl", "-m", "60", "-o", "/dev/null", "-w", "%{http_code}", ...request);
     // 409: an earlier attempt timed out, but created the app.
