@@ -54,6 +54,33 @@ describe.skipIf(!needsProgram("openssl", "java"))("a company's CA", () => {
     expect((await project.json()).problems).toMatchObject([{ code: "certs-key-missing" }]);
   });
 
+  test("ACLs and the superuser follow the subjects that the CA chose", async () => {
+    const project = new Project(`${clusterText("issuer = external")}client patroni\nclient zkcli as admin\n`);
+    const run = (...words: string[]) => mesosc(words, { folder: project.folder });
+    project.edit("tls = true", 'tls = true  X509AuthenticationProvider.superUser = "CN=admin"');
+    await project.certs("--subject", "/C=DE/O=Example, Inc.");
+    expect((await run("client-config", "--for", "patroni")).results).toContain(" SUBJECT: [ALL]");
+    createCompanyCa(project);
+    for (const name of ["patroni", "admin"]) sign(project, `clients/${name}`);
+    sign(project, "clients/solr", "", "-subj /CN=search");
+    await project.certs("--accept", "patroni.crt", "admin.crt", "solr.crt", ...chain);
+
+    const subject = (name: string): string => String.raw`"CN=${name},O=Example\\, Inc.,C=DE"`;
+    expect((await run("client-config", "--for", "patroni")).results).toContain(`${subject("patroni")}: [ALL]`);
+    expect((await run("check")).results).toContain(`expected ${subject("admin")}`);
+    expect(await run("client-config", "--acls")).toMatchObject({ exitCode: 2, results: "" });
+    project.edit('"CN=admin"', subject("admin"));
+    expect((await run("check")).results).not.toContain("superuser");
+    const acls = await run("client-config", "--acls");
+    expect(acls.results).toContain("setAcl -R /solr x509:CN=search:cdrwa");
+    expect(acls.messages).toContain("--for admin");
+
+    project.edit("external", "mesosc");
+    expect((await project.certs("--new-ca")).messages).toContain("solr: CN=search → CN=solr");
+    expect((await run("check")).results).toContain('expected "CN=admin"');
+    expect((await project.certs("--renew", "solr")).messages).not.toContain("subject");
+  });
+
   test("accepts every format, and renews without touching the running certificate", async () => {
     const project = await requested("--pkcs12");
     const pkcs7 = "openssl crl2pkcs7 -nocrl -certfile root.crt -certfile zk1.crt -certfile issuing.crt";

@@ -5,7 +5,9 @@ import { didYouMean, formatList } from "../diagnostics/wording.ts";
 import type { Written } from "../model/client.ts";
 import type { Member } from "../model/cluster.ts";
 import { jaasOption, sectionName, sectionOf, usersIn } from "../model/jaas.ts";
+import { writtenSettings } from "../model/member-settings.ts";
 import { settingSpan } from "../model/spans.ts";
+import { isMisnamed, x509SuperuserOption } from "../model/superuser.ts";
 import type { ClientAbilities } from "../targets/target.ts";
 import { declareCheck, type Finding } from "./check.ts";
 import { eitherOf, inEachSession, relatedSetting, upgradeAdvice, type Session } from "./client-sessions.ts";
@@ -16,7 +18,9 @@ export default declareCheck({
   title: "client that can't authenticate",
   why: `With \`users\` or \`sessionRequireClientSASLAuth\`, ZooKeeper closes every session that doesn't authenticate with SASL. \`enforce.auth.schemes\` does the same for other schemes. Not every product supports them: ClickHouse has no SASL, and fails with "Failed to get feature flags". The servers stay healthy, so a rollout succeeds while the client is locked out.
 
-A client's \`user\` must be one of the ensemble's users. It defaults to the only user, or to the one that is named after the client or its product.`,
+A client's \`user\` must be one of the ensemble's users. It defaults to the only user, or to the one that is named after the client or its product.
+
+ZooKeeper compares \`X509AuthenticationProvider.superUser\` with the whole subject of a certificate, and a company's CA often adds attributes to that subject. A mismatch is a warning.`,
   bad: `
 cluster c { os = debian12 }
 node zk[1..3] at 10.0.0.[1..3]
@@ -30,7 +34,7 @@ client kafka at 10.31.0.0/24 { user = broker }
     const { user } = session.zk;
     const finding =
       unsupportedScheme(session) ?? (user === undefined ? ambiguousUser(session) : invalidUser(user, session));
-    return finding === undefined ? [] : [finding];
+    return [...(finding === undefined ? [] : [finding]), ...misnamedSuperusers(session)];
   }),
 });
 
@@ -69,6 +73,17 @@ function unsupportedScheme({ client, access, abilities, ensemble, product }: Ses
       "requires authentication",
     ),
   };
+}
+
+function misnamedSuperusers({ client, access, ensemble }: Session): readonly Finding[] {
+  return writtenSettings(ensemble.members, x509SuperuserOption)
+    .filter(({ setting }) => isMisnamed(setting.text, client, access))
+    .map(({ span }) => ({
+      span,
+      severity: "warning",
+      message: `client ${client.name} isn't the superuser, because its certificate has a different subject`,
+      label: `expected ${JSON.stringify(access.subject)}`,
+    }));
 }
 
 function ambiguousUser({

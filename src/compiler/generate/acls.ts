@@ -1,21 +1,20 @@
 // Derives the ACLs that confine each declared client of an ensemble to its path.
 import { groupBy } from "../../support/group-by.ts";
 import { formatList } from "../diagnostics/wording.ts";
-import { clientCertificate } from "../model/certificates.ts";
 import { clientAccess, type ClientAccess } from "../model/client-access.ts";
-import { certificateSubject } from "../model/client-files.ts";
 import type { Client } from "../model/client.ts";
 import type { Cluster, Ensemble } from "../model/cluster.ts";
 import { kerberosLogin, parsePrincipal } from "../model/jaas.ts";
 import { effectiveText } from "../model/member-settings.ts";
 import { roleTitle } from "../model/role-title.ts";
+import { refersTo } from "../model/superuser.ts";
 import { hasUnknownZkUrl, usesEnsemble, zkUses } from "../model/zk-uses.ts";
 import { prefixesOf, presentsCertificate } from "./connection-settings.ts";
 
 export interface Acls {
   /** For zkCli.sh. Only a superuser can run them more than once. Empty if no path can be protected. */
   readonly commands: readonly string[];
-  /** Commands that need a client's own credentials, because its identity is unknown. They run after the others. */
+  /** Commands that need a client's own credentials, because zkCli.sh can't name its identity. They run after the others. */
   readonly clientCommands: readonly ClientCommand[];
   /** What the commands don't achieve. */
   readonly limits: readonly string[];
@@ -56,7 +55,7 @@ export function aclsOf(ensemble: Ensemble, cluster: Cluster, superusers: readonl
     const entries = fullAccess(sharing);
     if (entries !== undefined) protect.push(`setAcl -R ${quoted(path)} ${entries.join(",")}`);
     const credentials = sharing.length === 1 ? sharing[0]?.credentials : undefined;
-    // `auth` stands for the session's identities. zkCli.sh can't name a subject with commas in any other way.
+    // `auth` stands for the session's identities.
     if (credentials !== undefined)
       clientCommands.push({ credentials, command: `setAcl -R ${quoted(path)} auth::cdrwa` });
     if (sharing.length > 1 && sharing.some((owner) => (owner.identity ?? owner.credentials) !== undefined))
@@ -104,7 +103,7 @@ function* clientOwners(ensemble: Ensemble, cluster: Cluster, superusers: readonl
   for (const client of cluster.clients) {
     const access = clientAccess(client, cluster);
     if (client.zk === undefined || access?.original !== ensemble) continue;
-    const identity = identityOf(client, access, cluster);
+    const identity = identityOf(access);
     const isSuperuser = mayBeSuperuser(client, access, identity, superusers);
     if (isSuperuser && client.product?.interactive === true) continue;
     const title = `client ${client.name}`;
@@ -123,9 +122,8 @@ function mayBeSuperuser(
 ): boolean {
   // SASLAuthenticationProvider matches the user `super` with every SASL ACL.
   if (identity !== undefined && ["sasl:super", ...superusers].includes(identity)) return true;
-  if (identity?.startsWith("x509:") === true || !presentsCertificate(access)) return false;
-  // A company's CA can add attributes to the requested subject.
-  return superusers.some((each) => each.split(/^x509:|,/).includes(certificateSubject(client.name)));
+  const subjects = superusers.flatMap((each) => /^x509:(.*)/.exec(each)?.[1] ?? []);
+  return presentsCertificate(access) && subjects.some((each) => refersTo(each, client, access));
 }
 
 function sessionCredentials(title: string, access: ClientAccess): string | undefined {
@@ -148,13 +146,12 @@ function whyAnonymous({ login }: ClientAccess): string {
   return "it has neither a user nor a client certificate";
 }
 
-function identityOf(client: Client, access: ClientAccess, cluster: Cluster): string | undefined {
-  const { login, user } = access;
+function identityOf(access: ClientAccess): string | undefined {
+  const { login, user, subject = "" } = access;
   const name = login === "password" ? user : login === "kerberos" ? kerberosName(access) : undefined;
   if (name !== undefined && /^[\w.@-]+$/.test(name)) return `sasl:${name}`;
-  // Another CA can choose a different subject, and an ACL with the wrong subject would lock out the client.
-  const isIssued = cluster.certificates.issuer === "mesosc" && clientCertificate(client, cluster) !== undefined;
-  return isIssued && presentsCertificate(access) ? `x509:${certificateSubject(client.name)}` : undefined;
+  // zkCli.sh splits its arguments at spaces, and an ACL at commas.
+  return presentsCertificate(access) && /^CN=[\w.-]+$/.test(subject) ? `x509:${subject}` : undefined;
 }
 
 /** The name that the servers derive from the client's principal (SaslServerCallbackHandler.java). */

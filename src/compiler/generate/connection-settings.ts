@@ -33,6 +33,8 @@ export function connectionSettings(
   const addresses = servers.map(addressOf).join(",");
   const name = declared?.name ?? product.name;
   const files = clientFiles(name, product);
+  const isIssued = declared?.zk !== undefined && access.hasIssuedCertificates;
+  const subject = access.subject ?? (isIssued ? "SUBJECT" : certificateSubject(name));
   const timeout = declared?.zk?.timeout?.value;
   return render(clientTemplate(product), {
     addresses: quoted(addresses),
@@ -51,11 +53,11 @@ export function connectionSettings(
     },
     shell: { connectString: quote("shell", addresses + path) },
     xml: { addresses: quote("xml", addresses), path: quote("xml", path) },
+    subject: /^[\w=,.-]+$/.test(subject) ? subject : JSON.stringify(subject),
     // The remaining values contain no characters that need quotes.
     ...files,
     tls,
     certificate: presentsCertificate(access),
-    subject: certificateSubject(name),
     login: login !== undefined || requiredSchemes.join() === "sasl",
     kerberos: login === "kerberos",
     kerberosOptions: kerberosOptions(access).map((option, index) => ({ number: String(index + 1), option })),

@@ -134,7 +134,11 @@ export function link(
     nodes: [...nodes.drafts.values()].map(({ node }) => node),
     ...roles,
     clients,
-    certificates: { ...certificateSettings, names: readCertificateNames(nodes, roles.roles, context) },
+    certificates: {
+      ...certificateSettings,
+      names: readCertificateNames(nodes, roles.roles, context),
+      subjects: certificates.subjectsOf(clients),
+    },
   };
   // Queries cache their results for each cluster object, so steps that replace members get a copy.
   deriveFeatureVariables({ ...cluster }, context);

@@ -19,6 +19,11 @@ export const certificateFiles = {
   client: (name: string): string => `clients/${name}.pem`,
 } as const;
 
+/** The file that has the same certificates without the key, for Git and CI. */
+export function chainFile(file: string): string {
+  return file.replace(/\.pem$/, ".crt");
+}
+
 export interface RequiredCertificate {
   /** A node's certificate authenticates servers and clients. The others authenticate only clients. */
   readonly kind: "node" | "client" | "mesosc";

@@ -24,6 +24,8 @@ export interface ClientAccess extends ClientTls {
   readonly tls: boolean;
   /** Whether the servers have `tls = true`, and thus certificates from `mesosc certs`. */
   readonly hasIssuedCertificates: boolean;
+  /** The subject of a declared client's certificate from `mesosc certs`. Undefined if it has none, or if that is unknown. */
+  readonly subject: string | undefined;
   /** A session must authenticate with one of these schemes, such as `sasl`. Empty if authentication is optional. */
   readonly requiredSchemes: readonly string[];
   /** How the client authenticates with SASL, if it does. `unknown` if mesosc can't read the servers' JAAS file. */
@@ -65,7 +67,11 @@ export function requestOf({ name, product, version, zk }: Client): AccessRequest
   return { name, product, version: version?.value, ...session };
 }
 
-export function ensembleAccess(ensemble: Ensemble, { ensembles }: Cluster, request: AccessRequest = {}): ClientAccess {
+export function ensembleAccess(
+  ensemble: Ensemble,
+  { ensembles, certificates }: Cluster,
+  request: AccessRequest = {},
+): ClientAccess {
   const original = ensembles.find(({ name }) => name === ensemble.aliasOf) ?? ensemble;
   const members = original.members.filter(({ observer }) => !observer);
   const requiredSchemes = members.map(requiredSchemesOf).find((schemes) => schemes.length > 0) ?? [];
@@ -83,6 +89,7 @@ export function ensembleAccess(ensemble: Ensemble, { ensembles }: Cluster, reque
     withoutPort: voters.filter((server) => endpointOf(server, tls) === undefined),
     tls,
     hasIssuedCertificates: offersTls,
+    subject: offersTls && tls ? certificates.subjects.get(request.name ?? "") : undefined,
     ...clientTlsOf(members),
     requiredSchemes,
     ...credentialsOf(original, { ...request, tls }, requiredSchemes),

@@ -41,6 +41,8 @@ export interface CertificateSettings {
   readonly issuer: "mesosc" | "external";
   /** Additional DNS names and IP addresses, by node name. */
   readonly names: ReadonlyMap<string, readonly string[]>;
+  /** The subjects of the clients' certificates, by client name. Omits those that are unknown. */
+  readonly subjects: ReadonlyMap<string, string>;
   /** The keyword `certificates`, or else the cluster's name. */
   readonly span: Span;
 }

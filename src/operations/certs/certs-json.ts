@@ -39,6 +39,10 @@ export interface CertificateJson {
   readonly expires: string | null;
   /** SHA-256. */
   readonly fingerprint: string | null;
+  /** In RFC 2253 order: `CN=solr,O=Example`. */
+  readonly subject: string | null;
+  /** Set if this run replaced a certificate with a different subject. */
+  readonly previousSubject: string | null;
   /** The DNS names and IP addresses in the certificate. */
   readonly names: readonly string[];
   /** Whether the private key is in the directory. */

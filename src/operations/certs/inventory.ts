@@ -20,6 +20,8 @@ export interface Entry {
   action?: CertificateJson["action"];
   reason?: string | undefined;
   stores?: StoresJson;
+  /** The certificate that this run replaced. */
+  replaced?: Certificates[number] | undefined;
 }
 
 export interface Inventory {
@@ -99,6 +101,7 @@ export function install(inventory: Inventory, entry: Entry, key: KeyObject, chai
   archive(inventory, entry.required.file);
   directory.write(entry.required.file, keyPem(key) + chainPem(chain));
   directory.write(companionsOf(entry.required.file).chain, chainPem(chain));
+  entry.replaced = entry.chain[0];
   entry.key = key;
   entry.chain = chain;
 }

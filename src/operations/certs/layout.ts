@@ -1,10 +1,10 @@
 // The files that only `mesosc certs` uses. The compiler's files are in `certificateFiles`.
+import { chainFile } from "../../compiler/model/certificates.ts";
 
 export const PREVIOUS = "previous";
 export const TRUST = "trust.pem";
 
 export interface CompanionFiles {
-  /** The certificate chain without the key, for Git and CI. */
   readonly chain: string;
   readonly request: string;
   readonly requestKey: string;
@@ -18,7 +18,7 @@ export interface CompanionFiles {
 export function companionsOf(file: string): CompanionFiles {
   const stem = file.replace(/\.pem$/, "");
   return {
-    chain: `${stem}.crt`,
+    chain: chainFile(file),
     request: `requests/${stem}.csr`,
     // Not next to the requests, so that their directory can be sent to the CA.
     requestKey: `${stem}.pending.key`,

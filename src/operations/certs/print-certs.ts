@@ -48,7 +48,7 @@ function statusOf({ state, action, reason, request, pkcs12 }: CertificateJson): 
 export function printNextSteps(report: CertsJson, check: boolean): string {
   const { directory, certificates, problems } = report;
   const required = certificates.filter(({ kind, state }) => kind !== "ca" && state !== "unused");
-  const lines = [...caNotes(report), ...changeNotes(required, directory)];
+  const lines = [...caNotes(report), ...subjectNotes(required), ...changeNotes(required, directory)];
   const requests = required.filter(({ request }) => request !== null).length;
   if (requests > 0)
     lines.push(
@@ -77,6 +77,16 @@ function caNotes({ directory, certificates, archive }: CertsJson): readonly stri
     ...(archive === null
       ? []
       : [`The replaced files are in ${directory}/${archive}. Keep them until the rollout is complete.`]),
+  ];
+}
+
+function subjectNotes(required: readonly CertificateJson[]): readonly string[] {
+  const renamed = required.filter(({ kind, previousSubject }) => kind === "client" && previousSubject !== null);
+  if (renamed.length === 0) return [];
+  return [
+    "These clients have a new subject, so they will lose access to znodes whose ACLs name the old one:",
+    ...renamed.map(({ name, previousSubject, subject }) => `  ${name}: ${previousSubject} → ${subject}`),
+    'Before the clients switch certificates, follow "Change a subject" in docs/authentication.md.',
   ];
 }
 

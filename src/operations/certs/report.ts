@@ -1,5 +1,6 @@
 // Describes the certificate directory after a run.
 import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { formatSubject } from "../../support/subject.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates } from "./assess.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
@@ -34,6 +35,8 @@ function row(identity: Identity, path: Certificates): CertificateJson {
     reason: null,
     expires: leaf === undefined ? null : new Date(expiryOf(path)).toISOString(),
     fingerprint: leaf?.fingerprint256 ?? null,
+    subject: leaf === undefined ? null : formatSubject(leaf.subject),
+    previousSubject: null,
     names: leaf === undefined ? [] : namesIn(leaf),
     request: null,
     pkcs12: null,
@@ -57,8 +60,11 @@ function entryRow(entry: Entry, inventory: Inventory): CertificateJson {
   const path = pathOf(entry, inventory);
   const { state, reason } = assess(entry.required, path, trusted, policy);
   const { request } = companionsOf(file);
+  const { replaced } = entry;
   return {
     ...row({ kind, name, file, state, hasKey: entry.key !== undefined }, path),
+    previousSubject:
+      replaced === undefined || replaced.subject === path[0]?.subject ? null : formatSubject(replaced.subject),
     action: entry.action ?? null,
     reason: entry.reason === undefined ? (reason ?? null) : `the old certificate ${entry.reason}`,
     request: policy.issuer === "external" && directory.has(request) ? request : null,

@@ -1,9 +1,10 @@
 // `mesosc client-config --acls`: prints the commands that confine each declared client to its path.
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { aclsOf } from "../../compiler/generate/acls.ts";
-import { endpointOf, ensembleAccess, type ClientAccess } from "../../compiler/model/client-access.ts";
+import { clientAccess, endpointOf, ensembleAccess, type ClientAccess } from "../../compiler/model/client-access.ts";
 import type { CheckedCluster, Ensemble } from "../../compiler/model/cluster.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
+import { isMisnamed, refersTo, x509SuperuserOption } from "../../compiler/model/superuser.ts";
 import type { Flags } from "./flags.ts";
 import { UsageError, type ExitCode, type Shell } from "./shell.ts";
 
@@ -40,8 +41,11 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
       `ensemble ${name} has no superuser, so ACLs would lock out its operators`,
       superuserAdvice(access, cluster),
     );
+  const admin = superuser.startsWith("x509:")
+    ? superuserFlags(superuser.slice("x509:".length), access.original, cluster)
+    : "--for zkcli";
   shell.results.write([...commands, "quit", ""].join("\n"));
-  const connect = `mesosc client-config ${name}/ --for zkcli${superuser.startsWith("x509:") ? " --tls" : ""}`;
+  const connect = `mesosc client-config ${name}/ ${admin}`;
   const notes = [
     `run these commands in zkCli.sh as the superuser (${superuser}); \`${connect}\` shows how to connect`,
     'first start each client with its credentials; "Node already exists" is then expected',
@@ -54,6 +58,21 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
   ];
   for (const note of notes) shell.messages.write(`# ${visible(note)}\n`);
   return 0;
+}
+
+/** The flags of `client-config` for the holder of a certificate. Throws if the declared holder has a different subject. */
+function superuserFlags(subject: string, ensemble: Ensemble, cluster: CheckedCluster): string {
+  for (const client of cluster.clients) {
+    const access = clientAccess(client, cluster);
+    if (access?.original !== ensemble || !refersTo(subject, client, access)) continue;
+    if (isMisnamed(subject, client, access))
+      throw new UsageError(
+        `client ${client.name} isn't the superuser, so ACLs would lock out the operators of ${ensemble.name}`,
+        visible(`set \`${x509SuperuserOption} = ${JSON.stringify(access.subject)}\`, and roll out that change first`),
+      );
+    if (client.product?.interactive === true) return `--for ${client.name} --tls`;
+  }
+  return "--for zkcli --tls";
 }
 
 /** The identities that every server exempts from ACLs, and with which an operator can authenticate. */
@@ -71,7 +90,7 @@ function superusersOf({
   const user = common("superUser");
   if (user !== undefined && login !== undefined && (users.length === 0 || users.includes(user)))
     found.push(`sasl:${user}`);
-  const subject = common("X509AuthenticationProvider.superUser");
+  const subject = common(x509SuperuserOption);
   const hasTls = servers.some((server) => endpointOf(server, true) !== undefined);
   if (subject !== undefined && hasTls && needsCertificate === true) found.push(`x509:${subject}`);
   if (common("DigestAuthenticationProvider.superDigest") !== undefined) found.push("addauth digest USER:PASSWORD");
@@ -87,6 +106,6 @@ function superuserAdvice(
   const setting =
     hasIssuedCertificates && certificates.issuer === "mesosc"
       ? '`X509AuthenticationProvider.superUser = "CN=admin"`'
-      : "`X509AuthenticationProvider.superUser` to the subject of its certificate (`openssl x509 -noout -subject -nameopt RFC2253,-esc_msb -in FILE`)";
+      : "`X509AuthenticationProvider.superUser` to the whole subject of its certificate, as `whoami` in zkCli.sh prints it";
   return `declare \`client zkcli as admin { zk = ${original.name}/  tls = true }\`, set ${setting}, and roll out that change first`;
 }

@@ -17,12 +17,12 @@ import { viewOf, type Nodes } from "./nodes.ts";
 
 type Context = Pick<LinkContext, "cluster" | "resolver" | "report">;
 
-/** Everything except `names`, which is read only for the nodes that turn out to use TLS. */
+/** `names` and `subjects` are read later, because they depend on the roles and the clients. */
 export function readCertificateSettings(
   main: Source,
   host: CompilerHost,
   context: Context,
-): Omit<CertificateSettings, "names"> {
+): Omit<CertificateSettings, "names" | "subjects"> {
   const { cluster, resolver, report } = context;
   const section = cluster.block.sections.get("certificates");
   const span = section?.keySpan ?? cluster.span;

@@ -1,10 +1,13 @@
 // Reads the files that `mesosc certs` has issued. A file that can't be read is a missing secret.
 import { Secret } from "../../../support/secret.ts";
+import { javaSubject } from "../../../support/subject.ts";
 import type { Datum } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { certificateFiles } from "../../model/certificates.ts";
+import { certificateFiles, chainFile } from "../../model/certificates.ts";
+import { certificateSubject } from "../../model/client-files.ts";
+import type { Client } from "../../model/client.ts";
 import type { CertificateSettings } from "../../model/cluster.ts";
 import { isText } from "../../text/decode.ts";
 import type { Span } from "../../text/source.ts";
@@ -18,18 +21,25 @@ type FileDatum = Extract<Datum, { readonly kind: "file" | "secret" }>;
 export interface CertificateReader {
   /** `file` is a path in the certificate directory, and `span` is the setting that requires it. */
   read(file: string, span: Span): FileDatum;
+  subjectsOf(clients: readonly Client[]): CertificateSettings["subjects"];
   /** All missing files share one diagnostic. */
   missingSecrets(): readonly MissingSecret[];
   secretUses(): readonly SecretUse[];
 }
 
 export function createCertificateReader(
-  { directory, from, span: section }: Omit<CertificateSettings, "names">,
+  { directory, from, issuer, span: section }: Omit<CertificateSettings, "names" | "subjects">,
   host: CompilerHost,
   report: Report,
 ): CertificateReader {
   const files = new Map<string, FileDatum>();
   const missing = new Map<string, { readonly span: Span; readonly text: string | undefined }>();
+  const committedChain = (file: string): string => host.file(`${directory}/${chainFile(file)}`, from) ?? "";
+  // A company's CA chooses the subject.
+  const subjectOf = (name: string): string | undefined =>
+    issuer === "mesosc"
+      ? certificateSubject(name)
+      : javaSubject(host.pem?.read(committedChain(certificateFiles.client(name))).certificates[0]?.subject);
   const load = (file: string, span: Span): FileDatum => {
     const path = `${directory}/${file}`;
     const isPublic = file === certificateFiles.ca;
@@ -56,6 +66,14 @@ export function createCertificateReader(
       const datum = files.get(file) ?? load(file, span);
       files.set(file, datum);
       return datum;
+    },
+    subjectsOf(clients) {
+      const subjects = new Map<string, string>();
+      for (const { name } of clients) {
+        const subject = subjectOf(name);
+        if (subject !== undefined) subjects.set(name, subject);
+      }
+      return subjects;
     },
     missingSecrets() {
       const [[first, found] = []] = missing;
