@@ -219,7 +219,7 @@ test("reports a trust.pem that still has a dropped CA", async () => {
 
 test.skipIf(!needsProgram("git"))("a checkout without keys can be checked, and gets no new CA", async () => {
   const project = await issued();
-  project.sh("git init -q; git add .; git clean -qfdX");
+  project.sh("printf '%s\\n' '*.pem' '*.crt' > .gitignore; git init -q; git add .; git clean -qfdX");
   const files = project.files();
   expect((await project.certs("--check")).exitCode).toBe(0);
   expect((await project.certs()).messages).toContain("pki/ca.key is missing");
@@ -228,6 +228,14 @@ test.skipIf(!needsProgram("git"))("a checkout without keys can be checked, and g
   expect((await project.certs("--check")).exitCode).toBe(1);
   project.remove("pki/ca.pem");
   expect((await project.certs()).messages).toContain("pki/ca.pem is missing");
+  expect((await project.certs("--check")).messages).toContain("pki/ca.pem is missing");
+});
+
+test.skipIf(!needsProgram("git"))("--check reports keys that the next `git add` would add", async () => {
+  const project = await issued();
+  project.sh("git init -q; rm pki/.gitignore");
+  expect((await project.json("--check")).problems).toMatchObject([{ code: "certs-key-unignored" }]);
+  expect((await project.json()).problems).toEqual([]);
 });
 
 test.skipIf(!needsProgram("git"))("reports keys that Git tracks or that others can read", async () => {

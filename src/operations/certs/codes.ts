@@ -17,7 +17,7 @@ export const caUnavailable: OutputCode<{ path: string; reason: string }> = {
   why: `The directory already belongs to a CA, but the CA's key or certificate is missing, or they don't match. This is normal in a fresh checkout, because Git ignores keys. The running cluster wouldn't trust a new CA, so mesosc only creates one with --new-ca.`,
   message: ({ path, reason }) => `can't issue certificates: ${path} ${reason}`,
   help: () =>
-    "restore the file and any other missing keys; if the CA is lost, replace it with `mesosc certs --new-ca`\n`mesosc certs --check` needs no keys",
+    "restore the file and any other missing keys; the files that `mesosc certs` replaced are in previous/\nif the CA is lost, replace it with `mesosc certs --new-ca`\n`mesosc certs --check` needs no keys",
 };
 
 export const damaged: OutputCode<{ path: string; reason: string; help: string | undefined }> = {
@@ -67,6 +67,14 @@ export const keyTracked: OutputCode<{ paths: readonly string[] }> = {
   why: `.gitignore has no effect on files that Git already tracks, so everyone with access to the repository can read these keys and their replacements. Files with a \`filter\` attribute, as git-crypt uses, are assumed to be encrypted.`,
   message: ({ paths }) => `Git tracks private files: ${formatList(paths)}`,
   help: () => "untrack them with `git rm --cached`; if they were pushed, replace all keys with `mesosc certs --new-ca`",
+};
+
+export const keyUnignored: OutputCode<{ paths: readonly string[] }> = {
+  code: "certs-key-unignored",
+  title: "private key that Git doesn't ignore",
+  why: `The next \`git add\` would add these keys to the repository. The certificate directory has its own .gitignore, which is easily lost when the directory is copied.`,
+  message: ({ paths }) => `Git doesn't ignore private files: ${formatList(paths)}`,
+  help: () => "run `mesosc certs` to restore the directory's .gitignore, and remove any `!` patterns that match keys",
 };
 
 export const otherCluster: OutputCode<{ path: string; owner: string; cluster: string }> = {

@@ -6,7 +6,7 @@ import { containsCertificates } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../../compiler/emit/problem.ts";
 import { physicalPath } from "../../compiler/emit/system.ts";
 import { queryWorkTree, type GitFailure } from "../stores/work-tree.ts";
-import { gitFailed, keyExposed, keyTracked } from "./codes.ts";
+import { gitFailed, keyExposed, keyTracked, keyUnignored } from "./codes.ts";
 import type { CertificateDirectory } from "./directory.ts";
 import { isPrivate } from "./layout.ts";
 
@@ -21,21 +21,30 @@ export function rejectOutputDirectory(directory: CertificateDirectory, defaultOu
   }
 }
 
+const gitListings = [
+  { code: keyTracked, flags: ["--cached"] },
+  { code: keyUnignored, flags: ["--others", "--exclude-standard"] },
+];
+
 export function findExposedKeys(directory: CertificateDirectory): readonly OutputProblem[] {
   const report = (code: typeof keyExposed, files: readonly string[]): readonly OutputProblem[] =>
     files.length === 0 ? [] : [outputProblem(code, { paths: files.map((file) => directory.shown(file)) })];
-  const tracked = trackedFiles(directory.root);
-  const inGit =
-    "reason" in tracked
-      ? [outputProblem(gitFailed, { path: directory.shown(), reason: tracked.reason })]
-      : report(keyTracked, tracked.filter(isPrivate));
-  return [...inGit, ...report(keyExposed, directory.exposedFiles())];
+  const exposed = report(keyExposed, directory.exposedFiles());
+  const inGit: OutputProblem[] = [];
+  for (const { code, flags } of gitListings) {
+    const files = unencryptedFiles(directory.root, flags);
+    if ("reason" in files)
+      return [outputProblem(gitFailed, { path: directory.shown(), reason: files.reason }), ...exposed];
+    inGit.push(...report(code, files.filter(isPrivate)));
+  }
+  return [...inGit, ...exposed];
 }
 
-/** Omits files with a filter, which tools like git-crypt encrypt. */
-function trackedFiles(root: string): readonly string[] | GitFailure {
-  const files = queryWorkTree(root, ["ls-files", "-z"]);
+/** The result of `git ls-files`, without files that have a filter, which tools like git-crypt encrypt. */
+function unencryptedFiles(root: string, flags: readonly string[]): readonly string[] | GitFailure {
+  const files = queryWorkTree(root, ["ls-files", "-z", ...flags]);
   if (typeof files !== "string") return files;
+  if (files === "") return [];
   const attributes = queryWorkTree(root, ["check-attr", "-z", "--stdin", "filter"], files);
   if (typeof attributes !== "string") return attributes;
   // Each file has three fields: its path, the attribute and the value.

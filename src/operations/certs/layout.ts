@@ -30,6 +30,10 @@ export function companionsOf(file: string): CompanionFiles {
 
 /** The lines of .gitignore, which cover the files of `isPrivate` and temporary files. */
 export const ignorePatterns: readonly string[] = [
+  // Many repositories ignore all *.pem and *.crt files, but `--check` needs these.
+  "!/ca.pem",
+  "!/trust.pem",
+  "!*.crt",
   "/previous/**",
   "!/previous/**/",
   "!/previous/**/ca.pem",

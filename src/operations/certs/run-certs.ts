@@ -5,7 +5,7 @@ import type { Cluster } from "../../compiler/model/cluster.ts";
 import { acceptCertificates, type DeliveredFile } from "./accept.ts";
 import { assessDates } from "./assess.ts";
 import type { CertsJson } from "./certs-json.ts";
-import { caDates, interrupted } from "./codes.ts";
+import { caDates, damaged, interrupted } from "./codes.ts";
 import { CertificateDirectory } from "./directory.ts";
 import { findExposedKeys, rejectOutputDirectory } from "./exposure.ts";
 import { chainPem, readChain, readEntry, updateClientTrust, type Inventory } from "./inventory.ts";
@@ -51,6 +51,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
     return inventory;
   };
   const inventory = await (check ? run() : directory.update(run));
+  if (check) requireCa(inventory);
   checkCaDates(inventory);
   inventory.problems.push(...findExposedKeys(directory));
   return reportOf(inventory, check);
@@ -65,6 +66,12 @@ async function updateCertificates(inventory: Inventory, options: CertsOptions): 
   }
   for (const { required, key, chain } of inventory.entries)
     if (key !== undefined) inventory.directory.write(companionsOf(required.file).chain, chainPem(chain));
+}
+
+function requireCa({ directory, entries, trusted, problems }: Inventory): void {
+  if (trusted.length > 0 || entries.every(({ chain }) => chain.length === 0)) return;
+  const path = directory.shown(certificateFiles.ca);
+  problems.push(outputProblem(damaged, { path, reason: "is missing", help: "restore and commit it: it has no key" }));
 }
 
 function checkCaDates({ directory, entries, trusted, policy, problems }: Inventory): void {
