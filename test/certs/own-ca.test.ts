@@ -158,6 +158,10 @@ test("a checkout with outdated keys doesn't undo a renewal", async () => {
     "pki/nodes/zk1.crt has a newer certificate than pki/nodes/zk1.pem",
   );
   expect(project.files()).toEqual(files);
+  expect(await mesosc(["compile"], { folder: project.folder })).toMatchObject({
+    exitCode: 1,
+    messages: expect.stringContaining("would undo a renewal"),
+  });
   project.remove("pki/nodes/zk1.crt");
   expect(await project.summary()).toBe(allValid);
 });

@@ -24,6 +24,13 @@ export function chainFile(file: string): string {
   return file.replace(/\.pem$/, ".crt");
 }
 
+type Chain = readonly { readonly validFrom: string }[];
+
+/** False if either chain is empty. */
+export function isNewer([one]: Chain, [other]: Chain): boolean {
+  return one !== undefined && other !== undefined && Date.parse(one.validFrom) > Date.parse(other.validFrom);
+}
+
 export interface RequiredCertificate {
   /** A node's certificate authenticates servers and clients. The others authenticate only clients. */
   readonly kind: "node" | "client" | "mesosc";

@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import type { OutputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles, type RequiredCertificate } from "../../compiler/model/certificates.ts";
+import { certificateFiles, isNewer, type RequiredCertificate } from "../../compiler/model/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { assess, buildPath, distinct, expiryOf, type Assessment, type Certificates, type Policy } from "./assess.ts";
 import type { CertificateJson, StoresJson } from "./certs-json.ts";
@@ -74,8 +74,7 @@ function rejectStaleKeyFile(directory: CertificateDirectory, file: string, chain
   const committed = companionsOf(file).chain;
   const content = directory.read(committed);
   if (content === undefined || content.toString() === chainPem(chain)) return;
-  const issuedAt = ([leaf]: Certificates): number => Date.parse(leaf?.validFrom ?? "");
-  if (issuedAt(readCertificates(content)) > issuedAt(chain)) {
+  if (isNewer(readCertificates(content), chain)) {
     const help = [
       "if it was issued in a different checkout, copy that checkout's certificate directory here",
       "if your CA signed it, move it elsewhere and pass it to --accept; to keep the older certificate, delete the .crt file",

@@ -5,7 +5,7 @@ import type { Datum } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { certificateFiles, chainFile } from "../../model/certificates.ts";
+import { certificateFiles, chainFile, isNewer } from "../../model/certificates.ts";
 import { certificateSubject } from "../../model/client-files.ts";
 import type { Client } from "../../model/client.ts";
 import type { CertificateSettings } from "../../model/cluster.ts";
@@ -57,6 +57,14 @@ export function createCertificateReader(
       };
       report(diagnose(certificatesInvalid, span, words));
     }
+    if (!isPublic && isSuperseded(text, committedChain(file), host)) {
+      const words = {
+        message: `the keys in \`${directory}\` are older than the certificates in its .crt files`,
+        label: "would undo a renewal",
+        help: "copy that directory from the checkout in which it was renewed; `mesosc certs --check` has details",
+      };
+      report(diagnose(certificatesInvalid, span, words));
+    }
     return isPublic && keys === 0
       ? { kind: "file", text, span, file: path }
       : { kind: "secret", text: new Secret(text), span, file: path };
@@ -96,4 +104,10 @@ export function createCertificateReader(
     },
     secretUses: () => (files.size > 0 && section.source === from ? [{ name: `file:${directory}`, span: section }] : []),
   };
+}
+
+/** After a renewal in a different checkout, Git updates the .crt file, but not the file with the key. */
+function isSuperseded(withKey: string, committed: string, { pem }: CompilerHost): boolean {
+  if (pem === undefined || withKey.endsWith(committed)) return false;
+  return isNewer(pem.read(committed).certificates, pem.read(withKey).certificates);
 }
