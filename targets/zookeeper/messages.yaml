@@ -656,6 +656,11 @@ messages:
     codes: [setting-risky]
     help: "Remove `ssl.sslProvider`, or use the tarball: `packaging = tarball`"
 
+  - text: "Unsupported CipherSuite: …"
+    cause: a list of cipher suites has a name that this Java version doesn't support
+    codes: [ciphers-unusable]
+    help: Use Java's names, such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+
   - text: "Received fatal alert: protocol_version"
     cause: the client and the server have no TLS version in common
     help: Set `ssl.enabledProtocols = [TLSv1.2, TLSv1.3]` on the side that allows only one version

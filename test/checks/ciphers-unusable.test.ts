@@ -20,6 +20,10 @@ function findings(roles: string): string {
 
 test.each([
   ["tls = true", /^$/],
+  ["tls = true  ssl.ciphersuites = [ECDHE-RSA-AES128-GCM-SHA256]", /^error Java rejects `ECDHE.*$/],
+  [`tls = true  ssl.ciphersuites = [${rsa}, TLS_AES_128_GCM_SHA265]`, /^error Java rejects .*SHA265.*$/],
+  [`tls = true  ssl.ciphersuites = "${rsa},${tls13}"`, /^$/],
+  ["tls = true  ssl.quorum.enabledProtocols = [TLS1.2]", /^error Java rejects `TLS1.2.*$/],
   [`tls = true  ssl.ciphersuites = [${ecdsa}, ${rsa}]`, /^$/],
   [`tls = true  ssl.ciphersuites = [${tls13}]`, /^$/],
   [`tls = true  ssl.ciphersuites = [${ecdsa}]`, /^error .*RSA key$/],

@@ -160,6 +160,15 @@ describe("the users in your own JAAS file", () => {
     );
   });
 
+  test("comments are accepted, and passwords require `secret`", () => {
+    const given = { otherFiles: { "jaas.conf": `Server /* a */ { // b\n ${module} user_app="x"; };` } };
+    const text = withFile("sessionRequireClientSASLAuth = true");
+    expect(findings(text, given)).toEqual([]);
+    expect(findings(text.replace('secret("file:', 'file("'), given)).toEqual([
+      "warning the JAAS file has passwords, but every user on the host can read it",
+    ]);
+  });
+
   test("the record has the passwords of the section that the servers use", () => {
     const text = withFile("sasl.serverconfig = Clients").replace("= app", "= other");
     const { checked } = analysisOf(text, { otherFiles: { "jaas.conf": twoSections } });

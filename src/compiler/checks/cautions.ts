@@ -1,11 +1,11 @@
 // Finds settings that the option data marks as fatal, ineffective, insecure or risky.
 import { type OptionFacts, optionIn } from "../catalog/option.ts";
-import type { Member, Role, Setting } from "../model/cluster.ts";
+import { featureOf, type Member, type Role, type Setting } from "../model/cluster.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { settingGroups } from "../model/member-settings.ts";
 import { applies } from "../model/conditions.ts";
 import { isIneffective, keysWith } from "../model/option-relations.ts";
-import { spanKey } from "../model/spans.ts";
+import { isWritten, spanKey } from "../model/spans.ts";
 import type { Span } from "../text/source.ts";
 
 type CautionKind = "fatal" | "ineffective" | "insecure" | "risky";
@@ -23,11 +23,15 @@ interface Cautioned<Kind extends CautionKind> extends MemberSetting {
   readonly caution: CautionsOf<Kind>;
 }
 
-/** The explicit settings and variables of a role with a caution of this kind. `fatal` includes derived settings. */
+/**
+ * The explicit settings and variables of a role with a caution of this kind. `fatal` includes all derived settings.
+ * `risky` includes those of `tls = true`, because an override can remove an option that they depend on.
+ */
 export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): Generator<Cautioned<Kind>> {
-  const which = kind === "fatal" ? "all" : "written";
+  const which = kind === "fatal" || kind === "risky" ? "all" : "written";
   for (const key of keysWith(role, kind)) {
     for (const { setting, members, span } of settingGroups(role.members, key, which)) {
+      if (kind === "risky" && !isWritten(setting) && !isFromTls(setting, members[0])) continue;
       const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
       for (const caution of cautions) {
         const member = members.find((each) => applies(caution, each, setting) && isRelevant(kind, setting, each));
@@ -36,6 +40,11 @@ export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): G
     }
   }
   if (role.members.some(({ environment }) => environment.length > 0)) yield* cautionedVariables(role, kind);
+}
+
+function isFromTls({ origin }: Setting, member: Member): boolean {
+  const tls = featureOf(member, "tls");
+  return tls !== undefined && origin.kind === "derived" && origin.from.includes(tls.span);
 }
 
 function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind): readonly Cautioned<Kind>[] {

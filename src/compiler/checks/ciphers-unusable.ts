@@ -3,13 +3,13 @@ import { ciphersIn, fitsKey } from "../../support/cipher-list.ts";
 import type { PemReader } from "../../support/pem.ts";
 import { isKnown, type Text } from "../../support/secret.ts";
 import { formatList } from "../diagnostics/wording.ts";
-import { cipherSuitesOf, enabledVersionsOf, hasSuiteFor, type TlsScope } from "../model/client-tls.ts";
+import { cipherSuitesOf, enabledVersionsOf, hasSuiteFor, usesOpenSsl, type TlsScope } from "../model/client-tls.ts";
 import { featureOf, type Cluster, type Member, type Origin } from "../model/cluster.ts";
 import { cipherListOf, tlsVariablesOf } from "../model/libprocess-tls.ts";
 import { libraryOf } from "../model/libraries.ts";
-import { effectiveText } from "../model/member-settings.ts";
+import { effectiveText, wordsOf } from "../model/member-settings.ts";
 import { isNameSet } from "../model/option-values.ts";
-import { settingSpan } from "../model/spans.ts";
+import { settingSpan, wordSpan } from "../model/spans.ts";
 import { declareIssuedCheck, type Finding } from "./check.ts";
 import { exampleKeyStore } from "./example-certificate.ts";
 
@@ -18,6 +18,8 @@ export default declareIssuedCheck({
   severity: "warning",
   title: "cipher list that the service can't use",
   why: `Up to TLS 1.2, each cipher requires one type of server key: those with ECDSA in their name require an EC key, and most others an RSA key. \`mesosc certs\` creates RSA keys. The suites of TLS 1.3 work with both, but not with older versions. A service without a usable cipher starts normally, and then fails every handshake with "no cipher suites in common" or "no shared cipher".
+
+ZooKeeper requires Java's names for suites and versions, which differ from the OpenSSL names that Mesos uses.
 
 With \`tls = true\`, the diagnostic is an error if no TLS version remains.`,
   bad: `
@@ -48,7 +50,37 @@ function* scopesInUse(member: Member): Iterable<TlsScope> {
   if (isOn("sslQuorum")) yield "ssl.quorum";
 }
 
-function* serverFindings(member: Member, scope: TlsScope, pem: PemReader): Iterable<Finding> {
+function serverFindings(member: Member, scope: TlsScope, pem: PemReader): Iterable<Finding> {
+  const unknown = [...unknownNames(member, scope)];
+  return unknown.length > 0 ? unknown : missingSuites(member, scope, pem);
+}
+
+/** The forms of the names that Java accepts. One unknown name makes it reject the whole list. */
+const javaNames = [
+  { key: "enabledProtocols", form: /^(?:TLSv1(?:\.[123])?|SSLv3|SSLv2Hello)$/, example: "TLSv1.2" },
+  {
+    key: "ciphersuites",
+    form: /^(?:TLS|SSL)_\w+_(?:SHA|SHA256|SHA384|MD5|CCM|CCM_8|SCSV)$/,
+    example: "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+  },
+];
+
+function* unknownNames(member: Member, scope: TlsScope): Iterable<Finding> {
+  if (usesOpenSsl(member, scope)) return;
+  for (const { key, form, example } of javaNames) {
+    const setting = member.settings.get(`${scope}.${key}`);
+    const name = wordsOf(setting?.value).find((word) => !form.test(word));
+    if (setting === undefined || name === undefined) continue;
+    yield {
+      span: wordSpan(setting, member.role, name),
+      message: `Java rejects \`${name}\` in \`${scope}.${key}\``,
+      help: `use Java's names, such as ${example}`,
+      ...consequence(member, []),
+    };
+  }
+}
+
+function* missingSuites(member: Member, scope: TlsScope, pem: PemReader): Iterable<Finding> {
   const [suites, enabled] = [cipherSuitesOf(member, scope), enabledVersionsOf(member, scope)];
   if (suites.length === 0 || enabled === undefined) return;
   const { value, origin } = member.settings.get(`${scope}.keyStore.location`) ?? {};
@@ -58,7 +90,9 @@ function* serverFindings(member: Member, scope: TlsScope, pem: PemReader): Itera
   // Listing no suite for one of several versions is a way to disable that version.
   const intended = usable.length === 0 ? enabled : enabled.filter((each) => hasSuiteFor(member, scope, each, suites));
   const failing = intended.filter((version) => !usable.includes(version));
-  if (failing.length === 0) return;
+  // `setting-risky` compares the suites for clients with the default version.
+  const hasDefaultVersion = ["enabledProtocols", "protocol"].every((key) => !member.settings.has(`ssl.${key}`));
+  if (failing.length === 0 || (scope === "ssl" && hasDefaultVersion && fitting.length === suites.length)) return;
   const option = `${scope}.ciphersuites`;
   const withKey =
     keyType !== undefined && fitting.length < suites.length ? ` that works with ${keyTitle(keyType)}` : "";

@@ -3,6 +3,7 @@ import { formatCondition, listOf } from "../catalog/condition.ts";
 import { inVersionRange } from "../catalog/version.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import type { Member, Setting } from "../model/cluster.ts";
+import { sectionsOf, unquoted } from "../model/jaas.ts";
 import { effectiveText, writtenSettings } from "../model/member-settings.ts";
 import { daemonTitle } from "../model/role-title.ts";
 import { passedText } from "../model/secret-settings.ts";
@@ -67,12 +68,11 @@ function findProblems(setting: Setting, member: Member): readonly Omit<Finding, 
     .filter((section) => applies(section, member))
     .flatMap(({ option }) => {
       const section = effectiveText(member, option) ?? "";
-      const name = section.replaceAll(/\W/g, String.raw`\$&`);
-      const has = (module = ""): boolean =>
-        matches(passedText(setting), new RegExp(String.raw`(?:^|[\s;}"])${name}"?\s*\{\s*${module}`));
-      if (!has()) return { message: `the JAAS file has no section \`${section}\``, label: `no section \`${section}\`` };
-      if (known.some((each) => applies(each, member) && has(each.name))) return [];
-      const almost = listOf(known.find(({ name }) => has(name))?.when)[0];
+      const module = unquoted(sectionsOf(setting).get(section)?.[0]);
+      if (module === "")
+        return { message: `the JAAS file has no section \`${section}\``, label: `no section \`${section}\`` };
+      if (known.some((each) => applies(each, member) && each.name === module)) return [];
+      const almost = listOf(known.find(({ name }) => name === module)?.when)[0];
       return {
         message: `${daemonTitle(member)} doesn't accept the login module in section \`${section}\``,
         help:

@@ -1,8 +1,9 @@
-// secret-exposed: a secret on a daemon's command line, in its log, or on an unauthenticated endpoint.
+// secret-exposed: a secret on a daemon's command line, in its log, in a public file, or on an unauthenticated endpoint.
 import { isUnknown } from "../catalog/value.ts";
 import type { Member, Role, Setting } from "../model/cluster.ts";
 import { formatCondition } from "../catalog/condition.ts";
-import { optionOf } from "../model/member-settings.ts";
+import { assignmentsIn, jaasOption, sectionsOf } from "../model/jaas.ts";
+import { optionOf, writtenSettings } from "../model/member-settings.ts";
 import { daemonTitle } from "../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "./check.ts";
 import { applies, meets } from "../model/conditions.ts";
@@ -43,9 +44,24 @@ framework chronos on m[1..2] {
       };
     }
     yield* shownSecrets(role);
+    yield* publicPasswords(role);
     for (const leak of role.target.leaks) yield* leakedSecrets(role, leak);
   },
 });
+
+function* publicPasswords({ members }: Role): Generator<Finding> {
+  for (const { setting, span } of writtenSettings(members, jaasOption)) {
+    if (passedText(setting) instanceof Secret) continue;
+    const options = [...sectionsOf(setting).values()].flatMap(assignmentsIn);
+    if (!options.some(([name]) => name === "password" || name.startsWith("user_"))) continue;
+    yield {
+      span,
+      message: "the JAAS file has passwords, but every user on the host can read it",
+      label: "not a secret",
+      help: 'use `secret("file:PATH")` instead of `file("PATH")`',
+    };
+  }
+}
 
 /** Secrets on the endpoint where a daemon shows its options. For credentials, it shows only the file path. */
 function* shownSecrets(role: Role): Generator<Finding> {

@@ -4,7 +4,7 @@ import { spanText } from "../text/source.ts";
 import { cautionsOf } from "./cautions.ts";
 import { declareRoleCheck } from "./check.ts";
 import { wordIn } from "../model/option-relations.ts";
-import { wordSpan, writtenKey } from "../model/spans.ts";
+import { isWritten, wordSpan, writtenKey } from "../model/spans.ts";
 
 export default declareRoleCheck({
   code: "setting-risky",
@@ -36,12 +36,17 @@ masters on m[1..3] { log_auto_initialize = false }
   ],
   *checkRole(role) {
     for (const { setting, caution, span } of cautionsOf(role, "risky")) {
+      const key = writtenKey(setting);
+      if (!isWritten(setting)) {
+        yield { span, message: `\`${key}\`, which \`tls = true\` sets, ${caution.why}` };
+        continue;
+      }
       const own = ownCondition(caution);
       const here = own?.is === undefined ? span : wordSpan(setting, role, wordIn(caution, setting));
       const isAboutValue = own?.is !== undefined || own?.below !== undefined;
       yield {
         span: here,
-        message: `\`${writtenKey(setting)}${isAboutValue ? ` = ${spanText(here)}` : ""}\` ${caution.why}`,
+        message: `\`${key}${isAboutValue ? ` = ${spanText(here)}` : ""}\` ${caution.why}`,
       };
     }
   },

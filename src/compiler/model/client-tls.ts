@@ -47,8 +47,12 @@ export function enabledVersionsOf(member: Member, scope: TlsScope): readonly str
 export function hasSuiteFor(member: Member, scope: TlsScope, version: string, suites: readonly string[]): boolean {
   const isTls13 = version === "TLSv1.3";
   // OpenSSL always enables its TLS 1.3 suites.
-  if (isTls13 && effectiveText(member, `${scope}.sslProvider`)?.startsWith("OPENSSL") === true) return true;
+  if (isTls13 && usesOpenSsl(member, scope)) return true;
   return suites.some((suite) => isTls13Suite(suite) === isTls13);
+}
+
+export function usesOpenSsl(member: Member, scope: TlsScope): boolean {
+  return effectiveText(member, `${scope}.sslProvider`)?.startsWith("OPENSSL") === true;
 }
 
 function allowedByDefault(member: Member, key: string): readonly string[] | undefined {

@@ -74,7 +74,7 @@ export function sectionOf(member: Member, purpose: LoginPurpose): readonly strin
   return sectionsOf(file).get(sectionName(member, purpose)) ?? [];
 }
 
-const sectionsOf = memoize(({ value }: Setting) =>
+export const sectionsOf = memoize(({ value }: Setting) =>
   sectionsIn(value.kind === "content" ? revealOutline(value.text) : ""),
 );
 
@@ -114,6 +114,6 @@ export function usersIn(tokens: readonly string[]): readonly (readonly [user: st
     .map(([name, password]) => [name.slice("user_".length), password]);
 }
 
-function unquoted(text = ""): string {
+export function unquoted(text = ""): string {
   return text.replace(/^"([^]*)"$/, "$1");
 }

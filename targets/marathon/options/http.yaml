@@ -6,7 +6,7 @@ definitions:
   - &http-disabled
     since: 0.8.2
     when: { option: disable_http, is: "true" }
-    why: "`disable_http` is set"
+    why: Marathon serves only HTTPS, because `disable_http` or `tls` is set
   - &needs-http-callback
     unless: { option: event_subscriber, is: http_callback }
     why: Marathon only sends events with `event_subscriber = http_callback`
@@ -318,6 +318,12 @@ options:
       - { value: null }
       - { since: 0.8.2, value: null, variable: MESOSPHERE_KEYSTORE_PASS }
     ineffective: [*needs-keystore]
+    fatal:
+      - when:
+          - { unlike: "^.{6}", means: has fewer than six characters }
+          - { option: ssl_keystore_path, like: '^/etc/mesosc/marathon[^/]*\.jks$', means: is built by mesosc }
+        why: is too short for `keytool`, which builds the keystore
+        help: use at least six characters, or remove the option
     notes:
       - text: The key in the keystore must have the same password.
         sources:
