@@ -3,6 +3,11 @@ definitions:
   - &java-opts { variable: JAVA_OPTS }
   - &library-path { options: ["-Djava.library.path=/usr/local/lib:/usr/lib:/usr/lib64"], last: true }
   - &open-java-lang { from: 16, option: --add-opens=java.base/java.lang=ALL-UNNAMED }
+  # Without it, a standby exits when it verifies the leader's certificate (seen with 1.9.109 on Java 17).
+  - &export-hostname-checker
+    from: 16
+    option: --add-exports=java.base/sun.security.util=ALL-UNNAMED
+    with: ssl_keystore_path
   - &reserved-java-opts
     name: JAVA_OPTS
     instead: jvm { options = […] }
@@ -319,7 +324,7 @@ java:
   - since: 1.6.590
     until: 1.6.590
     oldest: 8
-    options: [*open-java-lang]
+    options: [*open-java-lang, *export-hostname-checker]
     sources:
       - "mesosphere/marathon@v1.6.590: project/Dependencies.scala (Guice 4.1.0)"
   - since: 1.7.37
@@ -332,7 +337,7 @@ java:
         newer)
   - since: 1.7.188
     oldest: 8
-    options: [*open-java-lang]
+    options: [*open-java-lang, *export-hostname-checker]
     sources:
       - "mesosphere/marathon: project/Dependencies.scala (Guice 4.1.0)"
 
@@ -556,6 +561,7 @@ rollout:
       - { port: https_port }
     request: /ping
     works: pong
+    log_noise: '\] INFO |^\* continueOnError|successfully imported|jersey.internal.Errors|contains empty path annotation'
     forwarding: ^HTTP/1.[01] (401|50[0-4])
 
 status:

@@ -46,6 +46,11 @@ test.each([
   ["debian12", 'environment { JAVA_HOME = "/opt/jdk8" }', []],
   ["centos7", 'jvm { home = "/opt/java" }', [addOpens]],
   ["debian12", "version = 1.5.15", []],
+  [
+    "debian12",
+    'ssl_keystore_path = "/etc/key.jks"',
+    [`${addOpens} --add-exports=java.base/sun.security.util=ALL-UNNAMED`],
+  ],
   ["debian12", `jvm { options = ["${addOpens}"] }`, []],
   ["debian12", 'jvm { options = ["--add-opens", "java.base/java.lang=ALL-UNNAMED"] }', []],
   ["debian12", `environment { JAVA_OPTS = "-Xmx1g ${addOpens}" }`, []],

@@ -6,7 +6,10 @@ import { groupBy } from "../../src/support/group-by.ts";
 export function javaRangesTable(daemons: readonly DaemonTarget[]): string {
   const rows = daemons.flatMap(({ title, java }) =>
     java.map((facts) => {
-      const options = (facts.options ?? []).map(({ from, option }) => `from Java ${from}: \`${option}\``);
+      const options = (facts.options ?? []).map(
+        ({ from, option, with: setting }) =>
+          `from Java ${from}${setting === undefined ? "" : `, with \`${setting}\``}: \`${option}\``,
+      );
       return `| ${[title, versionsOf(facts), formatJavaRange(facts), options.join(", ")].join(" | ")} |`;
     }),
   );

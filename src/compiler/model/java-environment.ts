@@ -62,7 +62,9 @@ export function requiredJvmOptions(member: Member): readonly string[] {
   const options = supportedJava(member.role.target, member.version)?.options;
   if (options === undefined) return [];
   const newest = Math.max(inferredJavaRuntime(member)?.version ?? Infinity, javaRuntimeOf(member)?.version ?? 0);
-  return options.filter(({ from }) => from <= newest).map(({ option }) => option);
+  return options
+    .filter((each) => each.from <= newest && (each.with === undefined || member.settings.has(each.with)))
+    .map(({ option }) => option);
 }
 
 /** Java accepts both `--add-opens=VALUE` and `--add-opens VALUE`. */

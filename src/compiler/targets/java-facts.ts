@@ -31,4 +31,6 @@ export interface RequiredJvmOption {
    * @expects a JVM option without whitespace
    */
   readonly option: string;
+  /** The JVM option is required only if this option of the daemon is set. */
+  readonly with?: string;
 }
