@@ -143,6 +143,11 @@ rollout:
       sources:
         - "apache/mesos@0.28.2: src/java/jni/convert.cpp (before 0.28.3)"
   access:
+    stores:
+      - certificate: LIBPROCESS_SSL_CERT_FILE
+        key: LIBPROCESS_SSL_KEY_FILE
+        truststore: LIBPROCESS_SSL_CA_FILE
+        peers: true
     credentials: [http_credentials]
     certificate: [ssl_keystore_path]
     requiresCredentials:

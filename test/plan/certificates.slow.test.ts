@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
+import { storesOf } from "../../src/compiler/record/tls-stores.ts";
+import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import { certificatesIn } from "../../src/support/pem-text.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
@@ -398,5 +400,38 @@ describe("`tls = true`", () => {
     await project.compile();
     project.deploy("round1/records");
     expect(await project.stages()).toBe("each, stop, each");
+  });
+});
+
+describe("Mesos and its frameworks", () => {
+  const withChronos = (tls = "tls = true"): string => `${mesos(tls)}framework chronos on z1 { ${tls} }\n`;
+
+  async function mayDisconnect(project: Project): Promise<boolean> {
+    await project.compile();
+    return (JSON.parse(project.read("out/plan.json")) as { mayDisconnect: boolean }).mayDisconnect;
+  }
+
+  test("every daemon that supports `tls = true` declares its stores, so that it takes part in rotations", () => {
+    const withTls = [...linkedBuiltinTargets().daemons.values()].filter(({ features }) => "tls" in features);
+    expect(withTls.filter((target) => storesOf(target).length === 0).map(({ name }) => name)).toEqual([]);
+  });
+
+  test("all frameworks must stay registered during a rotation", async () => {
+    const project = await rotating(withChronos());
+    expect(await mayDisconnect(project)).toBe(false);
+    expect(project.delivered("round1/chronos", files)).toEqual([oldCa, newCa, oldKey]);
+  });
+
+  test("Chronos doesn't block turning TLS off", async () => {
+    const project = await deployed(withChronos());
+    project.edit(withChronos(""));
+    expect(await project.plan()).not.toContain("way-unsafe");
+  });
+
+  test("services with expired certificates have to register only after their own steps", async () => {
+    const project = await deployed(mesos());
+    vi.setSystemTime(Date.now() + 400 * 86_400_000);
+    await project.run("certs");
+    expect(await mayDisconnect(project)).toBe(true);
   });
 });

@@ -44,6 +44,8 @@ export interface Plan {
     readonly removed: readonly string[];
   };
   readonly changes: readonly PlannedChange[];
+  /** The changes that replace a certificate that is known to have expired. */
+  readonly expired: readonly PlannedChange[];
   /** The changes to node-level files. Except for firewalls, they follow the steps. */
   readonly bundles: readonly BundleChange[];
   readonly steps: readonly Step[];
@@ -117,6 +119,7 @@ export function planChange(
     downtime,
     unreached: unreachableHosts(previous),
     unsafe,
+    expired: certificates.expired,
     outside: [
       ...bootEntryActions(changes),
       ...unsupervisedActions(steps),

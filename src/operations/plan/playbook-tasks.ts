@@ -4,6 +4,7 @@ import { durationOf } from "../../compiler/model/timing.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
 import { defaultOf, isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { downtimeBlocker, takesDown, type DowntimeLimits } from "./downtime.ts";
+import { replacesStore } from "./certificates/store-changes.ts";
 import { groupOf } from "./groups.ts";
 import type { Plan } from "./plan.ts";
 import type { PlannedChange } from "./planned-change.ts";
@@ -76,11 +77,13 @@ export function identityFiles(step: Step, changes: readonly PlannedChange[]): Re
 /** Whether agents and frameworks may be unable to register until a later step changes them or the masters. */
 export function mayDisconnect(plan: Plan | undefined): boolean {
   if (plan === undefined || plan.unsafe.length > 0) return true;
+  // A new leader connects to each agent and framework, and rejects its expired certificate.
+  if (plan.expired.some(({ target }) => target.role !== "ensemble")) return true;
   // A master that has TLS with a downgrade doesn't always keep its connection to a framework without TLS.
-  const hasInterimVariables = ({ service, target, changes }: PlannedChange): boolean =>
-    target.role === "masters" &&
-    changes.some(({ kind }) => kind === "variable") &&
-    (plan.strategies.get(groupOf(service))?.phases.length ?? 0) > 0;
+  const hasInterimVariables = (change: PlannedChange): boolean =>
+    change.target.role === "masters" &&
+    change.changes.some((each) => each.kind === "variable" && !replacesStore(change, each)) &&
+    (plan.strategies.get(groupOf(change.service))?.phases.length ?? 0) > 0;
   return plan.changes.some((change) => change.changes.some(breaksDiscovery) || hasInterimVariables(change));
 }
 

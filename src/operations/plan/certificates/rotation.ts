@@ -28,6 +28,7 @@ export interface Rotation {
 export interface CertificatePlan {
   /** Keyed by group. */
   readonly rotations: ReadonlyMap<string, Rotation>;
+  readonly expired: readonly PlannedChange[];
   readonly outside: readonly ManualAction[];
 }
 
@@ -51,7 +52,7 @@ type RotatingStore = StoreChange & DomainPlan;
 
 export function planCertificates(changes: readonly PlannedChange[], context: RotationContext): CertificatePlan {
   const stores = changes.flatMap(storeChanges);
-  if (stores.length === 0) return { rotations: new Map(), outside: [] };
+  if (stores.length === 0) return { rotations: new Map(), expired: [], outside: [] };
   const expired = new Set(stores.filter((each) => each.changesCertificate && hasExpired(each, context.pem)));
   const trusted = deployedTrust(context);
   const domains = groupBy(stores, ({ change, facts }) => trustDomain(change.service, change.target, facts));
@@ -64,6 +65,7 @@ export function planCertificates(changes: readonly PlannedChange[], context: Rot
   const outside = [...[...expired].flatMap(expiryAction), ...rotating.flatMap((each) => actions(each, context))];
   return {
     rotations: new Map(groups.map(([group, own]) => [group, rotationOf(own, context.cluster)])),
+    expired: [...expired].map(({ change }) => change),
     outside: firstOfEach(outside, ({ service, text }) => `${service} ${text}`),
   };
 }
