@@ -504,12 +504,18 @@ rollout:
       - since: 1.0.0
         if: LIBPROCESS_SSL_ENABLED
         unless: LIBPROCESS_SSL_SUPPORT_DOWNGRADE
+        verifies:
+          - LIBPROCESS_SSL_VERIFY_SERVER_CERT
+          - LIBPROCESS_SSL_REQUIRE_CLIENT_CERT
+          - LIBPROCESS_SSL_VERIFY_CERT
+          - LIBPROCESS_SSL_REQUIRE_CERT
         key: LIBPROCESS_SSL_KEY_FILE
         certificate: LIBPROCESS_SSL_CERT_FILE
       - since: 0.23.0
         absentIn: [1.0.0, 1.0.1]
         if: SSL_ENABLED
         unless: SSL_SUPPORT_DOWNGRADE
+        verifies: [SSL_VERIFY_CERT, SSL_REQUIRE_CERT]
         key: SSL_KEY_FILE
         certificate: SSL_CERT_FILE
     request: /metrics/snapshot

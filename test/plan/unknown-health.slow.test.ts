@@ -1,15 +1,11 @@
 // The executor's decisions about backups and restores don't treat a server of unknown health as one that is down.
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { needsProgram, runAsync } from "../helpers/installed.ts";
+import { needsProgram } from "../helpers/installed.ts";
+import { executorResult } from "./executor.ts";
 
-const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
-
-/** Prints the result of `decide` for each status of the server z1. `Fake` holds only what the decision reads. */
-const script = (decide: string): string => `
-import json, sys
-sys.path.insert(0, sys.argv[1])
-from types import SimpleNamespace as Fake
+/** The result of `decide` for each status of the server z1. */
+const outcomes = (decide: string): Promise<unknown> =>
+  executorResult(`
 from mesosc_rollout.backups import BackupSurvey
 from mesosc_rollout.errors import RolloutError
 from mesosc_rollout.facts import parse_facts
@@ -21,13 +17,7 @@ def outcome(status):
         return decide(Report(status, data="present"))
     except RolloutError as error:
         return str(error)
-print(json.dumps({status: outcome(status) for status in ("working", "stopped", "unknown", "refused")}))`;
-
-async function outcomes(decide: string): Promise<unknown> {
-  const { stdout, stderr } = await runAsync("python3", ["-B", "-c", script(decide), plugins]);
-  expect(stderr).toBe("");
-  return JSON.parse(stdout);
-}
+result = {status: outcome(status) for status in ("working", "stopped", "unknown", "refused")}`);
 
 const restoreSurvey = `
     survey = object.__new__(RestoreSurvey)

@@ -21,6 +21,9 @@ const withTls = clusterFile({ masters: tls, agents: tls, marathon: tls, chronos:
 const marathonUrl = `https://${marathonAddresses[0]}:8443`;
 const fullRestart = "mesosc_full_restart=mesos-master";
 
+/** The playbook's default. With TLS, an elected master can stall for a minute before the next one takes over. */
+const patience = "-e tries=300";
+
 async function issue({ checkout }: Cluster, flags = "", file = withTls): Promise<void> {
   checkout.write("prod.mesos", file);
   assertSucceeded(await checkout.run(`mesosc certs ${flags}`), "certs");
@@ -30,11 +33,11 @@ async function issue({ checkout }: Cluster, flags = "", file = withTls): Promise
 async function change(cluster: Cluster, file: string): Promise<void> {
   cluster.checkout.write("prod.mesos", file);
   assertSucceeded(await cluster.checkout.run("mesosc plan"), "plan");
-  let rollout = await rollOutFile(cluster, file);
+  let rollout = await rollOutFile(cluster, file, patience);
   if (rollout.output.includes("run this playbook again to resume")) {
     assertKeptTasks(rollout);
     await assertStaysHealthy(cluster);
-    rollout = await rollOutFile(cluster, file, "-e mesosc_clients_updated=all");
+    rollout = await rollOutFile(cluster, file, `${patience} -e mesosc_clients_updated=all`);
   }
   assertHarmless(rollout);
   await assertStaysHealthy(cluster);
@@ -110,7 +113,7 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
     { open: (log) => openBlankCluster(log, ["marathon", "chronos"]) },
     async (cluster) => {
       await issue(cluster);
-      const expiry = Date.now() + scaledSeconds(150) * 1000;
+      const expiry = Date.now() + scaledSeconds(120) * 1000;
       await shortenValidity(cluster.checkout, expiry, false);
       assertCompleted(await rollOutFile(cluster, withTls));
       await startApps(cluster.lab, marathonUrl);
@@ -122,8 +125,10 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       assert.include((await cluster.checkout.run("mesosc plan")).output, fullRestart);
       const refused = await rollOutFile(cluster, withTls);
       assertFailed(refused);
+      assert.include(refused.output, fullRestart);
+      assert.equal(refused.leaderSeconds, 0, "the refused run restarted the leader");
       assertKeptTasks(refused);
-      assertHarmless(await rollOutFile(cluster, withTls, `-e ${fullRestart}`));
+      assertHarmless(await rollOutFile(cluster, withTls, `${patience} -e ${fullRestart}`));
       await assertEncrypted(cluster);
       await assertLaunchesTasks(cluster);
     },

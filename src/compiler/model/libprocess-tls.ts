@@ -14,14 +14,15 @@ export function tlsVariablesIn({ rollout }: DaemonTarget, version: Version): rea
   return (rollout.health?.tls ?? []).filter((facts) => inVersionRange(facts, version));
 }
 
-/** The variable that enables TLS; with `unless`, the one that also allows unencrypted connections. */
+/** The variable that enables TLS, that also allows unencrypted connections (`unless`), or that enables verification. */
 export function findEnabled(
   environment: readonly EnvironmentVariable[],
   known: readonly TlsFacts[],
-  by: "if" | "unless" = "if",
+  by: "if" | "unless" | "verifies" = "if",
 ): EnvironmentVariable | undefined {
   return environment.find(
-    ({ name, text }) => known.some((facts) => facts[by] === name) && ["true", "1"].includes(String(text)),
+    ({ name, text }) =>
+      known.some((facts) => [facts[by]].flat().includes(name)) && ["true", "1"].includes(String(text)),
   );
 }
 

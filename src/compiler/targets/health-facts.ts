@@ -212,6 +212,8 @@ export interface TlsFacts extends VersionRange {
   readonly port?: OptionName;
   readonly if?: SingleLine;
   readonly unless?: SingleLine;
+  /** The variables that make the service verify the certificates of its peers. */
+  readonly verifies?: readonly SingleLine[];
   /**
    * Options or variables that name the service's key and certificate, or one file with both. A client can also
    * authenticate with them.

@@ -4,6 +4,7 @@ import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
+import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
 import { ownPeerHost } from "../../compiler/model/listen-addresses.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { healthOf } from "../../compiler/model/health.ts";
@@ -125,7 +126,7 @@ function membersFacts(member: Member): Facts {
   return Object.fromEntries(names.map((name) => [`members_${name}`, members?.[name] ?? ""]));
 }
 
-/** How a restarted server reaches the other voters of its ensemble, and the address at which they reach it. */
+/** How a restarted server or master reaches the other voters, and the address at which they reach it. */
 function peerFacts(member: Member): Facts {
   const { role } = member;
   const options = healthOf(member)?.peers;
@@ -137,5 +138,6 @@ function peerFacts(member: Member): Facts {
     peers: others.join("\n"),
     peer_host: others.length === 0 ? "" : (ownPeerHost(member) ?? ""),
     peer_tls: effectiveText(member, options?.tls ?? "") === "true" ? "yes" : "",
+    verified_tls: findEnabled(member.environment, tlsVariablesOf(member), "verifies") === undefined ? "" : "yes",
   };
 }

@@ -18,6 +18,7 @@ report() {
   report_data &
   if id=$(stored_identity); then report_fact identity "$id"; fi
   if [ "${rejoin-}" = True ] && has_health_check; then report_blockers & fi
+  as_deployed report_expiry &
   now=$("$1")
   report_process "$now" &
   if is_healthy "$now"; then as_deployed report_contents; fi
@@ -118,12 +119,22 @@ report_own_blocker() {
 }
 
 report_peer_blocker() {
-  local certificate where=$2:$3
-  if [ "$(connection "$2" "$3")" != accepted ]; then report_fact peer "$1" "$where doesn't accept connections"; return; fi
+  if [ "$(connection "$2" "$3")" != accepted ]; then report_fact peer "$1" "$2:$3 doesn't accept connections"; return; fi
   uses_peer_tls || as_deployed uses_peer_tls || return 0
-  case $2 in *:*) where="[$2]:$3" ;; esac
-  certificate=$(timeout "$probe_seconds" openssl s_client -connect "$where" 2>/dev/null | openssl x509 2>/dev/null) || return 0
-  openssl x509 -noout -checkend 0 <<<"$certificate" >/dev/null || report_fact peer "$1" "the certificate at $where has expired"
+  ! has_expired "$2" "$3" || report_fact peer "$1" "the certificate at $2:$3 has expired"
+}
+
+# A master passes the health check with an expired certificate, but its peers reject that certificate.
+report_expiry() {
+  if [ -n "${verified_tls-}" ] && has_health_check && has_expired "$address" "$port"; then report_fact expired; fi
+}
+
+# Whether the certificate at the host $1 and the port $2 is known to have expired.
+has_expired() {
+  local certificate host=$1
+  case $host in \[*) ;; *:*) host="[$host]" ;; esac
+  certificate=$(timeout "$probe_seconds" openssl s_client -connect "$host:$2" </dev/null 2>/dev/null | openssl x509 2>/dev/null) || return
+  ! openssl x509 -noout -checkend 0 <<<"$certificate" >/dev/null
 }
 
 uses_peer_tls() {

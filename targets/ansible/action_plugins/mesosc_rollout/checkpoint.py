@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from . import deployed, registration, schedule
@@ -226,6 +226,10 @@ def evaluate(task: Task) -> Result:
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
     run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
     forget_copied_data(run)
+    stalled = checkpoint.watch.stalled.get() if checkpoint.watch else None
+    if stalled is not None:
+        key = (stalled, run.plan.masters.service)
+        checks = {**checks, key: replace(checks[key], after_change=None)}
     problems: dict[str, list[str]] = {}
     unhealthy = []
     for (host, service), each in checks.items():
@@ -243,7 +247,9 @@ def evaluate(task: Task) -> Result:
     _require_one_leader(run, reports)
     if checkpoint.finished is not None:
         deployed.save(run)
-    return {}
+    if stalled is None:
+        return {}
+    return {"msg": [f"The master on {stalled} timed out reading the registry, and exited. Another master took over."]}
 
 
 def _problem(host: str, expected: Check, report: Report) -> str | None:

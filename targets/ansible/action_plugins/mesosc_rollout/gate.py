@@ -291,14 +291,16 @@ def host_can_rejoin(turn: Turn) -> str | None:
                 f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}. Correct that. {override}"
             )
         peers = turn.healthy(turn.group.voters, without=host)
-        blocked = [peer for peer in peers if peer in report.peer_blockers]
+        expired = {peer: f"the certificate of {peer} has expired" for peer in peers if turn.report(peer).has_expired}
+        blockers = {**expired, **report.peer_blockers}
+        blocked = [peer for peer in peers if peer in blockers]
         # A member that is down has nothing to lose, unless it is certain to fail.
         if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
             peer = blocked[0]
-            is_expired = report.peer_blockers[peer].endswith("has expired")
+            is_expired = blockers[peer].endswith("has expired")
             condition = f"To recover, {RENEW}, and" if is_expired else "If this rollout corrects that,"
             return (
-                f"{step.service} on {host} couldn't rejoin {peer} after a restart: {report.peer_blockers[peer]}. "
+                f"{step.service} on {host} couldn't rejoin {peer} after a restart: {blockers[peer]}. "
                 f"{condition} restart all members at once with -e mesosc_full_restart={step.service}"
             )
     return None

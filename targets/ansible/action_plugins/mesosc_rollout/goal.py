@@ -113,7 +113,9 @@ class _Requirements:
         """A change that may disconnect a group excuses it until the voters and the group itself have their final settings."""
         plan, pending = self.run.plan, schedule.pending_groups(self.run)
         has_pending_step = group.name in pending or any(plan.group(name).voters for name in pending)
-        is_excused = plan.may_disconnect and has_pending_step
+        # A full restart is a repair, such as of expired certificates, which the other services may need too.
+        is_repair = plan.masters.service in self.run.options.names("full_restart")
+        is_excused = (plan.may_disconnect or is_repair) and has_pending_step
         return not is_excused and group.service not in self.run.options.names("unchecked")
 
 

@@ -55,6 +55,8 @@ class Report:
     """Why its peers couldn't connect to it after a restart."""
     peer_blockers: Mapping[str, str] = field(default_factory=dict)
     """Why it couldn't connect to a peer after a restart, by peer."""
+    has_expired: bool = False
+    """Whether a master presents an expired certificate to peers that verify it."""
 
     @property
     def is_serving(self) -> bool | None:
@@ -109,5 +111,6 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         intruder=fact("intruder"),
         blocker=fact("blocker"),
+        has_expired="expired" in own,
         peer_blockers={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},
     )

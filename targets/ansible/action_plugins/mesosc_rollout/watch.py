@@ -17,6 +17,9 @@ from .run import Run
 from .store import Table
 from .task import Task
 
+STALL_SECONDS = 30
+"""An elected master that takes this long to read the registry has probably lost its request; see `Watch._has_stalled`."""
+
 
 @dataclass(frozen=True)
 class Verdict:
@@ -43,6 +46,9 @@ class Watch:
         self.run, self.goal, self.changed = run, goal, changed
         self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
         self.start: Table[float] = Table(run.store, f"watch{index}")
+        self.unready_since: Table[float] = Table(run.store, f"unready{index}")
+        self.stalled: Table[str] = Table(run.store, f"stalled{index}")
+        """The one master whose exit doesn't fail the step."""
 
     @property
     def problems(self) -> list[str]:
@@ -80,9 +86,30 @@ class Watch:
 
     def _find_exit(self, task: Task) -> Verdict | None:
         for (host, service), then in self.changed.items():
-            if host == task.host.name and task.host.probe(service).has_exited_since(then):
+            if host != task.host.name or host == self.stalled.get():
+                continue
+            report = task.host.probe(service)
+            if not report.has_exited_since(then):
+                if report.status == "starting" and self.unready_since.get(host) is None:
+                    self.unready_since.put(report.time, host)
+            elif self._has_stalled(host, report):
+                self.stalled.put(host)
+            else:
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
+
+    def _has_stalled(self, host: str, report: Report) -> bool:
+        """Whether a master has exited because of a race in Mesos, so that the next leader can validate the settings.
+
+        When the old leader's session expires, the masters reconnect to each other. That can drop the new leader's first request,
+        which it never repeats, so it aborts after `registry_fetch_timeout`. TLS handshakes make this likely (seen with 1.11.0).
+        """
+        masters, since = self.run.plan.masters, self.unready_since.get(host)
+        has_successor = len(masters.members) > 1 and all(
+            (each, masters.service) in self.changed for each in masters.members
+        )
+        is_first = self.stalled.get() is None
+        return is_first and has_successor and since is not None and report.time - since >= STALL_SECONDS
 
     def _poller(self, task: Task) -> Callable[[bool], Verdict | None]:
         def poll(is_overdue: bool) -> Verdict | None:

@@ -1,0 +1,49 @@
+// The executor's decisions about masters with TLS. test/scenarios/mesos-tls.scenario.ts runs them with real masters.
+import { describe, expect, test } from "vitest";
+import { needsProgram } from "../helpers/installed.ts";
+import { executorResult } from "./executor.ts";
+
+/** Finds the exits that fail a step. A probe is `[host, seconds, status]`, and the masters in `changed` have restarted. */
+const watch = (probes: unknown, changed: string): string => `
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from mesosc_rollout.report import Report
+from mesosc_rollout.store import FileStore
+from mesosc_rollout.watch import Watch
+with TemporaryDirectory() as directory:
+    run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
+    watch = Watch(run, 0, None, {(host, "master"): Report("working") for host in "${changed}"})
+    hosts = (Fake(name=name, probe=lambda _: Report(status, time)) for name, time, status in ${JSON.stringify(probes)})
+    result = [host.name for host in hosts if watch._find_exit(Fake(host=host))]`;
+
+const exits = (host: string, status: string, seconds: number) => [
+  [host, 0, status],
+  [host, seconds, "restarting"],
+  [host, seconds + 1, "working"],
+];
+
+describe.skipIf(!needsProgram("python3"))("masters with TLS", () => {
+  test.each([
+    ["one master stalls", exits("a", "starting", 60), "abc", []],
+    ["two masters stall", [...exits("a", "starting", 60), ...exits("b", "starting", 60)], "abc", ["b"]],
+    ["a master exits right after its election", exits("a", "starting", 2), "abc", ["a"]],
+    ["a standby exits", exits("a", "working", 60), "abc", ["a"]],
+    ["the next leader may have the old settings", exits("a", "starting", 60), "ab", ["a"]],
+  ])("the exits that fail a step if %s", async (_, probes, changed, expected) => {
+    expect(await executorResult(watch(probes, changed))).toEqual(expected);
+  });
+
+  test.each([
+    ["each", "expired", expect.stringMatching(/certificate of b has expired.*mesosc_full_restart=master$/)],
+    ["together", "expired", null],
+    ["each", "", null],
+  ])("a restart (%s) beside a peer that reports `%s`", async (wait, fact, expected) => {
+    const script = `
+from mesosc_rollout.gate import host_can_rejoin
+from mesosc_rollout.report import parse_report
+report = parse_report("master", [f"report master {each}" for each in ("status working", "${fact}", "end")], 0)
+step = Fake(service="master", wait="${wait}", kind=Fake(restarts_in_place=True))
+result = host_can_rejoin(Fake(step=step, hosts="a", group=Fake(voters="ab"), report=lambda _: report, healthy=lambda *_, without: ["b"]))`;
+    expect(await executorResult(script)).toEqual(expected);
+  });
+});
