@@ -297,6 +297,15 @@ test.each([
   expect(messages).toContain(`cannot read \`pki/ca.pem\`: ${reason}`);
 });
 
+test("messages name the setting or flag to change", async () => {
+  const project = await issued();
+  expect((await project.certs("--renew", "ca")).messages).toContain("use --new-ca");
+  project.edit("tls = true", "tls = true\nssl.keyStore.type = JKS");
+  expect((await mesosc(["check"], { folder: project.folder })).results).toMatch(/= JKS.*\n.*\^\^\^ expected a JKS/);
+  project.edit('"pki"', '"c.mesos"');
+  expect((await project.certs()).messages).toContain("change `directory`");
+});
+
 test("lists and keeps certificates that are no longer needed", async () => {
   const project = await issued();
   project.edit(/client.*/, "");

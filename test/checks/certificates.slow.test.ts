@@ -89,6 +89,7 @@ masters on zk* {
     LIBPROCESS_SSL_ENABLED = true
     LIBPROCESS_SSL_KEY_FILE = secret("file:${key}")
     LIBPROCESS_SSL_CERT_FILE = file("${certificate}")
+    LIBPROCESS_SSL_CIPHERS   = "ECDHE-ECDSA-AES128-GCM-SHA256"
   }`;
     expect(found("deep.pem", "3.8.0", masters)).toEqual(expected);
   });

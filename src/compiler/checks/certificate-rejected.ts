@@ -153,7 +153,7 @@ function* revocationProblems(own: Certificate, { facts, member, pemOf }: Certifi
       of,
       message: `has no OCSP responder, which the other servers require with \`${responders}\``,
       help: `create one with \`authorityInfoAccess = OCSP;URI:…\`, or remove \`${responders}\``,
-      isFromOption: true,
+      option: responders,
       // A Java security property can set a responder for all certificates.
       severity: "warning",
     };
@@ -162,7 +162,7 @@ function* revocationProblems(own: Certificate, { facts, member, pemOf }: Certifi
       of,
       message: `has no revocation list, which the other servers require with \`${lists}\``,
       help: `create one with \`crlDistributionPoints = URI:…\`, or remove \`${lists}\``,
-      isFromOption: true,
+      option: lists,
     };
 }
 

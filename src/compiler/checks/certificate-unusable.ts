@@ -74,9 +74,9 @@ export function fileProblem({ facts, member, pem }: CertificateFile): Problem | 
   const daemon = daemonTitle(member);
   if (format !== "PEM") {
     return {
-      message: `is a text file, but ${daemon} expects a ${format} keystore`,
+      message: `is in text format, but ${daemon} expects a ${format} keystore`,
       label: `expected a ${format} keystore`,
-      isFromOption: true,
+      option: type,
       help:
         type === undefined
           ? "create one with `openssl pkcs12 -export -in FILE.pem -out FILE.p12`, copy it to the nodes, and specify its path"
@@ -113,7 +113,7 @@ export function fileProblem({ facts, member, pem }: CertificateFile): Problem | 
     return {
       message: `has an unencrypted private key, but \`${option}\` is set`,
       help: "remove the password",
-      isFromOption: true,
+      option,
     };
   }
   const key = pem.openKey(password);

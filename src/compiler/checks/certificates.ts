@@ -29,8 +29,8 @@ export interface Problem extends Omit<Finding, "span" | "message" | "nodes"> {
   readonly of?: string;
   /** For an issued certificate, `certificate-outdated` reports the problem instead. */
   readonly isOutdated?: true;
-  /** An option is at fault, so issuing the certificate again doesn't help. */
-  readonly isFromOption?: true;
+  /** The option that is at fault. Issuing the certificate again doesn't help. */
+  readonly option?: string | undefined;
   /** Starts with `has` or `is`, unless it follows `of`. */
   readonly message: string;
 }
@@ -38,11 +38,16 @@ export interface Problem extends Omit<Finding, "span" | "message" | "nodes"> {
 export const reissueAdvice = "run `mesosc certs`";
 
 /** A file that `tls = true` selects is corrected by issuing it again. */
-function asIssued(problem: LocatedProblem, origin: Origin | undefined): readonly LocatedProblem[] {
+function asIssued(
+  problem: LocatedProblem,
+  origin: Origin | undefined,
+  { settings }: Member,
+): readonly LocatedProblem[] {
   if (origin?.kind !== "derived") return [problem];
   if (problem.isOutdated) return [];
-  const located = { ...problem, span: origin.from[0] ?? problem.span };
-  return [problem.isFromOption ? located : { ...located, help: reissueAdvice }];
+  const span = origin.from[0] ?? problem.span;
+  if (problem.option === undefined) return [{ ...problem, span, help: reissueAdvice }];
+  return [{ ...problem, span: settings.get(problem.option)?.valueSpan ?? span }];
 }
 
 /** Runs `inspect` on each certificate file of a role. */
@@ -65,7 +70,7 @@ export function* inspectCertificates(
       const span = setting.origin.kind === "written" ? setting.origin.span : settingSpan(setting, role);
       const path = setting.value.kind === "content" ? setting.value.file : undefined;
       for (const problem of whileKnown(() => inspect({ facts, member, setting, pem, pemOf })))
-        problems.push(...asIssued({ ...problem, span, path, node: member.node.name }, setting.origin));
+        problems.push(...asIssued({ ...problem, span, path, node: member.node.name }, setting.origin, member));
     }
   }
   yield* byNodes(problems);
@@ -106,7 +111,7 @@ export function inspectVariableFiles(
     for (const { file, ...problem } of inspect(files)) {
       const origin = variables[file]?.origin;
       const span = origin?.kind === "written" ? origin.span : role.span;
-      problems.push(...asIssued({ ...problem, span, path: variables[file]?.file, node: node.name }, origin));
+      problems.push(...asIssued({ ...problem, span, path: variables[file]?.file, node: node.name }, origin, member));
     }
   }
   return byNodes(problems);

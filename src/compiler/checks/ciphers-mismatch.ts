@@ -56,7 +56,7 @@ framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
           const canBeAdded = mayAllowCipher(`${cipher}:${list.text}`, cipher);
           yield {
             span: (list.written ?? list.enabled).keySpan,
-            message: `${roleTitle(role)} can't connect to the masters, because ${list.written === undefined ? "the default of " : ""}their ${list.name} has none of its ciphers`,
+            message: `${roleTitle(role)} can't connect to the masters, because the masters' ${list.written === undefined ? "default " : ""}${list.name} has no common cipher`,
             label: `no cipher for ${roleTitle(role)}`,
             help: canBeAdded
               ? `set \`${list.name} = "${cipher}:${list.text}"\` for the masters`

@@ -105,6 +105,8 @@ export class CertificateDirectory {
   }
 
   private lock(): number | undefined {
+    if (fs.statSync(this.root, { throwIfNoEntry: false })?.isDirectory() === false)
+      throw this.damaged("", "is not a directory", "change `directory` in the `certificates` section");
     fs.mkdirSync(this.root, { recursive: true });
     const holder = takeLock(join(this.root, LOCK));
     return holder === "gone" ? this.lock() : holder;

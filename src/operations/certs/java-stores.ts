@@ -22,7 +22,11 @@ export async function updateStores(
   const password = String(directory.read(passwordFile)).replace(/\r?\n$/, "");
   // Java rejects other passwords.
   if (!/^[ -~]+$/.test(password))
-    throw directory.damaged(passwordFile, "is not one line of printable ASCII characters");
+    throw directory.damaged(
+      passwordFile,
+      "is not one line of printable ASCII characters",
+      "choose such a password, or remove the file to get a random one",
+    );
   const isCurrent = async (file: string, certificates: Certificates): Promise<boolean> => {
     const content = directory.read(file);
     return content !== undefined && (await storeMatches(content, certificates, password));

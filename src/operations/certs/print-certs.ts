@@ -4,6 +4,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
+import { rejected } from "./codes.ts";
 import { TRUST } from "./layout.ts";
 
 /** Whether `--check` fails because of this certificate. A CA's dates are reported as a problem instead. */
@@ -50,7 +51,8 @@ export function printNextSteps(report: CertsJson, check: boolean): string {
   const required = certificates.filter(({ kind, state }) => kind !== "ca" && state !== "unused");
   const lines = [...caNotes(report), ...subjectNotes(required), ...changeNotes(required, directory)];
   const requests = required.filter(({ request }) => request !== null).length;
-  if (requests > 0)
+  // A rejected certificate has its own advice.
+  if (requests > 0 && !problems.some(({ code }) => code === rejected.code))
     lines.push(
       `Have your CA sign the ${pluralize(requests, "request")} in ${directory}/requests, then run \`mesosc certs --accept FILE...\`.`,
     );

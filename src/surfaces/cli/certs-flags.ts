@@ -64,6 +64,8 @@ function select(
     const matches = compileGlob(term);
     const found = all.filter(({ name, file }) => file === term || matches(name));
     if (found.length > 0) return found;
+    if (flag === "renew" && /^ca(?:\.pem)?$/.test(term))
+      throw new UsageError("--renew doesn't replace the CA", "use --new-ca");
     const names = all.map(({ name }) => name);
     const help = names.length === 0 ? "no role has `tls = true`" : `choose from ${formatList(names)}`;
     throw unknownName(`--${flag} ${visible(term)}: no such ${noun}`, term, names, help);
@@ -95,6 +97,6 @@ function parseSubject(text: string): Subject {
     const [, type, value] = /^\/(C(?==[A-Z]{2}$)|ST|L|O|OU|DC)=([^#"\\][^"\\]{0,63})$/.exec(part) ?? [];
     if (type !== undefined && value !== undefined) return { [type]: [value] };
     const help = "use C, ST, L, O, OU and DC, as in /C=DE/O=Example; mesosc adds the CN";
-    throw new UsageError(`--subject: invalid attribute ${visible(part)}`, help);
+    throw new UsageError(`--subject: invalid or unsupported attribute ${visible(part)}`, help);
   });
 }

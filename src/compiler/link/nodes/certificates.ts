@@ -35,7 +35,7 @@ export function readCertificateSettings(
   // mesosc doesn't expand `~`, so the keys would end up in a directory of that name.
   const isUsable = given !== "" && !given.startsWith("~");
   if (datum !== undefined && !isUsable)
-    rejectValue(datum, { name: "directory" }, 'a directory such as "certs/prod" or "/srv/pki"', report);
+    rejectValue(datum, { name: "directory" }, 'a directory such as "certs/prod" or "/srv/pki", without `~`', report);
   const directory = isUsable ? given : `certs/${cluster.name}`;
   const from = entry?.keySpan.source ?? main;
 

@@ -52,7 +52,7 @@ export const certs: CliCommand = {
     const report = await runCerts(cluster, {
       ...options,
       now,
-      shown: isAbsolute(directory) ? root : relative(folder, root),
+      shown: isAbsolute(directory) ? root : relative(folder, root) || root,
       output: resolve(folder, dirname(file), defaultOutputDirectory),
       progress(done, total) {
         if (done % 100 === 0) messages.write(`prepared ${done} of ${total}\n`);
