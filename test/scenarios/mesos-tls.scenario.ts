@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { assert, describe } from "vitest";
 import type { StatusJson } from "../../src/operations/live/status-json.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
+import { mainProcess } from "../integration/boot/services.ts";
 import { daemonsRoot } from "../integration/real-daemons.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import { controllerAddress } from "./harness/cluster-files.ts";
@@ -88,6 +89,23 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       await change(cluster, clusterFile());
     },
   );
+
+  // TLS makes this race likely. Resetting the masters' connections during the election makes it certain.
+  mesosScenario("the elected master loses its first request", { isFinal: true }, async (cluster) => {
+    const { masters } = cluster;
+    const processes = (): Promise<string[]> => Promise.all(masters.map((host) => mainProcess(host, "mesos-master")));
+    const before = await processes();
+    const running = rollOutFile(cluster, clusterFile({ masters: "max_completed_frameworks = 40" }), patience);
+    await waitFor("the leader's restart", async () => (await processes()).every((pid, at) => pid !== before[at]));
+    const rule = `iif != lo ip saddr { ${masterAddresses.join(", ")} } tcp dport 5050 reject with tcp reset`;
+    for (const host of masters)
+      await shell(host, `nft 'table inet fault { chain input { type filter hook input priority 0; ${rule}; }; }'`);
+    await sleep(20_000);
+    for (const host of masters) await shell(host, "nft delete table inet fault");
+    const rollout = await running;
+    assertHarmless(rollout);
+    assert.include(rollout.output, "Another master took over");
+  });
 
   mesosScenario(
     "the README's cluster starts with TLS and a firewall",
