@@ -10,7 +10,7 @@ export function javaRangesTable(daemons: readonly DaemonTarget[]): string {
         ({ from, option, with: setting }) =>
           `from Java ${from}${setting === undefined ? "" : `, with \`${setting}\``}: \`${option}\``,
       );
-      return `| ${[title, versionsOf(facts), formatJavaRange(facts), options.join(", ")].join(" | ")} |`;
+      return `| ${[title, versionsOf(facts), formatJavaRange(facts), options.join("; ")].join(" | ")} |`;
     }),
   );
   return ["| daemon | versions | supported Java | required options |", "| --- | --- | --- | --- |", ...rows].join("\n");
