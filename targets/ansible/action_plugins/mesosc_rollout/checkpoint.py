@@ -15,7 +15,7 @@ from .run import Run
 from .step_tasks import forget_copied_data
 from .store import Table
 from .task import Call, Result, Task
-from .watch import Watch, watchers, with_framework_leaders
+from .watch import Watch, stalled_master, watchers, with_framework_leaders
 from .wording import listed
 
 SETTLE_SECONDS = 15
@@ -226,7 +226,7 @@ def evaluate(task: Task) -> Result:
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
     run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
     forget_copied_data(run)
-    stalled = checkpoint.watch.stalled.get() if checkpoint.watch else None
+    stalled = stalled_master(run, task.step).get()
     if stalled is not None:
         key = (stalled, run.plan.masters.service)
         checks = {**checks, key: replace(checks[key], after_change=None)}

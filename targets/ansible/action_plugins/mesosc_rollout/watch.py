@@ -39,6 +39,11 @@ def watchers(run: Run) -> list[str]:
     return [host for host in masters.members if host in run.rollout.reached and host not in joining]
 
 
+def stalled_master(run: Run, index: int) -> Table[str]:
+    """The one master whose exit doesn't fail a checkpoint. Unlike the watch, it is still needed after the goal is reached."""
+    return Table(run.store, f"stalled{index}")
+
+
 class Watch:
     """`changed` has the report of each service that the step has restarted, by host and service."""
 
@@ -47,8 +52,7 @@ class Watch:
         self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
         self.start: Table[float] = Table(run.store, f"watch{index}")
         self.unready_since: Table[float] = Table(run.store, f"unready{index}")
-        self.stalled: Table[str] = Table(run.store, f"stalled{index}")
-        """The one master whose exit doesn't fail the step."""
+        self.stalled = stalled_master(run, index)
 
     @property
     def problems(self) -> list[str]:
