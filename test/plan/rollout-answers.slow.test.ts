@@ -21,6 +21,8 @@ interface Event {
   readonly hosts?: Readonly<Record<string, object>>;
   /** The hosts whose ZooKeeper server is stopped before the run. */
   readonly stopped?: readonly string[];
+  /** How many of the masters that are elected next never read the registry. */
+  readonly stalls?: number;
   readonly limit?: readonly string[];
   readonly tags?: readonly string[];
   readonly check?: boolean;
@@ -359,6 +361,14 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
       },
     ],
     { status: 0 },
+  ],
+  "the next leader validates a step if the elected master stalls": [
+    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 1 }],
+    { status: 0, ...matching(/Restarted mesos-master on z2, z3 and z1[^]*z3 is the leader$/) },
+  ],
+  "a second stalled master rolls the step back": [
+    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 2 }],
+    { status: 2, ...matching(/has exited since its restart[^]*Rolled back/) },
   ],
   "preflight names all findings at once, and changes nothing": [
     [deployed, { source: changed, hosts: { z1: broken, z2: unmounted, z3: broken } }],

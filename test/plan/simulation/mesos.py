@@ -65,6 +65,9 @@ class Masters(Quorum):
         """An even number of empty masters only starts after `mesos-log initialize`."""
         self.is_starved = False
         """Whether the elected master lacks a quorum."""
+        self.stalls = 0
+        """How many of the next leaders lose their first request, and never read the registry."""
+        self.is_stalled = False
 
     def view(self, members: list[Service]) -> View:
         initialized = sum(1 << each.host.index for each in members if each.data.is_initialized)
@@ -138,6 +141,7 @@ class Masters(Quorum):
                 members, key=lambda each: (max(each.process.pid, self.world.first_pid), self.world.rank(each.host))
             )
             self.elected, self.is_starved = (service, service.process), False
+            self.is_stalled, self.stalls = self.stalls > 0, max(0, self.stalls - 1)
             self.world.elected(service)
             self._serve(members)
 
@@ -146,7 +150,8 @@ class Masters(Quorum):
             return
         service, process = self.elected
         replicas = [each for each in members if each.data.is_initialized]
-        was_starved, self.is_starved = self.is_starved, service not in replicas or len(replicas) < quorum_of(service)
+        was_starved = self.is_starved
+        self.is_starved = self.is_stalled or service not in replicas or len(replicas) < quorum_of(service)
         if self.is_starved and not was_starved:
             service.host.after(FETCH_TIMEOUT, lambda: service.crash(process) if self.is_starved else None)
         if not self.is_starved and self.world.defect_of(service) != "lead":

@@ -51,6 +51,7 @@ class Case:
         for host in event.get("stopped", ()):
             world.host(host).service("zookeeper").stop()
         world.clock.sleep(event.get("after", 0))
+        world.masters.stalls = event.get("stalls", 0)
         flags = Flags(
             event.get("variables", {}),
             tuple(event.get("limit", ())),
