@@ -27,6 +27,7 @@ describe.skipIf(!needsProgram("python3"))("masters with TLS", () => {
     ["one master stalls", exits("a", "starting", 60), "abc", []],
     ["two masters stall", [...exits("a", "starting", 60), ...exits("b", "starting", 60)], "abc", ["b"]],
     ["a master exits right after its election", exits("a", "starting", 2), "abc", ["a"]],
+    ["a leader exits after its recovery", [["a", 0, "starting"], ...exits("a", "leading", 60)], "abc", ["a"]],
     ["a standby exits", exits("a", "working", 60), "abc", ["a"]],
     ["the next leader may have the old settings", exits("a", "starting", 60), "ab", ["a"]],
   ])("the exits that fail a step if %s", async (_, probes, changed, expected) => {

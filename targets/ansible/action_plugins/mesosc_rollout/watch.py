@@ -51,7 +51,7 @@ class Watch:
         self.run, self.goal, self.changed = run, goal, changed
         self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
         self.start: Table[float] = Table(run.store, f"watch{index}")
-        self.unready_since: Table[float] = Table(run.store, f"unready{index}")
+        self.unready_since: Table[float | None] = Table(run.store, f"unready{index}")
         self.stalled = stalled_master(run, index)
 
     @property
@@ -94,13 +94,18 @@ class Watch:
                 continue
             report = task.host.probe(service)
             if not report.has_exited_since(then):
-                if report.status == "starting" and self.unready_since.get(host) is None:
-                    self.unready_since.put(report.time, host)
+                self._track_readiness(host, report)
             elif self._has_stalled(host, report):
                 self.stalled.put(host)
             else:
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
+
+    def _track_readiness(self, host: str, report: Report) -> None:
+        if report.is_serving:
+            self.unready_since.put(None, host)
+        elif report.status == "starting" and self.unready_since.get(host) is None:
+            self.unready_since.put(report.time, host)
 
     def _has_stalled(self, host: str, report: Report) -> bool:
         """Whether a master has exited because of a race in Mesos, so that the next leader can validate the settings.
