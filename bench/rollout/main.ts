@@ -1,8 +1,7 @@
 // Measures the playbook and preflight on hosts in namespaces. Requires root.
 import { join, resolve } from "node:path";
 import { missingIn, beginRun, endRun, enterRun } from "../../test/helpers/test-run.ts";
-import { needsProgram } from "../../test/helpers/installed.ts";
-import { canBootZooKeeper } from "../../test/integration/boot/prerequisites.ts";
+import { lacks, rollouts } from "../../test/helpers/needs.ts";
 import { previousRelease } from "../release.mjs";
 import { median, printRatio, printRow } from "../measure.mjs";
 import { hostCount, measurePreflight, type Times } from "./preflight.ts";
@@ -59,7 +58,7 @@ process.on("exit", () => endRun(run));
 process.on("SIGINT", () => process.exit(130));
 enterRun(run);
 
-if (canBootZooKeeper() && needsProgram("ansible-playbook", "sshd")) {
+if (!lacks(...rollouts)) {
   printRow("", "", "ratio", "target");
   for (const [name, print] of Object.entries(parts)) if (part === undefined || part === name) await print();
 } else {

@@ -1,8 +1,8 @@
 // `mesosc certs` with OpenSSL as a company's CA, which has a root and an intermediate.
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
-import { needsProgram } from "../helpers/installed.ts";
 import { advanceDays, clusterText, Project } from "./project.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const newCa = `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2000 \
   -addext keyUsage=critical,keyCertSign`;
@@ -38,7 +38,7 @@ async function requested(...flags: readonly string[]): Promise<Project> {
   return project;
 }
 
-describe.skipIf(!needsProgram("openssl", "java"))("a company's CA", () => {
+describe.skipIf(lacks("openssl", "java"))("a company's CA", () => {
   test("requests keep their keys and subjects", async () => {
     const project = await requested("--subject", "/DC=com/C=DE/O=Müller, Inc.");
     const files = project.files();

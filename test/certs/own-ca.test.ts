@@ -10,7 +10,7 @@ import { issuerKeyOf } from "../../src/support/certificate-issuer.ts";
 import { certificatesIn } from "../../src/support/pem-text.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { contentsOf } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { advanceDays, clusterText, Project } from "./project.ts";
 
 const dist = join(import.meta.dirname, "../../dist");
@@ -63,7 +63,7 @@ test("a client's subject is the identity in its ACLs", async () => {
   expect(new X509Certificate((await issued()).read("pki/clients/solr.pem")).subject).toBe("CN=solr");
 });
 
-test.skipIf(!needsProgram("openssl"))("a certificate's issuer is identified by the CA's key", async () => {
+test.skipIf(lacks("openssl"))("a certificate's issuer is identified by the CA's key", async () => {
   const project = await issued();
   const hex = project.sh("openssl x509 -in pki/ca.pem -noout -ext subjectKeyIdentifier | tail -1 | tr -d ' :\\n'");
   const [certificate = ""] = certificatesIn(project.read("pki/nodes/zk1.pem"));
@@ -179,7 +179,7 @@ test("a certificate never outlives its CA, which only --new-ca replaces", async 
   expect(project.read("pki/trust.pem")).toBe(project.read("pki/ca.pem"));
 });
 
-test.skipIf(!needsProgram("openssl", "java", "git"))("two rotations lose no key, and expose none", async () => {
+test.skipIf(lacks("openssl", "java", "git"))("two rotations lose no key, and expose none", async () => {
   const project = await issued();
   const { results, messages } = await project.certs("--pkcs12");
   expect(results + messages).not.toContain(project.read("pki/clients/solr.password"));
@@ -221,7 +221,7 @@ test("reports a trust.pem that still has a dropped CA", async () => {
   expect((await project.json("--check")).trust).toBe("current");
 });
 
-test.skipIf(!needsProgram("git"))("a checkout without keys can be checked, and gets no new CA", async () => {
+test.skipIf(lacks("git"))("a checkout without keys can be checked, and gets no new CA", async () => {
   const project = await issued();
   project.sh("printf '%s\\n' '*.pem' '*.crt' > .gitignore; git init -q; git add .; git clean -qfdX");
   const files = project.files();
@@ -235,14 +235,14 @@ test.skipIf(!needsProgram("git"))("a checkout without keys can be checked, and g
   expect((await project.certs("--check")).messages).toContain("pki/ca.pem is missing");
 });
 
-test.skipIf(!needsProgram("git"))("--check reports keys that the next `git add` would add", async () => {
+test.skipIf(lacks("git"))("--check reports keys that the next `git add` would add", async () => {
   const project = await issued();
   project.sh("git init -q; rm pki/.gitignore");
   expect((await project.json("--check")).problems).toMatchObject([{ code: "certs-key-unignored" }]);
   expect((await project.json()).problems).toEqual([]);
 });
 
-test.skipIf(!needsProgram("git"))("reports keys that Git tracks or that others can read", async () => {
+test.skipIf(lacks("git"))("reports keys that Git tracks or that others can read", async () => {
   const project = await issued();
   project.sh("git init -q; git add -f pki/ca.key pki/ca.pem; chmod 644 pki/mesosc.pem");
   expect((await project.json("--check")).problems.map(({ message }) => message)).toEqual([
@@ -251,7 +251,7 @@ test.skipIf(!needsProgram("git"))("reports keys that Git tracks or that others c
   ]);
 });
 
-test.skipIf(!needsProgram("git")).each(["index", "HEAD", "config"])(
+test.skipIf(lacks("git")).each(["index", "HEAD", "config"])(
   "a damaged .git/%s doesn't hide a tracked key",
   async (file) => {
     const project = await issued();

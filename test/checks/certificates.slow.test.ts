@@ -6,7 +6,7 @@ import { check } from "../../src/surfaces/library/browser.ts";
 import { describe } from "../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf, type Given } from "../helpers/analyze.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const script = `exec 2>/dev/null
 key() { openssl ecparam -name prime256v1 -genkey -noout | openssl pkcs8 -topk8 -nocrypt >"$1.key"; }
@@ -38,7 +38,7 @@ cat zk1.key zk2.crt >mixed.pem
 cat ca.pem zk1.pem >turned.pem
 openssl genpkey -algorithm ed25519 >new.key; openssl req -x509 -new -key new.key -subj /CN=new >new.crt; cat new.key new.crt >new.pem`;
 
-describeTests.skipIf(!needsProgram("openssl"))("an ensemble with TLS", () => {
+describeTests.skipIf(lacks("openssl"))("an ensemble with TLS", () => {
   const folder = temporaryFolder({}, afterAll);
   let otherFiles: Readonly<Record<string, string>> = {};
   beforeAll(() => {

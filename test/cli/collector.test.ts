@@ -1,9 +1,10 @@
 // The collector script gathers what `import` needs from a host with running services.
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { mesosc } from "./in-memory.ts";
 
 /** Simulates an agent of Mesos 0.28.2 that has looked up its own host name. */
@@ -18,20 +19,15 @@ server.listen(Number(process.argv[2].slice(7)), "127.0.0.1", () => console.log("
 
 const script = async (): Promise<string> => (await mesosc(["import", "--collector"])).results;
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck has no warnings", async () => {
+test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", async () => {
   expect(run("shellcheck", ["-"], await script()).stdout).toBe("");
 });
 
 /**
  * The script queries every daemon that it finds, so it runs in its own PID namespace, with only a loopback interface.
  */
-const isolated = [
-  ...(process.getuid?.() === 0 ? [] : ["--map-root-user"]),
-  ...["--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc", "bash", "-c"],
-];
-const canIsolate =
-  needsProgram("unshare", "ip", "bash") &&
-  needs("permission to create namespaces", run("unshare", [...isolated, "ip link set lo up"]).status === 0);
+const isolated = ["--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc", "bash", "-c"];
+const canIsolate = !lacks("namespaces", "iproute2");
 
 /** Podman supports the same commands as Docker, and needs no daemon. */
 const podman = `#!/bin/sh\nexec docker --host "unix://$(dirname "$0")/podman.sock" "$@"\n`;
@@ -84,7 +80,7 @@ const server = require("node:http").createServer(({ url }, response) => {
 server.listen(process.argv[2], () => console.log("listening"));
 `;
 
-const canQueryDocker = canIsolate && needsProgram("docker");
+const canQueryDocker = canIsolate && !lacks("docker");
 
 test.skipIf(!canQueryDocker).each(["docker", "podman"])(
   "a %s container is imported from its configuration",
@@ -137,8 +133,6 @@ sed -i "s|FOLDER|$PWD/4|g" engine.js
 exec "$1" engine.js docker.sock
 `;
 
-const hasZooKeeper = existsSync("/usr/share/zookeeper/bin/zkServer.sh") && existsSync("/usr/share/java/slf4j-nop.jar");
-
 test.skipIf(!canIsolate)("a framework that isn't written in Java is found, with its limit", async () => {
   const files = {
     "idle.js": "console.log(); setTimeout(() => {}, 60_000);",
@@ -163,19 +157,16 @@ test.skipIf(!canIsolate)("a daemon that runs as a Mesos task is only listed, and
   expect(archive).not.toContain("TASK-SECRET");
 });
 
-test.skipIf(!canIsolate || process.getuid?.() !== 0)(
-  "a file that the daemon can't read stays on the host",
-  async () => {
-    const start = `mount -t tmpfs tmpfs /mnt && cd /mnt && cp "$OLDPWD"/*.txt . && chmod 600 private.txt && chmod 644 public.txt
+test.skipIf(!canIsolate)("a file that the daemon can't read stays on the host", async () => {
+  const start = `mount -t tmpfs tmpfs /mnt && cd /mnt && cp "$OLDPWD"/*.txt . && chmod 600 private.txt && chmod 644 public.txt
     ${idle("/usr/bin/mesos-m3s", "/mnt/public.txt /mnt/private.txt", "chroot --userspec=54321:54321 /")}`;
-    const files = { "start.sh": start, "public.txt": "FOR-EVERYONE\n", "private.txt": "FOR-ROOT\n" };
-    const { results, archive } = await collect("bash start.sh", "m1", files);
-    expect(archive.match(/FOR-[A-Z]+/g)).toEqual(["FOR-EVERYONE"]);
-    expect(results).toContain("54321");
-  },
-);
+  const files = { "start.sh": start, "public.txt": "FOR-EVERYONE\n", "private.txt": "FOR-ROOT\n" };
+  const { results, archive } = await collect("bash start.sh", "m1", files);
+  expect(archive.match(/FOR-[A-Z]+/g)).toEqual(["FOR-EVERYONE"]);
+  expect(results).toContain("54321");
+});
 
-test.skipIf(!canQueryDocker || !needsProgram("java") || !needs("Debian's package zookeeper", hasZooKeeper))(
+test.skipIf(!canQueryDocker || lacks("java", "zookeeper"))(
   "a daemon is imported with the same options, heap and version, however it was started",
   async () => {
     const container = engine({
@@ -197,7 +188,7 @@ test.skipIf(!canQueryDocker || !needsProgram("java") || !needs("Debian's package
   },
 );
 
-describe.skipIf(!canIsolate || !needsProgram("openssl"))("private keys", () => {
+describe.skipIf(!canIsolate || lacks("openssl"))("private keys", () => {
   const keyOptions = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=m1", "-keyout", "-"];
   const newKeyAndCertificate = (): string => run("openssl", keyOptions).stdout;
 

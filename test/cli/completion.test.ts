@@ -1,14 +1,12 @@
 // Shell completion offers the words that can come next.
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
 import { mesosc } from "./in-memory.ts";
 
 const bundle = join(import.meta.dirname, "../../dist/mesosc.js");
-const installed = (shell: string) =>
-  ["/bin", "/usr/bin", "/usr/local/bin"].some((folder) => existsSync(join(folder, shell)));
 
 const nodes = "cluster c\nnode master[1..2], slave1\nensemble main on master1\n";
 const folder = temporaryFolder({ "cluster.mesos": nodes, "readme.txt": "", "racks/one.mesos": "" }, afterAll);
@@ -42,7 +40,7 @@ test.each([
 });
 
 /** For each shell, commands that load the completion script and print the completions for a line. */
-const completionScripts: Readonly<Record<string, (line: string) => string>> = {
+const completionScripts: Readonly<Record<"bash" | "fish" | "zsh", (line: string) => string>> = {
   bash: (line) => `mesosc() { '${process.execPath}' '${bundle}' "$@"; }
 eval "$(mesosc completion bash)"
 COMP_WORDS=(mesosc ${line.replace(/ $/, ' ""')}); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1)); _mesosc; printf '%s\\n' "\${COMPREPLY[@]}"`,
@@ -56,14 +54,17 @@ source <(mesosc completion zsh)
 words=(mesosc ${line.replace(/ $/, ' ""')}); CURRENT=$#words; _mesosc`,
 };
 
-describe.each(Object.entries(completionScripts).filter(([shell]) => installed(shell)))("%s", (shell, scriptFor) => {
-  test.each([
+describe.each(["bash", "fish", "zsh"] as const)("%s", (shell) => {
+  test.skipIf(lacks(shell)).each([
     ["comp", ["compile", "completion"]],
     ["why mas", ["master1", "master2"]],
     ["explain quorum-w", ["quorum-wrong"]],
     ["check ", ["cluster.mesos", "racks"]],
   ])("completes `mesosc %s`", (line, offered) => {
-    const { stdout, stderr } = spawnSync(shell, ["-c", scriptFor(line)], { cwd: folder, encoding: "utf8" });
+    const { stdout, stderr } = spawnSync(shell, ["-c", completionScripts[shell](line)], {
+      cwd: folder,
+      encoding: "utf8",
+    });
     expect(stderr).toBe("");
     const words = stdout.split("\n").map((word) => word.replace(/\/$/, ""));
     expect(words.filter(Boolean).sort()).toEqual(offered);

@@ -7,7 +7,8 @@ import { describe, expect, test } from "vitest";
 import type { PreflightJson } from "../../src/operations/preflight/preflight-json.ts";
 import schema from "../../src/operations/preflight/preflight.schema.generated.json" with { type: "json" };
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { mesosc, type Outcome } from "./in-memory.ts";
 
 const cluster = (comment = ""): string => `cluster c { os = debian12 }
@@ -33,7 +34,7 @@ function preflight(words: readonly string[], files: Readonly<Record<string, stri
   return mesosc(["preflight", ...words], { folder, environment: { PATH: `${folder}:/usr/bin:/bin` } });
 }
 
-describe.skipIf(process.platform !== "linux" || !needsProgram("bash"))("preflight", () => {
+describe.skipIf(lacks("linux"))("preflight", () => {
   test("groups identical findings, and counts an unreachable host as unknown", async () => {
     expect(await preflight([])).toEqual({
       exitCode: 1,

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { backupArchive } from "../helpers/backup-archive.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
 import { invalidCluster, validCluster } from "./cluster-files.ts";
 
 const bundle = join(import.meta.dirname, "../../dist/mesosc.js");
@@ -33,8 +34,6 @@ function runInTerminal(words: string, folder: string, environment: Record<string
     env: { ...process.env, NO_COLOR: "", TERM: "xterm", ...environment },
   }).stdout;
 }
-
-const hasTerminal = spawnSync("script", ["--version"]).status === 0;
 
 test("a check with errors has the right exit code and streams", () => {
   const { status, stdout, stderr } = run(["check", "c.mesos"], temporaryFolder({ "c.mesos": invalidCluster }));
@@ -70,7 +69,7 @@ test("a closed pipe is not an error", () => {
   expect(stdout).toMatch(/^(error|warning)\[.*\n1\n$/);
 });
 
-test.skipIf(!hasTerminal)("colors appear only on a terminal, and NO_COLOR is respected", () => {
+test.skipIf(lacks("util-linux"))("colors appear only on a terminal, and NO_COLOR is respected", () => {
   const folder = temporaryFolder({ "c.mesos": invalidCluster });
   expect(runInTerminal("check c.mesos", folder)).toContain("\u001b[1;31merror");
   expect(runInTerminal("check c.mesos", folder, { NO_COLOR: "1" })).not.toContain("\u001b");
@@ -113,7 +112,7 @@ test("a corrupt code cache is harmless", () => {
   expect(spawnSync(process.execPath, ["dist/mesosc.js", "check", "c.mesos"], { cwd: folder }).status).toBe(0);
 });
 
-test.skipIf(!hasTerminal).each([
+test.skipIf(lacks("util-linux")).each([
   ["main", "the playbook ran"],
   ["yes", "Nothing was changed"],
 ])("a restore asks for the ensemble's name in a terminal, and gets %s", (answer, outcome) => {

@@ -4,11 +4,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { drawMarked } from "../helpers/marked.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { formattedClusterFiles, unindent } from "./formatted-files.ts";
 import { coloredText, coloredWords, nameIn } from "./colors.ts";
 
-const isInstalled = needsProgram("emacs");
+const isInstalled = !lacks("emacs");
 const mode = join(import.meta.dirname, "../../editors/emacs/mesos-mode.el");
 
 /** Evaluates an expression with the compiled mode in a directory with these files, and returns its output. */

@@ -2,13 +2,14 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const path = join(import.meta.dirname, "../../editors/helix/languages.toml");
 const read = `import json, sys, tomllib
 with open(sys.argv[1], "rb") as file: print(json.dumps(tomllib.load(file)))`;
 
-test.skipIf(!needsProgram("python3"))("the language uses the configured server", async () => {
+test.skipIf(lacks("python3"))("the language uses the configured server", async () => {
   const { stdout, stderr } = run("python3", ["-c", read, path]);
   expect(stderr).toBe("");
   const { language, "language-server": servers } = JSON.parse(stdout) as {

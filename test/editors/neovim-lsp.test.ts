@@ -6,10 +6,10 @@ import type { DiagnosticsJson } from "../../src/compiler/diagnostics/formats/jso
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { runVim } from "./vim-run.ts";
 
-const isInstalled = needsProgram("nvim");
+const isInstalled = !lacks("nvim");
 const walkthrough = join(import.meta.dirname, "../../fixtures/walkthrough/cluster.mesos");
 
 interface Shown {

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { drawMarked } from "../helpers/marked.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { formattedClusterFiles, unindent } from "./formatted-files.ts";
 import { coloredText, coloredWords, nameIn } from "./colors.ts";
-import { runVim, vims } from "./vim-run.ts";
+import { runVim } from "./vim-run.ts";
 
 /** Groups that differ only in what may follow them. */
 const equivalentGroups: Readonly<Record<string, string>> = {
@@ -16,8 +16,8 @@ const equivalentGroups: Readonly<Record<string, string>> = {
   mesosLetName: "mesosLet",
 };
 
-describe.each(Object.keys(vims))("%s", (editor) => {
-  const isInstalled = needsProgram(editor);
+describe.each(["vim", "nvim"] as const)("%s", (editor) => {
+  const isInstalled = !lacks(editor);
 
   test.skipIf(!isInstalled)("detects cluster files and sets their options", () => {
     const folder = temporaryFolder({ "cluster.mesos": "" });

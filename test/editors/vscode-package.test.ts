@@ -10,7 +10,8 @@ import { tokenTypes } from "../../src/surfaces/lsp/tokens.ts";
 import { diagnosticsOf } from "../helpers/analyze.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../..");
 const bytes = await packageExtension();
@@ -46,7 +47,7 @@ describe("the package", () => {
     expect(Buffer.compare(await packageExtension(), bytes)).toBe(0);
   });
 
-  test.skipIf(!needsProgram("python3"))("is a valid zip archive", () => {
+  test.skipIf(lacks("python3"))("is a valid zip archive", () => {
     const folder = temporaryFolder({ "mesosc.vsix": bytes });
     const { stdout, status } = run("python3", ["-m", "zipfile", "-t", join(folder, "mesosc.vsix")]);
     expect([status, stdout.trim()]).toEqual([0, "Done testing"]);

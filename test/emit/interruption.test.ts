@@ -1,5 +1,5 @@
 // A compile that is killed or runs out of disk space leaves only complete files.
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,6 +12,7 @@ import { contents } from "./folder.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
 import { runs } from "../helpers/fuzz.ts";
+import { lacks } from "../helpers/needs.ts";
 import { largeCluster } from "./trees.ts";
 
 const NODES = 150;
@@ -73,11 +74,8 @@ test("Ctrl-C during the exchange leaves no mix of old and new files", async () =
 });
 
 /** Whether this user can mount file systems in a private namespace. */
-const canMount = spawnSync("unshare", ["-m", "true"]).status === 0;
-if (!canMount)
-  console.warn("interruption.test.ts: not root, so full disks, read-only disks and mount points are NOT tested");
 
-describe.skipIf(!canMount)("with mounts", () => {
+describe.skipIf(lacks("namespaces"))("with mounts", () => {
   /** Runs a shell script that can use `compile NODES SALT` and `$OUT`, and returns the lines that it prints. */
   function confined(parent: string, script: string) {
     const compile = `compile() { "${process.execPath}" "${child}" "$OUT" "$@" | tail -n 1; }`;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { writeTree } from "../../src/compiler/emit/tree.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
 import { files, put } from "./folder.ts";
 import { nodeTree, trees, treesOf } from "./trees.ts";
 
@@ -28,7 +29,7 @@ async function compileUnder(attack: (folder: string) => void) {
   return { out, problems: problems.map(({ message }) => message.replace(out, "out")) };
 }
 
-test.runIf(process.platform === "linux")("a link in place of the staging directory is not followed", async () => {
+test.skipIf(lacks("linux"))("a link in place of the staging directory is not followed", async () => {
   const { out, problems } = await compileUnder((folder) => {
     renameSync(join(folder, "out/.mesosc"), join(folder, "out/away"));
     symlinkSync("../victim", join(folder, "out/.mesosc"));
@@ -38,7 +39,7 @@ test.runIf(process.platform === "linux")("a link in place of the staging directo
   expect(readdirSync(join(out, "away"))).toEqual([]);
 });
 
-test.runIf(process.getuid?.() === 0)("root does not use a staging directory that another user owns", async () => {
+test.skipIf(lacks("root"))("root does not use a staging directory that another user owns", async () => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, "out/.mesosc"), { mode: 0o700, recursive: true });
   for (const path of [folder, join(folder, "out/.mesosc")]) chownSync(path, 12_345, 12_345);

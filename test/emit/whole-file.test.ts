@@ -1,12 +1,11 @@
 // Commands never leave a partially written file, even on a full disk. The tests use a small tmpfs.
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const program = join(import.meta.dirname, "../../dist/mesosc.js");
-const canMount = spawnSync("unshare", ["-m", "true"]).status === 0;
-if (!canMount) console.warn("whole-file.test.ts: not root, so full disks are NOT tested");
 
 /** Unformatted. Formatting makes it a few kilobytes longer. */
 const cluster = `cluster c{os=debian12}\nnode m at 10.0.0.1\nensemble main on m{\n${"#x\n".repeat(4000)}}\n`;
@@ -21,7 +20,7 @@ function onSmallDisk(script: string): string {
   return execFileSync("unshare", ["-m", "sh", "-c", text], { encoding: "utf8" });
 }
 
-describe.skipIf(!canMount)("on a full disk", () => {
+describe.skipIf(lacks("namespaces"))("on a full disk", () => {
   test.each([
     ["a file", ""],
     ["a file with two names", "ln cluster.mesos other"],

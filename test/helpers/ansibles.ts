@@ -1,7 +1,8 @@
 // The Ansible versions that tests run the playbook with.
 import { delimiter, join } from "node:path";
 import { unpackedDebianPackage } from "./debian-packages.ts";
-import { needsProgram, run } from "./installed.ts";
+import { run } from "./installed.ts";
+import { lacks } from "./needs.ts";
 
 export interface Ansible {
   readonly name: string;
@@ -12,12 +13,13 @@ export interface Ansible {
 
 /** For `describe.each(ansibles)("$name", …)`, with `it.skipIf(!isPresent)`. */
 export const ansibles: readonly Ansible[] = [
-  { name: "the installed Ansible", isPresent: needsProgram("ansible-playbook"), environment: {} },
+  { name: "the installed Ansible", isPresent: !lacks("ansible"), environment: {} },
   unpackedAnsible("ansible-core 2.19"),
 ];
 
 /** The version in Debian 13. It runs with Python 3.11 and the libraries of Debian 12. */
 function unpackedAnsible(name: string): Ansible {
+  if (lacks("debian-ansible")) return { name, isPresent: false, environment: {} };
   const folder = unpackedDebianPackage({
     suite: "trixie",
     name: "ansible-core",

@@ -2,7 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { chromium, type BrowserContext } from "playwright-core";
 import { waitTimeout } from "./timeouts.ts";
-import { findProgram, needs } from "./installed.ts";
+import { findProgram } from "./installed.ts";
 
 export interface Visit {
   readonly address: string;
@@ -13,11 +13,6 @@ export interface Visit {
 
 /** The headless shell is preferred, because it needs a third less CPU time. */
 const program = findProgram("chromium-headless-shell") ?? findProgram("chromium");
-
-/** See `needs`. */
-export function needsBrowser(): boolean {
-  return needs("chromium-headless-shell or chromium", program !== undefined);
-}
 
 /** Waits until the server prints its address, and starts Chromium. */
 export async function visit(server: ChildProcess): Promise<Visit> {

@@ -1,7 +1,8 @@
 // Downloads and unpacks packages of other Debian releases without installing them.
 import { existsSync, mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { needs, run } from "./installed.ts";
+import { run } from "./installed.ts";
+import { downloadFailed } from "./needs.ts";
 
 export interface DebianPackage {
   /** The code name of the Debian release, such as `trixie`. */
@@ -37,12 +38,12 @@ echo "$5  $(ls *.deb)" | sha256sum --check --quiet
 dpkg-deb --extract *.deb unpacked
 mv -T unpacked "$6"`;
 
-/** The directory with the package's files. If the download fails, calls `needs` and returns undefined. */
+/** The directory with the package's files. If the download fails, reports that and returns undefined. */
 export function unpackedDebianPackage(wanted: DebianPackage): string | undefined {
   try {
     return unpackDebianPackage(wanted, cache);
   } catch (error) {
-    needs((error as Error).message, false);
+    downloadFailed((error as Error).message);
     return undefined;
   }
 }

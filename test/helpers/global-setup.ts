@@ -14,6 +14,6 @@ export default function setup(): void {
     const missing = missingIn(run);
     endRun(run);
     if (status !== 0) console.warn(`\nGenerated inputs came from seed ${seed}: FUZZ=${seed} tries all of them.`);
-    if (missing.length > 0) console.warn(`\n SKIPPED tests that need: ${missing.join(", ")}\n`);
+    if (missing.length > 0) console.warn(`\n SKIPPED tests that need:\n   ${missing.join("\n   ")}\n`);
   });
 }

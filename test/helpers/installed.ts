@@ -1,8 +1,7 @@
-// Runs installed programs. Tests that need a missing one fail in CI, and are skipped with a warning elsewhere.
+// Runs installed programs.
 import { execFile, spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
-import { recordMissing } from "./test-run.ts";
 
 /** The path of a program, even if it is in an `sbin` directory that isn't on PATH. */
 export function findProgram(name: string): string | undefined {
@@ -17,24 +16,6 @@ function isExecutable(path: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Returns `isPresent`, for `describe.skipIf(!…)`, and records what is missing. Throws with `CI=true`. */
-export function needs(what: string, isPresent: boolean): boolean {
-  if (isPresent) return true;
-  if (process.env["CI"] === "true") throw new Error(`${what} is missing, and CI runs all tests`);
-  recordMissing(what);
-  return false;
-}
-
-/** `needs`, for programs: `describe.skipIf(!needsProgram("shellcheck"))`. */
-export function needsProgram(...names: readonly string[]): boolean {
-  return names.every((name) => needs(name, findProgram(name) !== undefined));
-}
-
-/** `needs`, for tests that start services. */
-export function needsRoot(): boolean {
-  return needs("root", process.getuid?.() === 0);
 }
 
 export interface RunResult {

@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { canMakeGroup, groupNames, makeGroup, removeGroup } from "./cgroups.ts";
+import { groupNames, makeGroup, removeGroup } from "./cgroups.ts";
 import { bases, ownedName, sweep } from "./leftovers.ts";
-import { needs } from "./installed.ts";
+import { lacks } from "./needs.ts";
 
 /** The name of a run whose process has exited. */
 function nameOfTheDead(): string {
@@ -35,16 +35,13 @@ it("keeps the directories of other containers until they are old", () => {
   expect([existsSync(recent), existsSync(old)]).toEqual([true, false]);
 });
 
-it.skipIf(!needs("the right to make control groups", canMakeGroup("try-leftovers")))(
-  "kills the processes of finished runs, also in nested cgroups",
-  async () => {
-    const [dead, alive] = [nameOfTheDead(), ownedName()];
-    const [ofDead, ofAlive] = [sleeperIn(dead), sleeperIn(alive)];
-    const ended = once(ofDead, "exit");
-    sweep();
-    expect(await ended).toEqual([null, "SIGKILL"]);
-    expect(ofAlive.exitCode).toBeNull();
-    expect(groupNames("mesosc-run-")).toEqual([alive]);
-    removeGroup(alive);
-  },
-);
+it.skipIf(lacks("cgroups"))("kills the processes of finished runs, also in nested cgroups", async () => {
+  const [dead, alive] = [nameOfTheDead(), ownedName()];
+  const [ofDead, ofAlive] = [sleeperIn(dead), sleeperIn(alive)];
+  const ended = once(ofDead, "exit");
+  sweep();
+  expect(await ended).toEqual([null, "SIGKILL"]);
+  expect(ofAlive.exitCode).toBeNull();
+  expect(groupNames("mesosc-run-")).toEqual([alive]);
+  removeGroup(alive);
+});

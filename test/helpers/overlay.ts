@@ -5,17 +5,22 @@ import { runAsync, type RunResult } from "./installed.ts";
 const accounts = ["marathon", "zookeeper"];
 
 const prelude = `
+umask 022
 mount -t tmpfs none /mnt
 mkdir /mnt/upper /mnt/work /mnt/root
 root=/mnt/root
 mount -t overlay none -o lowerdir=/,upperdir=/mnt/upper,workdir=/mnt/work "$root"
 mount -t proc none "$root/proc"
 mount --bind /dev "$root/dev"
+mkdir -p "$root/run/lock"
+# An absolute link would lead out of the overlay.
+[ ! -L "$root/var/lock" ] || ln -sfn ../run/lock "$root/var/lock"
+id=7001
 for account in ${accounts.join(" ")}; do
-  grep -q "^$account:" "$root/etc/passwd" || echo "$account:x:7001:7001::/:/bin/false" >>"$root/etc/passwd"
-  grep -q "^$account:" "$root/etc/group" || echo "$account:x:7001:" >>"$root/etc/group"
+  while grep -q ":$id:" "$root/etc/passwd" "$root/etc/group"; do id=$((id + 1)); done
+  grep -q "^$account:" "$root/etc/passwd" || echo "$account:x:$id:$id::/:/bin/false" >>"$root/etc/passwd"
+  grep -q "^$account:" "$root/etc/group" || echo "$account:x:$id:" >>"$root/etc/group"
 done
-umask 022
 `;
 
 /** `words` become `$1` and so on. Changes under `$root` are lost afterwards, and remaining processes are killed. */

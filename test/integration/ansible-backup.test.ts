@@ -1,7 +1,7 @@
 // The playbook's script runs a backup script before a change, and lists the archives until the change is complete.
 import { describe, test } from "vitest";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { printedBy } from "./host-scripts.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** /stub stands in for the backup script. Its archives record its settings, and whether the service was running. */
 const prelude = String.raw`
@@ -15,7 +15,7 @@ STUB
 listed() { bash /node.sh gather | grep ^backup; }
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip")).concurrent("a backup before a change", () => {
+describe.skipIf(lacks("namespaces", "iproute2")).concurrent("a backup before a change", () => {
   test("reads the deployed data, spares the earlier archives, and is listed while it exists", async ({ expect }) => {
     const steps = `pack a new; for backup_id in c.1 c.1 c.2; do bash /programs/a.sh back_up </stub >/dev/null; done
 cat '/backup/a c.2'; listed; rm '/backup/a c.2'; listed; bash /node.sh close_backups a; listed; ls /backup`;

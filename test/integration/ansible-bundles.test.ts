@@ -1,7 +1,7 @@
 // The playbook's script delivers, rolls back and removes bundles of node-level files.
 import { describe, expect, test } from "vitest";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { printedBy } from "./host-scripts.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** `deliver FILE…` delivers the bundle `b`, whose hooks log to /hooks. Files that contain `bad` can't be activated. */
 const prelude = String.raw`
@@ -26,7 +26,7 @@ also= off=off
 /** The activation kills the script, as a power failure would. */
 const killed = "also='kill -KILL $(cat /pid) && exit &&'";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("a bundle", () => {
+describe.skipIf(lacks("namespaces", "iproute2"))("a bundle", () => {
   test.each([
     ["is delivered and activated", "deliver a b; now; hooks; state", "./a ./b\non\nsame"],
     ["loses the files that it no longer has", "deliver a b; deliver a; now; hooks", "./a\non on"],

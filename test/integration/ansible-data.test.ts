@@ -4,7 +4,7 @@ import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { quickJava } from "../helpers/java.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const address = "127.8.3.1";
 
@@ -63,7 +63,7 @@ ensemble main on n { packaging = debian  clientPortAddress = ${address}  ${own} 
   return stdout.trim();
 }
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "java"))("the data of a server", () => {
+describe.skipIf(lacks("namespaces", "java", "zookeeper"))("the data of a server", () => {
   test("moves with dataDir, and the transaction logs alone with dataLogDir", async () => {
     const settings = {
       plain: 'dataDir = "/srv/zk"',

@@ -1,7 +1,7 @@
 // A service keeps its files and its data, whatever fails while the playbook changes it.
 import { describe, expect, test } from "vitest";
 import { isFull } from "../helpers/fuzz.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "./host-scripts.ts";
 
 /**
@@ -89,7 +89,7 @@ done
 [ $at -gt 30 ] && echo fine
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("a change", () => {
+describe.skipIf(lacks("namespaces", "iproute2"))("a change", () => {
   test.concurrent.for(["fail", "kill"])("has no step that loses files or data (%s)", async (how, { expect }) => {
     expect(await printedBy(`${change}how=${how}${everyStep}`)).toBe("fine");
   });

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, needsRoot, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "./host-scripts.ts";
 
 const take = (holder: string, replaces = ""): string =>
@@ -15,7 +16,7 @@ const permit = (boot: string, seconds: number): string =>
 
 const thisBoot = "$(</proc/sys/kernel/random/boot_id)";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar", "flock"))("a host", () => {
+describe.skipIf(lacks("namespaces", "iproute2", "util-linux"))("a host", () => {
   test("grants its lock to one run, until that run releases it or another run replaces it", async () => {
     const steps = [take("one"), take("two"), "holder=two bash /node.sh release", take("two", "other")];
     steps.push(take("two", "one"), take("one"), "holder=two bash /node.sh release", take("one"), "echo free");

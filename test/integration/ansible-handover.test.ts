@@ -1,7 +1,7 @@
 // The scripts take a daemon over from a container. The engine is a stub; imports.scenario.ts has the other predecessors.
 import { describe, expect, test } from "vitest";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { printedBy } from "./host-scripts.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** Two containers have the same image. Only `b` has the imported port. */
 const withContainers = `cat >/usr/local/sbin/docker <<'END'
@@ -31,15 +31,13 @@ zk image zookeeper:3.8
 zk port 2181
 zk setting dataDir=/srv/data/zk'`;
 
-test.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))(
-  "a container is stopped for good only if the service starts",
-  async () => {
-    const printed = await printedBy(`${withContainers}
+test.skipIf(lacks("namespaces", "iproute2"))("a container is stopped for good only if the service starts", async () => {
+  const printed = await printedBy(`${withContainers}
 echo true >/removes; roll zk one; echo "exit $?"; grep -o 'removed when it stops' /changed
 echo false >/removes; : >/broken; roll zk one; echo "exit $?"; grep 'Rolled back' /changed
 rm /broken; roll zk one; echo "exit $?"
 cat /changes`);
-    expect(printed).toBe(`exit 4
+  expect(printed).toBe(`exit 4
 removed when it stops
 exit 1
 Rolled back; the service is healthy.
@@ -50,10 +48,9 @@ update --restart=unless-stopped b
 start b
 update --restart=no b
 stop b`);
-  },
-);
+});
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar", "setpriv"))("a handover", () => {
+describe.skipIf(lacks("namespaces", "iproute2", "util-linux"))("a handover", () => {
   test("is refused if it would delete a volume, or replace another daemon's service", async () => {
     const printed = await printedBy(`${withContainers}
 obstacles() { bash /node.sh gather | grep -oE 'would delete|already runs PID' || echo none; }

@@ -8,7 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
-import { needsProgram, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const address = "127.8.1.1";
 const folder = mkdtempSync(join(tmpdir(), "health-"));
@@ -52,7 +53,7 @@ const leads = {
   "/metrics/snapshot": '{"master/elected":1,"registrar/log/recovered":1,"registrar/state_store_ms":9}',
 };
 
-describe.skipIf(!needsProgram("openssl", "timeout"))("a service", () => {
+describe.skipIf(lacks("openssl", "linux"))("a service", () => {
   beforeAll(() => {
     const certificate = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=n", "-days", "9"];
     execFileSync("openssl", [...certificate, "-keyout", files.key, "-out", files.cert], { stdio: "ignore" });

@@ -1,9 +1,9 @@
 // The playbook's script leaves exactly the files on a host that its services still need.
 import { describe, expect, test } from "vitest";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { printedBy } from "./host-scripts.ts";
+import { lacks } from "../helpers/needs.ts";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "tar"))("the files of a service", () => {
+describe.skipIf(lacks("namespaces", "iproute2"))("the files of a service", () => {
   test.each([
     ["that it no longer needs are removed", "roll a quorum port; roll a quorum; now", "./quorum"],
     ["are kept if another service needs them", "roll a zk quorum; roll b zk; roll a quorum; now", "./quorum ./zk"],

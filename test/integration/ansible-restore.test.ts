@@ -1,7 +1,7 @@
 // The host commands of a restore, on real files. test/scenarios/restore*.scenario.ts run them with real servers.
 import { describe, expect, test } from "vitest";
 import { isFull } from "../helpers/fuzz.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "./host-scripts.ts";
 import { restoreSteps } from "./restore-steps.ts";
 
@@ -26,7 +26,7 @@ running() { if [ -e /running-zk ]; then echo running; else echo stopped; fi; }
 
 const unchanged = "The data of zk was not changed here.\nexit 2";
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare"))("a restore on one host", () => {
+describe.skipIf(lacks("namespaces"))("a restore on one host", () => {
   test("replaces the files and the data, keeps the previous data, and never rewinds twice", async () => {
     const steps = `
 step stage; echo "$(phase) $(running)"

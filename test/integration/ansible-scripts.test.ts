@@ -4,13 +4,14 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run, runAsync } from "../helpers/installed.ts";
+import { run, runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { joinedScripts } from "./host-scripts.ts";
 
 const root = join(import.meta.dirname, "../..");
 const folder = join(root, "targets/ansible");
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck has no warnings", () => {
+test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   // The facts about a service precede the scripts. The last script calls functions by name.
   const { stdout } = run(
     "shellcheck",
@@ -26,7 +27,7 @@ test("no script redefines a function of another script", () => {
 });
 
 // The two plugins have the same module name.
-test.skipIf(!needsProgram("mypy"))("mypy has no errors", () => {
+test.skipIf(lacks("mypy"))("mypy has no errors", () => {
   const options = [
     "--strict",
     "--disallow-any-explicit",
@@ -45,13 +46,13 @@ test.skipIf(!needsProgram("mypy"))("mypy has no errors", () => {
   }
 });
 
-test.skipIf(!needsProgram("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has no findings", (...words) => {
+test.skipIf(lacks("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has no findings", (...words) => {
   const options = ["--no-cache", "--quiet", "--config", ".config/ruff.toml"];
   const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "targets/ansible", "test"]);
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: "" });
 });
 
-test.skipIf(!needsProgram("ansible-lint"))("ansible-lint has no findings in a project with planned steps", async () => {
+test.skipIf(lacks("ansible-lint"))("ansible-lint has no findings in a project with planned steps", async () => {
   const cluster = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
   const project = temporaryFolder({ "c.mesos": cluster });
   const compile = ["compile", "c.mesos", "-o", "out", "--format", "ansible"];

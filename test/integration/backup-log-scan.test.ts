@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run, type RunResult } from "../helpers/installed.ts";
+import { run, type RunResult } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { log, preallocated, record, zxid, zxids } from "./backup/files.ts";
 
 const sources = join(import.meta.dirname, "../../targets/backup");
@@ -11,7 +12,7 @@ const next = record(zxid(1, 6));
 /** A restore begins such an epoch. */
 const high = 2_147_000_000;
 
-describe.skipIf(!needsProgram("perl")).each([
+describe.skipIf(lacks("perl")).each([
   ["Perl", "base64() { false; }"],
   ["awk", "command() { false; }; perl() { false; }"],
 ])("with %s", (_, withoutOther) => {

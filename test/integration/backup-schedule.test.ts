@@ -5,9 +5,10 @@ import { backupSchedule } from "../../src/compiler/generate/backup.ts";
 import { backupIntervals } from "../../src/compiler/model/backup.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
-describe.skipIf(!needsProgram("systemd-analyze"))("systemd-analyze", () => {
+describe.skipIf(lacks("systemd"))("systemd-analyze", () => {
   test("verify prints nothing for the units", async () => {
     const source = `cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]

@@ -4,18 +4,18 @@ import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, needsRoot, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { startEnsemble, treeIn } from "./backup/ensemble.ts";
 import { log, preallocated, record, snapshot, zxid, zxids } from "./backup/files.ts";
 import { clusterFile, host, listen, simple, type Files, type Setup } from "./backup/host.ts";
 import { archiveOf, extract, filesIn, installScript, scriptOf } from "./backup/script.ts";
 import { keepWriting } from "./backup/writer.ts";
-import { needsPrivateMounts, withPrivateMounts } from "./private-mounts.ts";
-import { hasZooKeeper } from "./simulators/harness/zookeeper.ts";
+import { withPrivateMounts } from "./private-mounts.ts";
 
 const impatient = "MESOSC_BACKUP_PATIENCE=0";
 
-test.skipIf(!needsRoot() || !needsProgram("flock", "java") || !needs("Debian's ZooKeeper", hasZooKeeper()))(
+test.skipIf(lacks("root", "util-linux", "java", "zookeeper"))(
   "a backup of a real server has every write that was acknowledged before it began",
   async () => {
     const [server] = startEnsemble({ voters: 1, settings: "standaloneEnabled = false" });
@@ -27,7 +27,7 @@ test.skipIf(!needsRoot() || !needsProgram("flock", "java") || !needs("Debian's Z
   },
 );
 
-describe.skipIf(!needsRoot() || !needsProgram("flock"))("the backup script", () => {
+describe.skipIf(lacks("root", "util-linux"))("the backup script", () => {
   test("saves the newest complete snapshot, and the logs up to the server's zxid", async () => {
     const { members, to } = await host({
       server: { zxid: zxid(2, 3) },
@@ -267,7 +267,7 @@ describe.skipIf(!needsRoot() || !needsProgram("flock"))("the backup script", () 
   });
 });
 
-describe.skipIf(!needsPrivateMounts())("the backup script's disks", () => {
+describe.skipIf(lacks("namespaces", "dash"))("the backup script's disks", () => {
   test.each([
     ["is missing", "echo '/dev/sdz /srv/to ext4 defaults' >/etc/fstab", "/srv/to is not mounted"],
     ["was mounted by hand", "disk /srv/to; bash backup.sh run >/dev/null; umount /srv/to", "/srv/to is not mounted"],
@@ -284,7 +284,7 @@ bash backup.sh run || echo "status $?"; find /srv -path '/srv/to/*'`);
   });
 });
 
-test.skipIf(!needsProgram("shellcheck"))("the backup scripts pass shellcheck", () => {
+test.skipIf(lacks("shellcheck"))("the backup scripts pass shellcheck", () => {
   const source = `${clusterFile(3, 2181, "/data", 'to = "/backup"')}\nmasters on zk*`;
   const scripts = Object.fromEntries(
     ["zookeeper", "mesos-master"].map((name) => [name, scriptOf(source, "zk1", name)]),

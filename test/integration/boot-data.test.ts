@@ -1,9 +1,9 @@
 // Boots a real ZooKeeper ensemble under systemd, and removes its disks and data.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { waitTimeout } from "../helpers/timeouts.ts";
+import { bootedHosts, lacks } from "../helpers/needs.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
 import { makeNodes, type Node } from "./boot/node.ts";
-import { canBootZooKeeper } from "./boot/prerequisites.ts";
 import { outputOf } from "./boot/services.ts";
 import { compiledTrees } from "./boot/trees.ts";
 import { modeOf, untilModes, zkCli } from "./boot/zookeeper.ts";
@@ -19,7 +19,7 @@ ensemble main on z* {
 }
 `;
 
-describe.skipIf(!canBootZooKeeper())("an ensemble with a separate dataLogDir", () => {
+describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("an ensemble with a separate dataLogDir", () => {
   let lab: Lab;
   let z1: Node;
   let z2: Node;

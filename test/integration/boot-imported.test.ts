@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { commandText } from "../../src/compiler/workspace/builtin-targets.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { runAsync } from "../helpers/installed.ts";
+import { bootedHosts, lacks } from "../helpers/needs.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
 import { leadingMaster, registeredAgent, untilRegistered } from "./boot/mesos.ts";
 import { makeNodes, type Node } from "./boot/node.ts";
 import { installPackages } from "./boot/packages.ts";
-import { canBootZooKeeper } from "./boot/prerequisites.ts";
 
 const addresses = { m1: "10.77.0.1", m2: "10.77.0.2", a1: "10.77.0.3" };
 const zk = `zk://${addresses.m1}:2181/mesos\n`;
@@ -54,7 +54,7 @@ ExecStart=/bin/sh /usr/local/bin/run-zk
   },
 };
 
-describe.skipIf(!canBootZooKeeper())("a running cluster", () => {
+describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster", () => {
   let lab: Lab;
   let nodes: Readonly<Record<keyof typeof addresses, Node>>;
   let id = "";

@@ -7,10 +7,10 @@ import { canQuote, quote } from "../../src/compiler/generate/quote.ts";
 import { runs } from "../helpers/fuzz.ts";
 import { hostileText } from "../helpers/hostile-text.ts";
 import { aService, definition } from "../helpers/init.ts";
+import { bootedHosts, lacks } from "../helpers/needs.ts";
 import { eventually } from "./boot/eventually.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
 import { makeNodes, type Node } from "./boot/node.ts";
-import { canBoot } from "./boot/prerequisites.ts";
 
 interface Values {
   readonly words: readonly string[];
@@ -34,7 +34,7 @@ printf '%s\\0' "$A" "$B" "$@" >"/received/$number.new"
 mv "/received/$number.new" "/received/$number"
 `;
 
-describe.skipIf(!canBoot())("a booted node", () => {
+describe.skipIf(lacks(...bootedHosts))("a booted node", () => {
   const given = fc.sample(values, runs(60));
   let lab: Lab;
   let node: Node;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { waitTimeout } from "../helpers/timeouts.ts";
+import { bootedHosts, lacks } from "../helpers/needs.ts";
 import { eventually } from "./boot/eventually.ts";
 import { request, requestJson } from "./boot/http.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
@@ -17,7 +18,6 @@ import {
 } from "./boot/mesos.ts";
 import { makeNodes, type Node } from "./boot/node.ts";
 import { installPackages } from "./boot/packages.ts";
-import { canBootZooKeeper } from "./boot/prerequisites.ts";
 import { journals, mainProcess, outputOf, untilRestarted } from "./boot/services.ts";
 import { compiledTrees } from "./boot/trees.ts";
 import { installZooKeeperTarball } from "./boot/zookeeper-tarball.ts";
@@ -63,7 +63,7 @@ const services: Readonly<Record<Name, readonly string[]>> = {
 
 const allNodes = { agents: ["slave1", "slave2", "slave3"], frameworks: ["chronos-2.4.0", "marathon"] };
 
-describe.skipIf(!canBootZooKeeper())("the walkthrough's six hosts", () => {
+describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("the walkthrough's six hosts", () => {
   let lab: Lab;
   let nodes: Readonly<Record<Name, Node>>;
   let masters: readonly Node[];

@@ -1,16 +1,15 @@
 // A real ZooKeeper server that was started by hand from an unknown layout restarts with the same command after an import.
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
-import { needsPrivateMounts, withPrivateMounts } from "./private-mounts.ts";
+import { lacks } from "../helpers/needs.ts";
+import { withPrivateMounts } from "./private-mounts.ts";
 
 const jar = "/usr/share/java/zookeeper.jar";
-const canRun =
-  needsPrivateMounts() && needsProgram("java", "ip", "bash") && needs("libzookeeper-java", existsSync(jar));
+const canRun = !lacks("namespaces", "dash", "java", "iproute2", "zookeeper");
 
 const home = "/srv/pulsar";
 const options = [...quickJava.split(" "), "-XX:OnOutOfMemoryError=kill -9 %p", "-Dpulsar.log.dir=logs"];

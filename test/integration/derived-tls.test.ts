@@ -7,17 +7,16 @@ import { expect, onTestFinished, test } from "vitest";
 import { exampleCaCertificate, exampleKeyStore } from "../../src/compiler/checks/example-certificate.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram } from "../helpers/installed.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
+import { lacks } from "../helpers/needs.ts";
 import { installed, maven } from "./clients/products.ts";
 import { makeProcesses } from "./simulators/harness/processes.ts";
-import { classPath, hasZooKeeper, zooKeeperCommand } from "./simulators/harness/zookeeper.ts";
+import { classPath, zooKeeperCommand } from "./simulators/harness/zookeeper.ts";
 
 const version = process.env["ZOOKEEPER_VERSION"] ?? "3.9.4";
-const home =
-  needsProgram("java", "mvn") && needs("libzookeeper-java", hasZooKeeper())
-    ? installed("zookeeper-metrics", `${maven} -Dzookeeper=${version}`, "zookeeper-metrics.pom.xml")
-    : undefined;
+const home = !lacks("java", "mvn", "zookeeper")
+  ? installed("zookeeper-metrics", `${maven} -Dzookeeper=${version}`, "zookeeper-metrics.pom.xml")
+  : undefined;
 
 /** Loopback addresses that only this process uses. */
 const network = `127.${128 + ((process.pid >> 8) % 127)}.${process.pid % 256}`;
@@ -89,7 +88,7 @@ client solr`,
   },
 );
 
-test.skipIf(!needsProgram("openssl", "keytool"))("Marathon's keystore has the node's key and every CA", async () => {
+test.skipIf(lacks("openssl", "java"))("Marathon's keystore has the node's key and every CA", async () => {
   const folder = temporaryFolder();
   await compile(
     folder,

@@ -7,9 +7,9 @@ import { runInBash } from "../helpers/console.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
 import { docExample } from "../helpers/doc-examples.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
 import { certify } from "./boot/certificates.ts";
-import { startE2eCluster, canRunE2e, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
+import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import type { Node } from "./boot/node.ts";
 import { mainProcess, outputOf, untilRestarted } from "./boot/services.ts";
@@ -39,7 +39,7 @@ const [, keys = "", tls = ""] = /([^]*?)ensemble .*\n([^]*)\}\n$/.exec(docExampl
 const withSettings = (text: string, settings: string): string =>
   text.replace(/\}\n(?=\n# The clients)/, () => `${settings}\n}\n`);
 
-describe.skipIf(!canRunE2e() || !needsProgram("openssl") || nextVersion === undefined)("an ensemble", () => {
+describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an ensemble", () => {
   const folder = prepareE2eSuite();
   const secure: Port = { number: 2281, certificate: join(folder, "client.pem") };
   let lab: Lab;

@@ -1,8 +1,9 @@
 // The playbook keeps Marathon's tasks running, and rolls back settings that only fail in a leader.
 import { beforeAll, describe, expect, it } from "vitest";
 import { runInBash } from "../helpers/console.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
 import { request } from "./boot/http.ts";
-import { startE2eCluster, canRunE2e, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
+import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import { leadingMarathon, runApp, runningTasks } from "./boot/marathon.ts";
 import { leadingMaster, masterState, registeredAgent } from "./boot/mesos.ts";
@@ -53,7 +54,7 @@ const faultHelpers = `set -e; edit() { cp -a "$1" "$1.saved" && echo "$1" >>/run
 const undoFaults = `while read -r file; do mv "$file.saved" "$file"; done </run/saved
 rm -f /usr/local/bin/date; systemctl stop fault`;
 
-describe.skipIf(!canRunE2e())("with running tasks, the playbook", () => {
+describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;

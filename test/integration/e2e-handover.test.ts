@@ -6,7 +6,8 @@ import { ansibles } from "../helpers/ansibles.ts";
 import { runInBash } from "../helpers/console.ts";
 import { quickJava } from "../helpers/java.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { canRunE2e, prepareE2eSuite, startE2eCluster } from "./boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { prepareE2eSuite, startE2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab } from "./boot/lab.ts";
 import { outputOf } from "./boot/services.ts";
 import { blankTrees } from "./boot/trees.ts";
@@ -56,7 +57,7 @@ chmod +x /etc/init.d/zookeeper && update-rc.d zookeeper defaults && systemctl da
 
 const newest = ansibles.at(-1);
 
-describe.skipIf(!canRunE2e() || newest?.isPresent !== true)("an ensemble that was started manually", () => {
+describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("an ensemble that was started manually", () => {
   const folder = prepareE2eSuite();
 
   it("is handed over to the generated service, and loses no write", async () => {

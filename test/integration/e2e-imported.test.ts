@@ -5,8 +5,8 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { ansibles } from "../helpers/ansibles.ts";
 import { runExamples } from "../helpers/console.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { needsProgram } from "../helpers/installed.ts";
-import { startE2eCluster, canRunE2e, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import { leadingMaster, registeredAgent, untilRegistered } from "./boot/mesos.ts";
 import { packagedTrees } from "./boot/packages.ts";
@@ -30,7 +30,7 @@ const agents = [addresses.a1, addresses.a2];
 
 const newest = ansibles.at(-1);
 
-describe.skipIf(!canRunE2e() || !needsProgram("curl") || newest?.isPresent !== true)("a cluster that grows", () => {
+describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a cluster that grows", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;

@@ -1,7 +1,8 @@
 // The playbook installs a cluster on blank hosts, and keeps its data while services are added, removed and moved.
 import { beforeAll, describe, expect, it } from "vitest";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { startE2eCluster, canRunE2e, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import { leadingMaster, registeredAgent, untilRegistered } from "./boot/mesos.ts";
 import type { Node } from "./boot/node.ts";
@@ -46,7 +47,7 @@ const allNodes = { agents: [addresses.z1], frameworks: [chronos, "marathon"] };
 
 const three = "node z[1..3] at 10.79.0.[1..3]";
 
-describe.skipIf(!canRunE2e())("the playbook", () => {
+describe.skipIf(lacks(...rollouts))("the playbook", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;

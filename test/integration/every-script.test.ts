@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { compile } from "../../src/surfaces/library/api.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { redHatFunctions } from "./red-hat-functions.ts";
 
 const cluster = (os: string): string => `
@@ -67,7 +67,7 @@ for name; do (
 wait
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "start-stop-daemon", "dash", "bash"))("every script", () => {
+describe.skipIf(lacks("namespaces", "start-stop-daemon", "dash"))("every script", () => {
   test.each([
     ["debian7", "dash"],
     ["debian7", "bash"],

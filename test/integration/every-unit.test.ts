@@ -4,7 +4,8 @@ import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { definitionsUnder, type Definition } from "../helpers/every-service.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const library = "/usr/lib/systemd/system";
 
@@ -32,7 +33,7 @@ function rootWith(units: readonly Definition[]): { readonly root: string; readon
   return { root, names };
 }
 
-describe.skipIf(!needsProgram("systemd-analyze"))("systemd-analyze verify", () => {
+describe.skipIf(lacks("systemd"))("systemd-analyze verify", () => {
   test("prints nothing for valid units", () => {
     const units = [...definitionsUnder("systemd", 8), ...definitionsUnder("sysv", 2, "systemd")];
     expect(units.length).toBeGreaterThan(50);

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "./host-scripts.ts";
 
 const clusters = {
@@ -53,7 +53,7 @@ open() { echo "table inet mesosc-a { chain allowed { $1; }; }" | run a open_port
 run a deliver 'a 1'
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "nsenter", "ip", "nft", "python3"))("a firewall", () => {
+describe.skipIf(lacks("namespaces", "iproute2", "nft", "python3"))("a firewall", () => {
   const folder = temporaryFolder({ ...clusters, "connect.py": connect }, afterAll);
 
   beforeAll(async () => {

@@ -3,8 +3,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { compile } from "../../src/surfaces/library/api.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
-import { needsPrivateMounts, withPrivateMounts } from "./private-mounts.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
+import { withPrivateMounts } from "./private-mounts.ts";
 import { readJob } from "./upstart/job.ts";
 
 /** Compiles a cluster with the node z1, and returns the directory with its files. */
@@ -46,7 +47,7 @@ function onHost(tree: string, commands: string, shell = "dash"): readonly string
   return stdout.trimEnd().replaceAll("mesosc: not starting ", "").split("\n");
 }
 
-const isPossible = needsPrivateMounts();
+const isPossible = !lacks("namespaces", "dash");
 
 // sh is dash on Debian, and bash on Red Hat.
 describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
@@ -199,7 +200,7 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
 
 const refusal = "zookeeper: its data directory /srv/data/version-2 is missing.";
 
-describe.skipIf(!isPossible || !needsProgram("start-stop-daemon"))("SysV", () => {
+describe.skipIf(!isPossible || lacks("start-stop-daemon"))("SysV", () => {
   test.each([
     ["debian", "/usr/share/zookeeper/bin/zkServer.sh"],
     ["container", "/usr/bin/docker"],
@@ -237,7 +238,7 @@ test.skipIf(!isPossible).each([
   expect(onHost(tree, commands)).toEqual(["0", "1", refusal]);
 });
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck has no warnings", async () => {
+test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", async () => {
   const tree = await compiled(`${apart}\nmasters on z1\nagents on z1 { work_dir = "/srv/$a" }`);
   const scripts = ["zookeeper", "mesos-master", "mesos-slave"].map((name) => `${tree}/etc/mesosc/${name}-guard.sh`);
   expect(run("shellcheck", scripts)).toMatchObject({ status: 0, stdout: "" });

@@ -8,8 +8,9 @@ import { canQuote } from "../../src/compiler/generate/quote.ts";
 import type { Service } from "../../src/compiler/generate/tree.ts";
 import { hostileText } from "../helpers/hostile-text.ts";
 import { aService, definition, initNamed, platformsWith, rendered } from "../helpers/init.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
 import { runs } from "../helpers/fuzz.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mesosc-init-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -57,7 +58,7 @@ const hostileService = fc
     aService({ command: ["/bin/true", ...words], environment: [{ name: "A", value }], description }),
   );
 
-describe.skipIf(!needsProgram("systemd-analyze"))("systemd", () => {
+describe.skipIf(lacks("systemd"))("systemd", () => {
   function verify(service: Service, platform: string, name: string): string {
     // Units in `After=` must exist.
     written("other.service", "[Service]\nExecStart=/bin/true\n");
@@ -104,7 +105,7 @@ function scriptsOf(job: string): readonly (readonly [string, string])[] {
   );
 }
 
-describe.skipIf(!needsProgram("shellcheck"))("shellcheck", () => {
+describe.skipIf(lacks("shellcheck"))("shellcheck", () => {
   it.each(scripts)("accepts a SysV script: %s", (name, text) => {
     expect(run("shellcheck", ["-s", "sh", written(`${name}.sh`, text)]).stdout).toBe("");
   });
@@ -120,7 +121,7 @@ describe.skipIf(!needsProgram("shellcheck"))("shellcheck", () => {
   });
 });
 
-describe.skipIf(!needsProgram("dash", "bash", "chroot"))("an upstart job", () => {
+describe.skipIf(lacks("dash"))("an upstart job", () => {
   const program = written("program.sh", `printf '%s\\0' "$$" "$A" "$(id -un)" "$(id -Gn)" "$(pwd)" "$@"\n`);
 
   function mainScript(service: Service): string {
@@ -144,7 +145,7 @@ describe.skipIf(!needsProgram("dash", "bash", "chroot"))("an upstart job", () =>
     );
   });
 
-  it.skipIf(process.getuid?.() !== 0)("switches to another user and that user's groups, without forking", () => {
+  it.skipIf(lacks("root"))("switches to another user and that user's groups, without forking", () => {
     const directory = join(folder, "run dir");
     const body = mainScript(
       aService({

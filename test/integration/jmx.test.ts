@@ -1,12 +1,11 @@
 // Tests whether remote hosts can connect to the JMX port of Debian's ZooKeeper, which requires no password.
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { quickJava } from "../helpers/java.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needs, needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /**
  * Starts the service, and prints which of its ports respond to RMI from the same host and from a different one. The
@@ -42,10 +41,7 @@ for place in $server $other; do
 done
 `;
 
-const isReady =
-  needsRoot() &&
-  needsProgram("unshare", "nsenter", "ip", "ss", "java", "start-stop-daemon") &&
-  needs("Debian's ZooKeeper (package zookeeper)", existsSync("/usr/share/zookeeper/bin/zkServer.sh"));
+const isReady = !lacks("namespaces", "iproute2", "java", "start-stop-daemon", "zookeeper");
 
 describe.skipIf(!isReady)("JMX", () => {
   test.each([

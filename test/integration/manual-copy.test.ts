@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const page = readFileSync(join(import.meta.dirname, "../../docs/rollout.md"), "utf8");
 
@@ -42,7 +42,7 @@ readlink "$root/etc/zookeeper/conf"
 cat "$root/etc/zookeeper/conf/myid" "$root/etc/mesos-slave/attributes/rack" "$root/etc/mesos-slave/resources"
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("rsync", "tar", "unshare"))("the files of a node", () => {
+describe.skipIf(lacks("rsync", "namespaces"))("the files of a node", () => {
   test.each([
     ["rsync", "tree"],
     ["tar", "tar"],

@@ -1,8 +1,9 @@
 // Tests `missing_mount` against the kernel's mount table.
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { needsProgram, run } from "../helpers/installed.ts";
-import { needsPrivateMounts, withPrivateMounts } from "./private-mounts.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
+import { withPrivateMounts } from "./private-mounts.ts";
 
 const script = join(import.meta.dirname, "../../targets/guard/mounts.sh");
 
@@ -63,7 +64,7 @@ const cases: readonly (readonly [name: string, commands: string, expected: strin
   ["a relative path", "", "zk is not an absolute path\n2", "zk"],
 ];
 
-describe.skipIf(!needsPrivateMounts()).each(["dash", "bash"])("under %s", (shell) => {
+describe.skipIf(lacks("namespaces", "dash")).each(["dash", "bash"])("under %s", (shell) => {
   test.each(cases)("%s", (_, commands, expected, directory = "/srv/data/zk") => {
     const check = `set -u; . '${script}'; missing_mount '${directory}' && echo 0 || echo $?`;
     expect(withPrivateMounts(`${commands}\n${check}`, shell)).toEqual({
@@ -74,6 +75,6 @@ describe.skipIf(!needsPrivateMounts()).each(["dash", "bash"])("under %s", (shell
   });
 });
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck has no warnings", () => {
+test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   expect(run("shellcheck", ["--shell=sh", script]).stdout).toBe("");
 });

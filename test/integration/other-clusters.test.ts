@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { ansibles } from "../helpers/ansibles.ts";
 import { runInBash, type Session } from "../helpers/console.ts";
-import { startE2eCluster, canRunE2e, prepareE2eSuite } from "./boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { startE2eCluster, prepareE2eSuite } from "./boot/e2e-cluster.ts";
 import { openLab } from "./boot/lab.ts";
 import type { Node } from "./boot/node.ts";
 import { outputOf } from "./boot/services.ts";
@@ -33,7 +34,7 @@ server1
 
 const [newest] = ansibles.slice(-1);
 
-describe.skipIf(!canRunE2e() || newest?.isPresent !== true)("the playbook", () => {
+describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("the playbook", () => {
   const folder = prepareE2eSuite();
   let nodes: Readonly<Record<keyof typeof addresses, Node>>;
   let session: Session;

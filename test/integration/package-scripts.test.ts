@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import {
   chronosFramework,
   marathonFramework,
@@ -208,7 +209,7 @@ describe("chronos-framework", () => {
   });
 });
 
-test("shellcheck finds no problem in the wrappers", () => {
+test.skipIf(lacks("shellcheck"))("shellcheck finds no problem in the wrappers", () => {
   const folder = temporaryFolder();
   const scripts = [
     mesosInitWrapper("", "apache"),

@@ -1,5 +1,5 @@
 // Runs shell commands in a mount namespace, where they can change /etc and mount file systems without affecting the host.
-import { needs, needsProgram, needsRoot, run, type RunResult } from "../helpers/installed.ts";
+import { run, type RunResult } from "../helpers/installed.ts";
 
 /** /srv and /run are empty, /etc, /usr and /var are overlays, and there is no fstab. `disk PATH` mounts an empty file system. */
 const setup = `set -e
@@ -16,10 +16,4 @@ disk() { mkdir -p "$1" && mount -t tmpfs tmpfs "$1"; }
 /** Processes that the commands leave behind are killed. */
 export function withPrivateMounts(commands: string, shell = "dash"): RunResult {
   return run("unshare", ["--mount-proc", "--pid", "--fork", "--kill-child", shell, "-c", setup + commands]);
-}
-
-export function needsPrivateMounts(): boolean {
-  return (
-    needsRoot() && needsProgram("unshare", "dash") && needs("mount namespaces", withPrivateMounts("").status === 0)
-  );
 }

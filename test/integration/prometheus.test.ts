@@ -5,14 +5,13 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram } from "../helpers/installed.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
+import { lacks } from "../helpers/needs.ts";
 import { installed, maven } from "./clients/products.ts";
 import { makeProcesses, type Running } from "./simulators/harness/processes.ts";
-import { classPath, hasZooKeeper, zooKeeperCommand } from "./simulators/harness/zookeeper.ts";
+import { classPath, zooKeeperCommand } from "./simulators/harness/zookeeper.ts";
 
-const hasPrograms =
-  needsProgram("java", "mvn", "prometheus", "prometheus-node-exporter") && needs("libzookeeper-java", hasZooKeeper());
+const hasPrograms = !lacks("java", "mvn", "prometheus", "zookeeper");
 
 const version = process.env["ZOOKEEPER_VERSION"] ?? "3.9.4";
 const home = hasPrograms

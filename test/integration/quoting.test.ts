@@ -8,7 +8,8 @@ import { canQuote, quote, type QuoteStyle } from "../../src/compiler/generate/qu
 import { runs } from "../helpers/fuzz.ts";
 import { quickJava } from "../helpers/java.ts";
 import { hostileTexts } from "../helpers/hostile-text.ts";
-import { findProgram, needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mesosc-quoting-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -30,10 +31,10 @@ function written(name: string, text: string): string {
 }
 
 // No init system uses zsh, but some operators do. All of them run scripts as `sh`.
-const shells = ["dash", "bash", ...(findProgram("zsh") === undefined ? [] : ["zsh"])];
+const shells = ["dash", "bash", "zsh"] as const;
 
 describe.each(shells)("%s", (shell) => {
-  const isInstalled = needsProgram(shell);
+  const isInstalled = !lacks(shell);
 
   it.skipIf(!isInstalled)("reads arguments", () => {
     batches("shell", 30, 25, (texts) => {
@@ -81,7 +82,7 @@ while found[index]:
     index += 1
 `;
 
-describe.skipIf(!needsProgram("python3", "systemd-analyze"))("systemd", () => {
+describe.skipIf(lacks("python3", "systemd"))("systemd", () => {
   it("reads an environment file", () => {
     batches("envfile", 200, 5, (texts) => {
       const path = written("systemd.env", texts.map((text, index) => `V${index}=${quote("envfile", text)}\n`).join(""));
@@ -113,7 +114,7 @@ public class Read {
 }
 `;
 
-describe.skipIf(!needsProgram("java"))("Java", () => {
+describe.skipIf(lacks("java"))("Java", () => {
   it("reads properties and XML", () => {
     const [properties = []] = fc.sample(
       hostileTexts((text) => canQuote("properties", text), 1000),

@@ -6,9 +6,9 @@ import { setTimeout } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { eventually, makeProcesses } from "./simulators/harness/processes.ts";
-import { hasZooKeeper } from "./simulators/harness/zookeeper.ts";
 import { startCluster } from "./loopback/cluster.ts";
 
 /** Writes the scripts that run on the masters' hosts: the facts about the masters, and the functions that read them. */
@@ -61,7 +61,7 @@ masters on m* {
 agents on a* { credential = { principal: "a", secret: "s3cret-42" } }
 `;
 
-const isReady = [needsProgram("java", "python3"), needs("libzookeeper-java", hasZooKeeper())].every(Boolean);
+const isReady = !lacks("java", "python3", "zookeeper");
 
 test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
   "the roster of Mesos %s lists the agents",
@@ -115,7 +115,7 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
   },
 );
 
-describe.skipIf(!needsProgram("python3"))("a master that doesn't return the lists", () => {
+describe.skipIf(lacks("python3"))("a master that doesn't return the lists", () => {
   const queryRoster = async (listener: RequestListener) => {
     const server = createServer(listener);
     await new Promise<void>((resolve) => server.listen(5050, "127.0.88.21", resolve));

@@ -5,14 +5,15 @@ import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { needsBrowser, visit, type Visit } from "../helpers/browser.ts";
+import { visit, type Visit } from "../helpers/browser.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../..");
 const built = join(root, "site/dist");
 
-describe.skipIf(!needsBrowser())("the website", () => {
+describe.skipIf(lacks("chromium"))("the website", () => {
   let server: Visit;
   const errors: string[] = [];
 

@@ -10,9 +10,9 @@ import { runOverSsh } from "../../src/surfaces/cli/ssh.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { backupArchive, snapshot } from "../helpers/backup-archive.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { findProgram, needsProgram, run } from "../helpers/installed.ts";
+import { findProgram, run } from "../helpers/installed.ts";
+import { bootedHosts, lacks } from "../helpers/needs.ts";
 import { closeLabs, openLab } from "./boot/lab.ts";
-import { canBoot } from "./boot/prerequisites.ts";
 
 const healthy = "10.81.0.1";
 const talkative = "10.81.0.2";
@@ -76,7 +76,7 @@ Host *
   LogLevel ERROR
 `;
 
-describe.skipIf(!canBoot() || !needsProgram("ssh", "sshd", "sudo"))("over SSH", () => {
+describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
   const files = {
     "c.mesos": source,
     "unprivileged.mesos": source.replace(healthy, unprivileged),

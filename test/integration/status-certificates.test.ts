@@ -1,12 +1,12 @@
 // `mesosc status` reads the certificates that real ZooKeeper servers present.
-import { chmodSync, existsSync } from "node:fs";
+import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
 import { afterEach, describe, expect, test } from "vitest";
 import type { StatusJson } from "../../src/operations/live/status-json.ts";
 import schema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { certify } from "./boot/certificates.ts";
 import { closeLabs, openLab } from "./boot/lab.ts";
 import { zooKeeperCommand } from "./simulators/harness/zookeeper.ts";
@@ -42,10 +42,7 @@ async function openHost(declarations: string): Promise<{ folder: string; shell: 
   return { folder, shell };
 }
 
-const canRun =
-  needsRoot() &&
-  needsProgram("java", "keytool", "openssl", "unshare", "nsenter", "ip", "ss") &&
-  needs("Debian's ZooKeeper (package zookeeper)", existsSync("/usr/share/zookeeper/bin/zkCli.sh"));
+const canRun = !lacks("java", "openssl", "namespaces", "iproute2", "zookeeper");
 
 describe.skipIf(!canRun)("presented certificates", () => {
   afterEach(closeLabs);

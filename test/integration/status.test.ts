@@ -4,12 +4,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, needsRoot, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { startCluster, type RunningCluster } from "./loopback/cluster.ts";
 import { eventually, makeProcesses } from "./simulators/harness/processes.ts";
-import { hasZooKeeper, startZooKeeper } from "./simulators/harness/zookeeper.ts";
+import { startZooKeeper } from "./simulators/harness/zookeeper.ts";
 
-const isReady = [needsProgram("java"), needs("libzookeeper-java", hasZooKeeper())].every(Boolean);
+const isReady = !lacks("java", "zookeeper");
 
 const clusterText = (folder: string): string => `cluster wall {
   os = debian12  packaging = tarball
@@ -135,61 +136,58 @@ ensemble main on z* {
   await expectStatus(/^z3 +zookeeper +it is not serving clients: it is the leader, is starting, or has no quorum /m);
 });
 
-test.skipIf(!isReady || !needsProgram("openssl"))(
-  "a TLS server whose key store is only a path is unknown",
-  async () => {
-    const processes = makeProcesses();
-    onTestFinished(() => processes.stopAll());
-    const folder = temporaryFolder({});
-    const [key, certificate, store] = [join(folder, "key"), join(folder, "ca.pem"), join(folder, "store.pem")];
-    const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=z1 -addext subjectAltName=IP:127.0.86.1,IP:127.0.0.1`;
-    run("openssl", [...request.split(" "), "-keyout", key, "-out", certificate]);
-    writeFileSync(store, readFileSync(key, "utf8") + readFileSync(certificate, "utf8"));
-    const settings = {
-      secureClientPort: "2281",
-      secureClientPortAddress: "127.0.86.1",
-      dataDir: folder,
-      serverCnxnFactory: "org.apache.zookeeper.server.NettyServerCnxnFactory",
-      "ssl.trustStore.location": certificate,
-      "ssl.keyStore.location": store,
-    };
-    const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
-    writeFileSync(join(folder, "zoo.cfg"), `${lines.join("")}admin.enableServer=false\n`);
-    startZooKeeper(processes, join(folder, "zoo.cfg"));
-    const statusWith = async (keyStore: string) => {
-      const text = `cluster c { os = debian12 }
+test.skipIf(!isReady || lacks("openssl"))("a TLS server whose key store is only a path is unknown", async () => {
+  const processes = makeProcesses();
+  onTestFinished(() => processes.stopAll());
+  const folder = temporaryFolder({});
+  const [key, certificate, store] = [join(folder, "key"), join(folder, "ca.pem"), join(folder, "store.pem")];
+  const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=z1 -addext subjectAltName=IP:127.0.86.1,IP:127.0.0.1`;
+  run("openssl", [...request.split(" "), "-keyout", key, "-out", certificate]);
+  writeFileSync(store, readFileSync(key, "utf8") + readFileSync(certificate, "utf8"));
+  const settings = {
+    secureClientPort: "2281",
+    secureClientPortAddress: "127.0.86.1",
+    dataDir: folder,
+    serverCnxnFactory: "org.apache.zookeeper.server.NettyServerCnxnFactory",
+    "ssl.trustStore.location": certificate,
+    "ssl.keyStore.location": store,
+  };
+  const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(join(folder, "zoo.cfg"), `${lines.join("")}admin.enableServer=false\n`);
+  startZooKeeper(processes, join(folder, "zoo.cfg"));
+  const statusWith = async (keyStore: string) => {
+    const text = `cluster c { os = debian12 }
 node z1 at 127.0.86.1
 ensemble main on z1 {
   clientPort = 0  secureClientPort = 2281  serverCnxnFactory = ${settings.serverCnxnFactory}
   ssl.trustStore.location = "/etc/zookeeper/ca.pem"  ssl.keyStore.location = ${keyStore}
 }`;
-      writeFileSync(join(folder, "c.mesos"), text);
-      return mesosc(["status", "c.mesos", "--timeout", "60"], { folder });
-    };
-    let last = "";
-    await eventually(
-      "a healthy server",
-      async () => {
-        const { results, messages } = await statusWith('secret("file:store.pem")');
-        last = results + messages;
-        if (messages.includes("error[")) throw new Error(messages);
-        return /3\.8\.\d+ +leader/.test(results) || undefined;
-      },
-      () => last,
-    );
-    const { results, exitCode } = await statusWith('"/etc/zookeeper/store.pem"');
-    expect(results).toMatch(/unknown: .*if it requires a client certificate, load its PEM key store/);
-    expect(results).toContain("1 of 1 service unknown");
-    expect(exitCode).toBe(1);
-  },
-);
+    writeFileSync(join(folder, "c.mesos"), text);
+    return mesosc(["status", "c.mesos", "--timeout", "60"], { folder });
+  };
+  let last = "";
+  await eventually(
+    "a healthy server",
+    async () => {
+      const { results, messages } = await statusWith('secret("file:store.pem")');
+      last = results + messages;
+      if (messages.includes("error[")) throw new Error(messages);
+      return /3\.8\.\d+ +leader/.test(results) || undefined;
+    },
+    () => last,
+  );
+  const { results, exitCode } = await statusWith('"/etc/zookeeper/store.pem"');
+  expect(results).toMatch(/unknown: .*if it requires a client certificate, load its PEM key store/);
+  expect(results).toContain("1 of 1 service unknown");
+  expect(exitCode).toBe(1);
+});
 
 /** A network that drops all packets to 10.9.9.2. */
 const cutOff = `ip link set lo up && ip link add v0 type veth peer name v1 && ip address add 10.9.9.1/24 dev v0 &&
 ip link set v0 up && ip link set v1 up && ip neighbour replace 10.9.9.2 lladdr 02:00:00:00:00:02 dev v0 nud permanent &&
 exec "$@"`;
 
-test.skipIf(!needsRoot() || !needsProgram("unshare", "ip"))("an unreachable host is reported quickly", () => {
+test.skipIf(lacks("namespaces", "iproute2"))("an unreachable host is reported quickly", () => {
   const folder = temporaryFolder({
     "c.mesos": "cluster c { os = debian12 }\nnode z1 at 10.9.9.2\nensemble main on z1\n",
   });
@@ -198,7 +196,7 @@ test.skipIf(!needsRoot() || !needsProgram("unshare", "ip"))("an unreachable host
   expect(run("unshare", words).stdout).toContain("z1  zookeeper  unknown: no connection within 0.7 s at port 2181");
 });
 
-test.skipIf(!needsProgram("script"))("--watch redraws a terminal", async () => {
+test.skipIf(lacks("util-linux"))("--watch redraws a terminal", async () => {
   const folder = temporaryFolder({
     "c.mesos": "cluster c { os = debian12 }\nnode z1 at 127.9.3.1\nensemble main on z1\n",
   });

@@ -6,11 +6,12 @@ import { compile } from "../../src/surfaces/library/api.ts";
 import { definitionsUnder, differentScripts } from "../helpers/every-service.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needsProgram, needsRoot, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const scripts = definitionsUnder("sysv", 4);
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck accepts every kind of line", async () => {
+test.skipIf(lacks("shellcheck"))("shellcheck accepts every kind of line", async () => {
   expect(new Set(scripts.map(({ flavour }) => flavour))).toEqual(new Set(["debian", "redhat"]));
   const folder = temporaryFolder();
   const names = differentScripts(scripts.map(({ text }) => text)).map((text, index) => {
@@ -68,7 +69,7 @@ chroot "$root" /sbin/insserv -v $names
 for level in 2 5 0; do (cd "$root/etc/rc$level.d" && echo *); done
 `;
 
-describe.skipIf(!needsRoot() || !needsProgram("insserv", "unshare"))("insserv", () => {
+describe.skipIf(lacks("insserv", "namespaces"))("insserv", () => {
   test("accepts every header and orders the services", async () => {
     const out = temporaryFolder();
     await (await compile({ source: { text: everything("debian7") } })).write(out);

@@ -8,7 +8,8 @@ import type { Service } from "../../src/compiler/generate/tree.ts";
 import { tryTo } from "../../src/support/try-to.ts";
 import { aService, definition } from "../helpers/init.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
-import { needsProgram, needsRoot, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { redHatFunctions } from "./red-hat-functions.ts";
 
 interface Sandbox {
@@ -88,7 +89,7 @@ function kill(pid: number | undefined, signal: NodeJS.Signals): void {
   process.kill(pid, signal);
 }
 
-const isInstalled = needsRoot() && needsProgram("start-stop-daemon", "setsid", "dash", "bash");
+const isInstalled = !lacks("root", "start-stop-daemon", "util-linux", "dash");
 
 describe.skipIf(!isInstalled).each([
   ["debian7", "dash"],

@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, needsRoot, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -19,7 +20,7 @@ async function isolated(script: string, ...words: readonly string[]): Promise<st
   return stdout + stderr;
 }
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "ip", "nft"))("an undeclared address", () => {
+describe.skipIf(lacks("namespaces", "iproute2", "nft"))("an undeclared address", () => {
   test("status reports unknown, and names the firewall", async () => {
     const folder = temporaryFolder({
       "c.mesos": `cluster c { firewall = nftables }

@@ -5,7 +5,8 @@ import { describe, expect, test } from "vitest";
 import { definitionsUnder, differentScripts, type Definition } from "../helpers/every-service.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
-import { needsProgram, needsRoot, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { readJob, readOverride, type Job } from "./upstart/job.ts";
 import type { UpstartVersion } from "./upstart/stanzas.ts";
 
@@ -54,7 +55,7 @@ function scripts(process?: string): ReadonlyMap<string, Definition> {
   return found;
 }
 
-test.skipIf(!needsProgram("shellcheck"))("shellcheck accepts every kind of line", async () => {
+test.skipIf(lacks("shellcheck"))("shellcheck accepts every kind of line", async () => {
   const folder = temporaryFolder();
   const names = differentScripts(
     [undefined, "pre-start", "post-stop"].flatMap((process) => [...scripts(process).keys()]),
@@ -75,7 +76,7 @@ printf '%s\\0' "$$" "$(id -un)" "$(pwd)" "$(umask)" "$@" >/received
 // sh is bash on EL 6 and dash on Ubuntu. Upstart passes the script through a pipe.
 const shells: Readonly<Record<string, string>> = { "0.6.5": "bash", "1": "dash" };
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "bash", "dash"))("run by the shell with -e", () => {
+describe.skipIf(lacks("namespaces", "dash"))("run by the shell with -e", () => {
   test("every script passes the arguments to its daemon, in the process that Upstart watches", async () => {
     const folder = temporaryFolder();
     // Jobs that differ only in stanzas that Upstart itself reads run once.

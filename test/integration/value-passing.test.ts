@@ -11,8 +11,8 @@ import { runs } from "../helpers/fuzz.ts";
 import { hostileTexts } from "../helpers/hostile-text.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { literal } from "../helpers/valid-cluster.ts";
+import { lacks } from "../helpers/needs.ts";
 import { environmentArgs } from "./simulators/frameworks/environment.ts";
 import { readJavaCommand } from "./simulators/frameworks/jvm.ts";
 import { readOptions } from "./simulators/frameworks/options.ts";
@@ -262,35 +262,32 @@ function readReceived(tree: string, service: ServiceName, { mesos, marathon, chr
   return { environment, options, jvm: (name) => java.properties.get(name) };
 }
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "start-stop-daemon", "dash", "bash"))(
-  "values reach their process",
-  () => {
-    // In full, these are 11,640 values.
-    const batches = fc.sample(hostileTexts(isPrintable, places.length), runs(6));
+describe.skipIf(lacks("namespaces", "start-stop-daemon", "dash"))("values reach their process", () => {
+  // In full, these are 11,640 values.
+  const batches = fc.sample(hostileTexts(isPrintable, places.length), runs(6));
 
-    test.each(
-      cases.flatMap((each) =>
-        batches.map((texts, batch) => [each.mesos.join(" "), each.marathon.join(" "), batch, each, texts] as const),
-      ),
-    )("with Mesos %s and Marathon %s, round %i", async (_, __, ___, each, texts) => {
-      const given = places.map((place, index): Assignment => ({ ...place, text: texts[index] ?? "" }));
-      const { compiled, accepted } = await compileAccepted(each, given);
-      expect(accepted.length).toBeGreaterThan(given.length * 0.8);
-      const out = temporaryFolder();
-      await compiled.write(out);
-      const tree = join(out, "m1");
-      const [node] = compiled.nodes();
-      install(each, tree, String(node?.services.find(({ name }) => name === "zookeeper")?.command[0]));
-      const all = node?.services.map(({ name }) => name) ?? [];
-      const names = all.filter((name) => !all.some((other) => /^-[abc]$/.test(other.replace(name, ""))));
-      const { stdout, stderr } = await runOverRoot(startAll, tree, each.shell, ...names);
-      expect(stdout + stderr).toBe("");
-      const arrived = new Map(services.map((service) => [service, readReceived(tree, service, each)]));
-      const altered = accepted.flatMap((value) => {
-        const found = arrived.get(value.service)?.[value.section]?.(value.name);
-        return found === value.text ? [] : [{ ...value, found }];
-      });
-      expect(altered).toEqual([]);
+  test.each(
+    cases.flatMap((each) =>
+      batches.map((texts, batch) => [each.mesos.join(" "), each.marathon.join(" "), batch, each, texts] as const),
+    ),
+  )("with Mesos %s and Marathon %s, round %i", async (_, __, ___, each, texts) => {
+    const given = places.map((place, index): Assignment => ({ ...place, text: texts[index] ?? "" }));
+    const { compiled, accepted } = await compileAccepted(each, given);
+    expect(accepted.length).toBeGreaterThan(given.length * 0.8);
+    const out = temporaryFolder();
+    await compiled.write(out);
+    const tree = join(out, "m1");
+    const [node] = compiled.nodes();
+    install(each, tree, String(node?.services.find(({ name }) => name === "zookeeper")?.command[0]));
+    const all = node?.services.map(({ name }) => name) ?? [];
+    const names = all.filter((name) => !all.some((other) => /^-[abc]$/.test(other.replace(name, ""))));
+    const { stdout, stderr } = await runOverRoot(startAll, tree, each.shell, ...names);
+    expect(stdout + stderr).toBe("");
+    const arrived = new Map(services.map((service) => [service, readReceived(tree, service, each)]));
+    const altered = accepted.flatMap((value) => {
+      const found = arrived.get(value.service)?.[value.section]?.(value.name);
+      return found === value.text ? [] : [{ ...value, found }];
     });
-  },
-);
+    expect(altered).toEqual([]);
+  });
+});

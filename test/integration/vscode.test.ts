@@ -1,20 +1,20 @@
 // Tests the packaged extension in VS Code, which `npm run vscode` installs. With SCREENSHOTS=DIR, each test saves a
 // screenshot.
 import { execFileSync, spawn } from "node:child_process";
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { errors, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { packageExtension } from "../../editors/vscode/package.mjs";
-import { needsBrowser, visit, type Visit } from "../helpers/browser.ts";
+import { visit, type Visit } from "../helpers/browser.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";
-import { needs } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../..");
 const program = join(root, "node_modules/.cache/vscode/node_modules/code-server/out/node/entry.js");
 const walkthrough = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
-const isInstalled = needsBrowser() && needs("VS Code (npm run vscode)", existsSync(program));
+const isInstalled = !lacks("chromium", "vscode");
 
 /** Each test has its own file. The tests share a window, because opening one takes longer than running them. */
 const clusters = {

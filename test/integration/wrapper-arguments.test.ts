@@ -1,5 +1,5 @@
 // mesosc derives the same arguments from a host's files as the packages' own scripts pass to the daemon.
-import { chmodSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { createNodeFiles, storeOf } from "../../src/operations/arguments/node-files.ts";
@@ -7,7 +7,8 @@ import type { DaemonArguments } from "../../src/operations/arguments/daemon-argu
 import { readDaemons } from "../../src/operations/arguments/read-daemons.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { targets } from "../helpers/init.ts";
-import { needs, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import {
   chronosFramework,
   marathonFramework,
@@ -145,7 +146,7 @@ function nativeScript(_root: string, release: string, prefix: string): string {
 
 const zkServer = "/usr/share/zookeeper/bin/zkServer.sh";
 
-test.skipIf(!needs("ZooKeeper", existsSync(zkServer)))("zookeeper, with the script of Debian's package", () => {
+test.skipIf(lacks("zookeeper"))("zookeeper, with the script of Debian's package", () => {
   const root = temporaryFolder();
   const environment = (at: string): string =>
     [

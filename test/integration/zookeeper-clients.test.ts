@@ -1,5 +1,5 @@
 // The documented examples admit only the intended clients, with each ZooKeeper version that Debian packages.
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -7,7 +7,7 @@ import { compile } from "../../src/surfaces/library/api.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
 import { docExample } from "../helpers/doc-examples.ts";
-import { needs, needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { certify } from "./boot/certificates.ts";
 import { eventually } from "./boot/eventually.ts";
 import { closeLabs, openLab, type Lab } from "./boot/lab.ts";
@@ -30,10 +30,7 @@ eval "$3"`;
 const serve = 'exec $JAVA -Xmx128m $SERVER_JVMFLAGS -cp "$CLASSPATH" $ZOOMAIN $ZOOCFG';
 
 const newer = unpackedDebianPackage(nextZooKeeper);
-const canRun =
-  needsRoot() &&
-  needsProgram("java", "openssl", "unshare", "nsenter", "ip") &&
-  needs("Debian's ZooKeeper (package zookeeper)", existsSync("/usr/share/zookeeper/bin/zkCli.sh"));
+const canRun = !lacks("java", "openssl", "namespaces", "iproute2", "zookeeper");
 
 describe.skipIf(!canRun || newer === undefined).each([
   ["debian12", ""],

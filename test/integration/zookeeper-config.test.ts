@@ -1,6 +1,6 @@
 // ZooKeeper parses zoo.cfg as intended, and servers that use it elect a leader.
 import { spawn, type ChildProcess } from "node:child_process";
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -10,7 +10,8 @@ import { analysisOf } from "../helpers/analyze.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { quickJava } from "../helpers/java.ts";
 import { waitTimeout, scaledSeconds } from "../helpers/timeouts.ts";
-import { needs, needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const jar = "/usr/share/java/zookeeper.jar";
 const classPath = `${jar}:/usr/share/java/slf4j-nop.jar`;
@@ -18,7 +19,7 @@ const java = quickJava.split(" ");
 const reader = fileURLToPath(new URL("zookeeper/ReadConfig.java", import.meta.url));
 
 function canReadConfig(): boolean {
-  return needsProgram("java", "javac") && needs("ZooKeeper's classes (package libzookeeper-java)", existsSync(jar));
+  return !lacks("java", "zookeeper");
 }
 
 /** Writes zoo.cfg and myid of every server to `folder`, which contains `dataDir`. Returns the paths by node. */

@@ -4,7 +4,8 @@ import { describe, expect, test } from "vitest";
 import { alertRules } from "../../src/operations/monitoring/alert-rules.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** The values of each series: a constant, or `START+STEP` per minute. Undefined removes the series. */
 type Series = Readonly<Record<string, number | string | undefined>>;
@@ -77,7 +78,7 @@ framework marathon on n1`);
   expect(rules).toContain("of 3 agents");
 });
 
-describe.skipIf(!needsProgram("promtool"))("alert rules", () => {
+describe.skipIf(lacks("prometheus"))("alert rules", () => {
   test("an ensemble with an endpoint, an observer and backups", async () => {
     const rules = rulesOf(`ensemble main on n[1..3] {
       observers = n4  metrics = true  backup { to = "/backup" }

@@ -3,7 +3,8 @@ import { load } from "js-yaml";
 import { expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { startServices } from "../live/fake-services.ts";
 
 async function scrapeConfig(settings: string): Promise<string> {
@@ -57,7 +58,7 @@ test.each([
   expect((await mesosc(["explain", word], { folder: temporaryFolder() })).results).toContain(text);
 });
 
-const hasPromtool = needsProgram("promtool");
+const hasPromtool = !lacks("prometheus");
 
 /** Returns a function that looks up the values of a metric by node. */
 async function metricsOf(files: Record<string, string>, ...flags: readonly string[]) {

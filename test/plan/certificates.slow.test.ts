@@ -8,7 +8,7 @@ import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts"
 import { certificatesIn } from "../../src/support/pem-text.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const hosts = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (settings = "tls = true"): string =>
@@ -119,7 +119,7 @@ const allStages = "trust-both, stop, switch-certificates, drop-old-ca";
 
 afterEach(() => void vi.useRealTimers());
 
-test.skipIf(!needsProgram("git"))("--since compares with the committed certificates", async () => {
+test.skipIf(lacks("git"))("--since compares with the committed certificates", async () => {
   const project = await deployed();
   const commit =
     "git init -q; git add cluster.mesos certs; git -c user.name=a -c user.email=a@example.com commit -qm a";
@@ -275,7 +275,7 @@ describe("a new CA", () => {
     expect(await project.stages()).toBe(allStages);
   });
 
-  test.skipIf(!needsProgram("openssl"))("is blocked if it has the subject of the old one", async () => {
+  test.skipIf(lacks("openssl"))("is blocked if it has the subject of the old one", async () => {
     const project = await rotating();
     const namesake = execFileSync("openssl", ["x509", "-in", oldCa, "-signkey", "new/ca.key"], {
       cwd: project.folder,

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const cluster = (settings: string, solr = ""): string => `cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
@@ -25,7 +25,7 @@ async function changes(folder: string, ...flags: string[]): Promise<readonly str
 const runIn = (cwd: string, program: string, words: string): Buffer =>
   execFileSync(program, words.split(" "), { cwd, stdio: "pipe" });
 
-test.runIf(needsProgram("git"))("every baseline shows whose password changes", async () => {
+test.skipIf(lacks("git"))("every baseline shows whose password changes", async () => {
   const users = (password: string): string => `users { solr = "${password}"  kafka = "kafka-secret" }`;
   const folder = temporaryFolder({ "c.mesos": cluster(users("old-secret")) });
   for (const words of ["init", "add .", "-c user.name=t -c user.email=t@example.com commit -m first"])
@@ -46,28 +46,25 @@ test.runIf(needsProgram("git"))("every baseline shows whose password changes", a
   ]);
 });
 
-test.runIf(needsProgram("openssl"))(
-  "a new CA with the same name affects TLS clients, but a renewal doesn't",
-  async () => {
-    const tls = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
+test.skipIf(lacks("openssl"))("a new CA with the same name affects TLS clients, but a renewal doesn't", async () => {
+  const tls = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
 ssl.keyStore.location = secret("file:server.pem")  ssl.trustStore.location = secret("file:ca.pem")`;
-    const folder = temporaryFolder({ "c.mesos": cluster(tls, "tls = true") });
-    const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365";
-    const createCa = (): Buffer => runIn(folder, "openssl", `${request} -subj /CN=ca -keyout ca.key -out ca.pem`);
-    const names = "subjectAltName=IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3";
-    const issue = (): Buffer =>
-      runIn(
-        folder,
-        "openssl",
-        `${request} -subj /CN=z -addext ${names} -CA ca.pem -CAkey ca.key -keyout server.pem -out server.pem`,
-      );
-    createCa();
-    issue();
-    await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
-    issue();
-    expect(await changes(folder)).toEqual([]);
-    createCa();
-    issue();
-    expect(await changes(folder)).toEqual(["solr must ca", "solr must certificate"]);
-  },
-);
+  const folder = temporaryFolder({ "c.mesos": cluster(tls, "tls = true") });
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365";
+  const createCa = (): Buffer => runIn(folder, "openssl", `${request} -subj /CN=ca -keyout ca.key -out ca.pem`);
+  const names = "subjectAltName=IP:10.0.0.1,IP:10.0.0.2,IP:10.0.0.3";
+  const issue = (): Buffer =>
+    runIn(
+      folder,
+      "openssl",
+      `${request} -subj /CN=z -addext ${names} -CA ca.pem -CAkey ca.key -keyout server.pem -out server.pem`,
+    );
+  createCa();
+  issue();
+  await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
+  issue();
+  expect(await changes(folder)).toEqual([]);
+  createCa();
+  issue();
+  expect(await changes(folder)).toEqual(["solr must ca", "solr must certificate"]);
+});

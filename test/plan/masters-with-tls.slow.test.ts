@@ -1,7 +1,7 @@
 // The executor's decisions about masters with TLS. test/scenarios/mesos-tls.scenario.ts runs them with real masters.
 import { describe, expect, test } from "vitest";
-import { needsProgram } from "../helpers/installed.ts";
 import { executorResult } from "./executor.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** Finds the exits that fail a step. A probe is `[host, seconds, status]`, and the masters in `changed` have restarted. */
 const watch = (probes: unknown, changed: string): string => `
@@ -22,7 +22,7 @@ const exits = (host: string, status: string, seconds: number) => [
   [host, seconds + 1, "working"],
 ];
 
-describe.skipIf(!needsProgram("python3"))("masters with TLS", () => {
+describe.skipIf(lacks("python3"))("masters with TLS", () => {
   test.each([
     ["one master stalls", exits("a", "starting", 60), "abc", []],
     ["two masters stall", [...exits("a", "starting", 60), ...exits("b", "starting", 60)], "abc", ["b"]],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./simulation/driver.ts";
 import { restores, unmodeled } from "./simulation/restore-inputs.ts";
 
@@ -10,7 +10,7 @@ const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
 const request = () => ({ folder: temporaryFolder(), changes: restores, restores: true, seed });
 
-describe.skipIf(!needsProgram("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, () => {
+describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants", async () => {
     const [singles, pairs] = scale === Infinity ? [null, 500] : [scale - 1, 2 * scale - 1];
     const outcome = await simulate<{ counts: Record<string, number>; failures: object[] }>({

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readState } from "../../src/compiler/emit/state-file.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./simulation/driver.ts";
 
 /** One run of the playbook. */
@@ -545,7 +545,7 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
 };
 
-describe.skipIf(!needsProgram("python3"))("the executor", () => {
+describe.skipIf(lacks("python3"))("the executor", () => {
   const folder = temporaryFolder({}, afterAll);
   let results: readonly (readonly Result[])[] = [];
 
@@ -563,7 +563,7 @@ describe.skipIf(!needsProgram("python3"))("the executor", () => {
   );
 });
 
-describe.skipIf(!needsProgram("python3"))("the executor's reader of state files", () => {
+describe.skipIf(lacks("python3"))("the executor's reader of state files", () => {
   async function readAll(kind: "valid" | "invalid") {
     const folder = join(import.meta.dirname, "../../fixtures/state-files", kind);
     const paths = readdirSync(folder).map((name) => join(folder, name));

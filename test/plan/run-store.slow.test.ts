@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const writer = `
 import sys
@@ -13,7 +14,7 @@ for _ in range(2000):
     store.put("roster", "value", "view")
     assert store.get("roster", "value") == "view"`;
 
-test.skipIf(!needsProgram("python3"))("several hosts can write the same key at the same time", async () => {
+test.skipIf(lacks("python3"))("several hosts can write the same key at the same time", async () => {
   const plugins = join(import.meta.dirname, "../../targets/ansible/action_plugins");
   const command = [`PYTHONPATH=${plugins}`, "python3", "-B", "-c", writer, temporaryFolder({})];
   const results = await Promise.all([1, 2, 3].map(() => runAsync("env", command)));

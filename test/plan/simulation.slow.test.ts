@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { planOf, type ClusterChange } from "./simulation/changes.ts";
 import { simulate } from "./simulation/driver.ts";
 import {
@@ -44,7 +44,7 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
 }
 
 // The largest runs take longer than any timeout.
-describe.skipIf(!needsProgram("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
+describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants in typical changes", async () => {
     const [singles, pairs] = scale === Infinity ? [null, 500] : [8 * scale, 3 * scale];
     await expectNoFailures("typical changes", { changes: typicalRollouts, singles, pairs });

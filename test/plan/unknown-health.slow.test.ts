@@ -1,7 +1,7 @@
 // The executor's decisions about backups and restores don't treat a server of unknown health as one that is down.
 import { describe, expect, test } from "vitest";
-import { needsProgram } from "../helpers/installed.ts";
 import { executorResult } from "./executor.ts";
+import { lacks } from "../helpers/needs.ts";
 
 /** The result of `decide` for each status of the server z1. */
 const outcomes = (decide: string): Promise<unknown> =>
@@ -25,7 +25,7 @@ const restoreSurvey = `
     survey.reports, survey.facts = {"z1": report}, {"z1": Fake(owners={})}
     restore = Fake(before=lambda phase: ["z1"], servers={}, former=(), again="AGAIN")`;
 
-describe.skipIf(!needsProgram("python3"))("unknown health", () => {
+describe.skipIf(lacks("python3"))("unknown health", () => {
   test("a restore replaces data that mesosc didn't deploy only if its server is known not to serve", async () => {
     const refused = expect.stringContaining("mesosc didn't deploy it");
     expect(await outcomes(`${restoreSurvey}\n    survey.require_usable_hosts(restore)`)).toEqual({
@@ -57,7 +57,7 @@ describe.skipIf(!needsProgram("python3"))("unknown health", () => {
   });
 });
 
-describe.skipIf(!needsProgram("python3"))("an unreadable record", () => {
+describe.skipIf(lacks("python3"))("an unreadable record", () => {
   test.each(["", "abc", "abc 7", "abc x finished", "abc 7 fini"])(
     "the progress `%s` doesn't count as no restore",
     async (text) => {

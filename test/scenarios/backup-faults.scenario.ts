@@ -3,13 +3,14 @@ import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, needsRoot, run, runAsync } from "../helpers/installed.ts";
+import { run, runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { snapshot } from "../integration/backup/files.ts";
 import { clusterFile, host, listen, simple } from "../integration/backup/host.ts";
 import { archiveOf, extract, filesIn, scriptOf } from "../integration/backup/script.ts";
-import { needsPrivateMounts, withPrivateMounts } from "../integration/private-mounts.ts";
+import { withPrivateMounts } from "../integration/private-mounts.ts";
 
-describe.skipIf(!needsRoot() || !needsProgram("flock", "setsid"))("the backup script", () => {
+describe.skipIf(lacks("root", "util-linux"))("the backup script", () => {
   test("leaves only complete archives, and at least one, if it is killed at any line", async () => {
     const { backup, to, folder } = await host({
       files: simple,
@@ -98,14 +99,14 @@ describe.skipIf(!needsRoot() || !needsProgram("flock", "setsid"))("the backup sc
     expect((await backup("run")).stderr).toBe(`mesosc: can't create the directory ${to}: File exists.\n`);
   });
 
-  test.skipIf(!needsProgram("setfacl"))("keeps an archive private despite a default ACL", async () => {
+  test.skipIf(lacks("setfacl"))("keeps an archive private despite a default ACL", async () => {
     const { backup, folder } = await host({ files: simple });
     expect(run("setfacl", ["-d", "-m", "u:nobody:rwx,o::rx", folder]).status).toBe(0);
     expect(statSync(archiveOf(await backup("run"))).mode & 0o777).toBe(0o600);
   });
 });
 
-describe.skipIf(!needsPrivateMounts())("the backup script's disks", () => {
+describe.skipIf(lacks("namespaces", "dash"))("the backup script's disks", () => {
   /** Runs a command before each call of dd with this argument. */
   const before = (argument: string, command: string): string => `cat >/usr/local/bin/dd <<'END'
 #!/bin/sh

@@ -8,8 +8,9 @@ import { pipeline } from "node:stream";
 import { connect } from "node:tls";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needs, needsProgram, needsRoot, run } from "../helpers/installed.ts";
+import { run } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
+import { lacks } from "../helpers/needs.ts";
 import { clientPort, debianRelease, startEnsemble, treeIn } from "../integration/backup/ensemble.ts";
 import type { EnsembleSetup, Release, Server } from "../integration/backup/ensemble.ts";
 import { archiveOf, password, scriptOf } from "../integration/backup/script.ts";
@@ -18,7 +19,6 @@ import { certify } from "../integration/boot/certificates.ts";
 import { printedBy } from "../integration/host-scripts.ts";
 import { restoreSteps } from "../integration/restore-steps.ts";
 import { eventually, makeProcesses } from "../integration/simulators/harness/processes.ts";
-import { hasZooKeeper } from "../integration/simulators/harness/zookeeper.ts";
 import { scriptCommand } from "./harness/scripts.ts";
 
 const backupCount = Number(process.env["BACKUPS"] ?? 50);
@@ -161,8 +161,7 @@ function createKeyStores({ address, home }: Server): void {
   execFileSync("sh", ["-c", script, password], { cwd: home, stdio: "pipe" });
 }
 
-const canRun =
-  needsRoot() && needsProgram("flock", "unshare", "javac", "keytool") && needs("Debian's ZooKeeper", hasZooKeeper());
+const canRun = !lacks("util-linux", "namespaces", "java", "zookeeper");
 
 describe.skipIf(!canRun)("under load", () => {
   test.each([

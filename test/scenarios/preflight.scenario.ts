@@ -2,7 +2,6 @@
 import { afterAll, assert, beforeAll, describe, expect, it } from "vitest";
 import type { PreflightJson } from "../../src/operations/preflight/preflight-json.ts";
 import { certify } from "../integration/boot/certificates.ts";
-import { canRunE2e } from "../integration/boot/e2e-cluster.ts";
 import { closeLabs } from "../integration/boot/lab.ts";
 import { installPackages } from "../integration/boot/packages.ts";
 import { serviceState } from "../integration/boot/services.ts";
@@ -13,6 +12,7 @@ import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, writeOnHost } from "./harness/hosts.ts";
 import { appendRow, createLog } from "./harness/report.ts";
 import { daemonVersions } from "./mesos/cluster-files.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
 
 interface Fault {
   readonly host: HostName;
@@ -331,7 +331,7 @@ for (const [title, suite, faults] of [
   ["preflight of an ensemble", ensemble, ensembleFaults],
   ["preflight of a Mesos cluster", mesos, mesosFaults],
 ] as const) {
-  describe.skipIf(!canRunE2e())(title, () => {
+  describe.skipIf(lacks(...rollouts))(title, () => {
     let environment: Environment;
 
     const states = (): Promise<string[]> =>

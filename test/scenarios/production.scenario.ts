@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, assert, expect, it } from "vitest";
 import { quickJava } from "../helpers/java.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { canRunE2e } from "../integration/boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
 import { closeLabs } from "../integration/boot/lab.ts";
 import { makeNetwork } from "../integration/boot/node.ts";
 import { installZooKeeperTarball } from "../integration/boot/zookeeper-tarball.ts";
@@ -50,7 +50,7 @@ async function assembleTarball(checkout: Checkout): Promise<void> {
 
 afterAll(closeLabs);
 
-it.skipIf(!canRunE2e())(name, { timeout: scaledSeconds(1200) * 1000 }, async () => {
+it.skipIf(lacks(...rollouts))(name, { timeout: scaledSeconds(1200) * 1000 }, async () => {
   const environment = await openEnvironment(3, createLog(name));
   const { lab, hosts, checkout } = environment;
   const servers = [hosts.z1, hosts.z2, hosts.z3];

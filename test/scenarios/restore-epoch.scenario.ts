@@ -3,8 +3,8 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
+import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "../integration/host-scripts.ts";
 import { restoreSteps } from "../integration/restore-steps.ts";
 import { scriptCommand } from "./harness/scripts.ts";
@@ -70,7 +70,7 @@ function run(classPath: string, steps: string): Promise<string> {
   return printedBy(servers(classPath) + steps, folder);
 }
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "java")).each(classPaths)("%s", (classPath) => {
+describe.skipIf(lacks("namespaces", "java", "zookeeper")).each(classPaths)("%s", (classPath) => {
   const isVersion34 = classPath.includes("3.4");
 
   test("a server that missed the restore gets the restored tree, which it wouldn't without the fence", async () => {

@@ -3,7 +3,8 @@ import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { assert, beforeAll, describe, expect, it } from "vitest";
 import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
-import { canRunE2e, prepareE2eSuite } from "../integration/boot/e2e-cluster.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { prepareE2eSuite } from "../integration/boot/e2e-cluster.ts";
 import type { Node } from "../integration/boot/node.ts";
 import { leaderOf, responseOf } from "../integration/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
@@ -43,7 +44,7 @@ echo ${version}.0 >/etc/debian_version`;
   for (const host of hosts) await shell(host, script);
 }
 
-describe.skipIf(!canRunE2e() || nextVersion === undefined)("a restore", () => {
+describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", () => {
   prepareE2eSuite();
   let run: Run;
   let blankDisks: string;

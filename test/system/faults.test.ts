@@ -3,14 +3,14 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, watch, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { locate } from "../../src/compiler/emit/output-folder.ts";
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
 import { temporaryFolder, contentsOf } from "../helpers/folder.ts";
 import { runs } from "../helpers/fuzz.ts";
-import { needsProgram, needsRoot } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const executable = join(import.meta.dirname, "../../dist/mesosc.js");
 
@@ -154,7 +154,7 @@ ${text}`;
     .split("\n");
 }
 
-describe.skipIf(!needsRoot() || !needsProgram("unshare", "setpriv"))("disk errors", () => {
+describe.skipIf(lacks("namespaces", "util-linux"))("disk errors", () => {
   test.each(["tree", "tar"] as const)("disk full, before and after the first compile of a %s", async (format) => {
     const folder = temporaryFolder({ "c.mesos": cluster });
     const lines = confined(
@@ -190,10 +190,14 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare", "setpriv"))("disk error
 
   test("another user's directories: nothing is lost, and nothing is left behind", async () => {
     const folder = temporaryFolder({ "c.mesos": cluster });
+    // Node and the clone may be in directories that the other user can't enter.
+    const copy = temporaryFolder({ node: "" });
     const lines = confined(
       folder,
-      `touch said; chmod 755 .; chmod 666 said; chown 12345 c.mesos
-       user() { code=0; setpriv --reuid 12345 --regid 12345 --clear-groups -- "${process.execPath}" "${executable}" compile c.mesos -o out -D "path=$1" >said 2>&1 || code=$?
+      `cp -r "${dirname(executable)}" "${join(executable, "../../targets")}" "${copy}"; chmod -R a+rX "${copy}"
+       mount --bind "${process.execPath}" "${copy}/node"
+       touch said; chmod 755 .; chmod 666 said; chown 12345 c.mesos
+       user() { code=0; setpriv --reuid 12345 --regid 12345 --clear-groups -- "${copy}/node" "${copy}/dist/mesosc.js" compile c.mesos -o out -D "path=$1" >said 2>&1 || code=$?
          echo "$code $(grep -o 'error\\[[a-z-]*\\]' said | sort -u | tr '\\n' ' ')$(grep -o '(E[A-Z]*)' said | sort -u | tr '\\n' ' ')"; }
        user a; ls -d out 2>/dev/null || echo none
        compile tree a; chmod 700 out/m1/etc; user b; ls -A | tr '\\n' ' '; echo
@@ -206,7 +210,7 @@ describe.skipIf(!needsRoot() || !needsProgram("unshare", "setpriv"))("disk error
   });
 });
 
-test.skipIf(!needsProgram("faketime"))("the output does not depend on the date", async () => {
+test.skipIf(lacks("faketime"))("the output does not depend on the date", async () => {
   const folder = temporaryFolder({ "c.mesos": cluster });
   for (const [time, path] of [
     ["2035-06-01", "a"],

@@ -1,18 +1,15 @@
 // Real ZooKeeper servers with compiled files, each in its own network namespace, and zkCli.sh with the printed settings.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { compile } from "../../../src/surfaces/library/api.ts";
 import { mesosc } from "../../cli/in-memory.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { needs, needsProgram, needsRoot } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { eventually } from "../boot/eventually.ts";
 import { openLab } from "../boot/lab.ts";
 
-export const canRun: boolean =
-  needsRoot() &&
-  needsProgram("java", "unshare", "nsenter", "ip") &&
-  needs("Debian's ZooKeeper (package zookeeper)", existsSync("/usr/share/zookeeper/bin/zkCli.sh"));
+export const canRun = !lacks("java", "namespaces", "iproute2", "zookeeper");
 
 export const passwords = { admin: "a", kafka: "k", solr: "s", first: 'one "\\ };', second: "two" };
 

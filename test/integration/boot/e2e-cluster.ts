@@ -6,10 +6,8 @@ import { afterAll, beforeEach, expect } from "vitest";
 import type { Ansible } from "../../helpers/ansibles.ts";
 import { runInBash, type Session } from "../../helpers/console.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { needsProgram } from "../../helpers/installed.ts";
 import { closeLabs, type Lab } from "./lab.ts";
 import { makeNodes, type Node } from "./node.ts";
-import { canBootZooKeeper } from "./prerequisites.ts";
 import { quickAnsible } from "./quick-ansible.ts";
 import { expectRecognized } from "./recognized.ts";
 import { serveSsh } from "./ssh.ts";
@@ -31,10 +29,6 @@ export interface E2eCluster<Name extends string> {
    * `hosts` has the cluster's hosts by node name.
    */
   expectRecognized(hosts: Readonly<Record<string, Node>>): Promise<void>;
-}
-
-export function canRunE2e(): boolean {
-  return needsProgram("ansible-playbook", "sshd") && canBootZooKeeper();
 }
 
 /** Adds the hooks of an end-to-end suite to a `describe`. Returns the directory for its cluster file. */

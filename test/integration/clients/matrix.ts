@@ -1,12 +1,12 @@
 // Runs real products against a real ZooKeeper server, with exactly the settings that `client-config` prints.
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compile } from "../../../src/surfaces/library/api.ts";
 import { mesosc } from "../../cli/in-memory.ts";
 import { nextZooKeeper, unpackedDebianPackage } from "../../helpers/debian-packages.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { needs, needsProgram, needsRoot } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { certify } from "../boot/certificates.ts";
 import { closeLabs, openLab } from "../boot/lab.ts";
 import { patroni, type Product } from "./products.ts";
@@ -70,10 +70,7 @@ async function createCertificates(folder: string, mode: Mode): Promise<void> {
 }
 
 export function testProduct(product: Product, version: "3.8" | "3.9", mode: Mode, protection: Protection): void {
-  const canRun =
-    needsRoot() &&
-    needsProgram("java", "openssl", "unshare", "nsenter", "ip") &&
-    needs("Debian's ZooKeeper (package zookeeper)", existsSync("/usr/share/zookeeper/bin/zkCli.sh"));
+  const canRun = !lacks("java", "openssl", "namespaces", "iproute2", "zookeeper");
   const [home, python, newer] = canRun
     ? [product.install(), patroni.install(), unpackedDebianPackage(nextZooKeeper)]
     : [];

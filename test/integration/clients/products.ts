@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { needs, run } from "../../helpers/installed.ts";
+import { run } from "../../helpers/installed.ts";
+import { downloadFailed } from "../../helpers/needs.ts";
 
 export interface Product {
   readonly name: string;
@@ -31,7 +32,9 @@ export function installed(name: string, command: string, file?: string): string 
   [ -e "$1/complete" ] || { rm -rf "$1" && ${command} && touch "$1/complete"; }
 done`;
   const { status, stdout, stderr } = run("flock", [`${home}.lock`, "sh", "-c", script, "sh", home, input]);
-  return needs(`${name} (${(stdout + stderr).trim().slice(-300)})`, status === 0) ? home : undefined;
+  if (status === 0) return home;
+  downloadFailed(`${name} (${(stdout + stderr).trim().slice(-300)})`);
+  return undefined;
 }
 
 const pip = '/usr/bin/python3 -m venv "$1" && "$1/bin/pip" install --quiet --no-compile --no-deps';

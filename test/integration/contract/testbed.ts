@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, type ExpectStatic } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { quickJava8 } from "../../helpers/java.ts";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import { needs, needsProgram, needsRoot } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { closeLabs, openLab, type Lab } from "../boot/lab.ts";
 import { bundleSimulators, installSimulators } from "../simulators/install.ts";
 import { makeProcesses } from "../simulators/harness/processes.ts";
-import { hasZooKeeper, zooKeeperCommand } from "../simulators/harness/zookeeper.ts";
+import { zooKeeperCommand } from "../simulators/harness/zookeeper.ts";
 import { contractVersions, daemonsRoot, java8Home, linkDaemons } from "../real-daemons.ts";
 import { openRelay, type Relay } from "./relay.ts";
 
@@ -46,10 +46,7 @@ export type Contract = (name: string, body: (testbed: Testbed, expect: ExpectSta
 
 /** Declares the tests of a daemon. Simulators run them concurrently; the real daemons need too much CPU for that. */
 export function describeContract(title: string, declare: (contract: Contract) => void): void {
-  const canRun =
-    needsRoot() &&
-    needsProgram("unshare", "nsenter", "ip", "java", "openssl", "pgrep") &&
-    needs("libzookeeper-java", hasZooKeeper());
+  const canRun = !lacks("namespaces", "iproute2", "java", "openssl", "procps", "zookeeper");
   const options = { skip: !canRun, concurrent: daemonsRoot === undefined };
   describe(`${title} (${daemonsRoot === undefined ? "simulated" : "real"})`, options, (test) => {
     const folder = temporaryFolder({}, (remove) => afterAll(remove));

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../cli/in-memory.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { needsProgram, runAsync } from "../../helpers/installed.ts";
+import { runAsync } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 import { typicalRollouts } from "./inputs.ts";
 
@@ -44,7 +45,7 @@ function inOrder(tasks: readonly Task[]): readonly string[] {
   return groups.map(({ name, hosts }) => `${name}: ${hosts.toSorted().join()}`);
 }
 
-describe.skipIf(!needsProgram("python3", "ansible-playbook"))("the real Ansible agrees", () => {
+describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
   test.each([
     "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat",
     "a setting: 3 stay, 0 join, 0 leave / one-fork / leader 1 / s3 loses-ssh at 30 / repeat",

@@ -1,6 +1,5 @@
 // Declares a scenario: deploys its baseline, starts the workload, runs its body, and checks that no write was lost.
 import { expect, it } from "vitest";
-import { canRunE2e } from "../../integration/boot/e2e-cluster.ts";
 import { closeLabs } from "../../integration/boot/lab.ts";
 import type { Node } from "../../integration/boot/node.ts";
 import { assertSucceeded, untilServing } from "./assertions.ts";
@@ -9,6 +8,7 @@ import { openEnvironment, type Environment } from "./environment.ts";
 import { isListening } from "./hosts.ts";
 import { createLog, report } from "./report.ts";
 import { startWorkload, type Measurements, type Workload } from "./workload.ts";
+import { lacks, rollouts } from "../../helpers/needs.ts";
 
 export interface Setup {
   /** How many hosts are booted; three by default. */
@@ -35,7 +35,7 @@ export interface Scenario extends Environment {
 const snapshots = new Map<string, string>();
 
 export function scenario(name: string, setup: Setup, body: (scenario: Scenario) => Promise<void>): void {
-  it.skipIf(!canRunE2e())(name, async ({ onTestFinished }) => {
+  it.skipIf(lacks(...rollouts))(name, async ({ onTestFinished }) => {
     onTestFinished(closeLabs);
     const running = await begin(setup, createLog(name));
     let failure = await body(running).catch((error: unknown) => error);

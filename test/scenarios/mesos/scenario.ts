@@ -1,11 +1,10 @@
 // Declares Mesos scenarios. They share one booted cluster for as long as it is usable, because a boot takes a minute.
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, it } from "vitest";
-import { needsProgram } from "../../helpers/installed.ts";
-import { canRunE2e } from "../../integration/boot/e2e-cluster.ts";
 import { closeLabs } from "../../integration/boot/lab.ts";
 import { appendRow, createLog } from "../harness/report.ts";
 import { openBaseline, problemsOf, tasksOf, type Cluster, type Rollout } from "./cluster.ts";
+import { lacks, rollouts } from "../../helpers/needs.ts";
 
 export interface Setup {
   /** Boots the scenario's own cluster instead of the shared one. */
@@ -24,7 +23,7 @@ async function discard(): Promise<void> {
 }
 
 export function mesosScenario(name: string, setup: Setup, body: (cluster: Cluster) => Promise<void>): void {
-  it.skipIf(!canRunE2e() || !needsProgram("curl"))(name, async () => {
+  it.skipIf(lacks(...rollouts, "curl"))(name, async () => {
     const cluster = await begin(setup).catch((error: unknown) => {
       report(`${name} (setup)`, error, []);
       throw error;
