@@ -6,7 +6,6 @@ import { parseJson, spanAt, type ParsedJson } from "../targets/parse-json.ts";
 import { validateJson } from "../targets/schema-errors.ts";
 import type { Source } from "../text/source.ts";
 import settingsInvalid from "./codes/settings-invalid.ts";
-import { globProblem } from "./exclude-syntax.ts";
 import settingsSchema from "./settings.schema.json" with { type: "json" };
 import type { Settings } from "./settings.ts";
 
@@ -33,16 +32,9 @@ export function readSettings(source: Source, codes: Codes): Settings {
       diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["severities", code], error.part), error));
     } else if (isSeverity(severity)) severities.set(code, severity);
   }
-  const exclude: string[] = [];
-  for (const [index, glob] of entriesOf(json, "exclude")) {
-    if (typeof glob !== "string" || glob === "") continue;
-    const reason = globProblem(glob);
-    if (reason === undefined) exclude.push(glob);
-    else {
-      const error = { problem: `the glob is too complex: ${reason}`, help: "use several simpler globs" };
-      diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["exclude", index], "value"), error));
-    }
-  }
+  const exclude = entriesOf(json, "exclude").flatMap(([, glob]) =>
+    typeof glob === "string" && glob !== "" ? glob : [],
+  );
   return { severities, exclude, diagnostics };
 }
 
