@@ -6,8 +6,17 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { writeTars } from "../../compiler/emit/tar.ts";
 import { writeTree } from "../../compiler/emit/tree.ts";
 import type { Counts } from "../../compiler/emit/write.ts";
-import type { NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
-import { analyzeInput, checkResult, compileResult, type CheckResult, type Compiled, type Input } from "./library.ts";
+import type { TreeFile } from "../../compiler/generate/tree.ts";
+import {
+  analyzeInput,
+  checkResult,
+  compileResult,
+  type CheckResult,
+  type Compiled,
+  type GeneratedTree,
+  type Input,
+  type NodeTree,
+} from "./library.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { Secret } from "../../support/secret.ts";
 import { version } from "../../support/version.ts";
@@ -18,12 +27,11 @@ export type {
   SuppressedJson as SuppressedDiagnostic,
 } from "../../compiler/diagnostics/formats/json.ts";
 export type { Counts as WriteCounts } from "../../compiler/emit/write.ts";
-export type { NodeTree, TreeFile, Service } from "../../compiler/generate/tree.ts";
-export { format, type CheckResult, type FormatResult, type Input } from "./library.ts";
+export type { TreeFile, Service } from "../../compiler/generate/tree.ts";
+export { format, type CheckResult, type FormatResult, type Input, type NodeTree } from "./library.ts";
 export { version } from "../../support/version.ts";
 
-export interface CompileResult extends Compiled {
-  nodes(): Iterable<NodePlan>;
+export interface CompileResult<Node = NodePlan> extends Compiled<Node> {
   /**
    * Writes all nodes and a manifest to a directory. Rejects with a `WriteError`, and leaves the directory unchanged, if the
    * cluster has errors, if files that mesosc did not create would be overwritten or deleted, or if writing fails.
@@ -49,6 +57,8 @@ export interface NodePlan extends NodeTree {
   readonly files: readonly PlannedFile[];
 }
 
+type GeneratedPlan = Omit<GeneratedTree, "files"> & Pick<NodePlan, "files">;
+
 /** Thrown by `write`. Contains the same problems that the command line prints. */
 export class WriteError extends Error {
   readonly problems: readonly { readonly code: string; readonly message: string; readonly help: string | undefined }[];
@@ -70,7 +80,7 @@ export async function check(input: Input): Promise<CheckResult> {
  * running services, as the command line does. Rejects if the file cannot be read. Rejects with a `WriteError` if the
  * manifest or the state file of `output` is corrupt.
  */
-export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult> {
+export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult<GeneratedPlan>> {
   const complete = withDefaults(input);
   const { folder } = complete;
   const previous = input.output === undefined ? undefined : await previousIn(resolve(folder, input.output));
@@ -104,7 +114,7 @@ async function previousIn(output: string): Promise<ClusterRecord | undefined> {
 }
 
 /** Adds `secret` to each file, for compatibility with callers of the first library version. */
-function* nodePlans(nodes: Iterable<NodeTree>): Iterable<NodePlan> {
+function* nodePlans(nodes: Iterable<GeneratedTree>): Iterable<GeneratedPlan> {
   for (const node of nodes) {
     yield { ...node, files: node.files.map((file) => ({ ...file, secret: file.content instanceof Secret })) };
   }

@@ -1,14 +1,22 @@
 // The public API for browsers: `import { check, compile, format } from "mesosc/browser"`.
 import { resolve } from "node:path";
-import { analyzeInput, checkResult, compileResult, type CheckResult, type Compiled, type Input } from "./library.ts";
+import {
+  analyzeInput,
+  checkResult,
+  compileResult,
+  type CheckResult,
+  type Compiled,
+  type GeneratedTree,
+  type Input,
+} from "./library.ts";
 import { memoryDisk } from "../../compiler/workspace/memory-disk.ts";
 
 export type {
   DiagnosticJson as Diagnostic,
   SuppressedJson as SuppressedDiagnostic,
 } from "../../compiler/diagnostics/formats/json.ts";
-export type { NodeTree, TreeFile, Service } from "../../compiler/generate/tree.ts";
-export { format, type CheckResult, type FormatResult, type Input, type Compiled } from "./library.ts";
+export type { TreeFile, Service } from "../../compiler/generate/tree.ts";
+export { format, type CheckResult, type FormatResult, type Input, type NodeTree, type Compiled } from "./library.ts";
 export { version } from "../../support/version.ts";
 
 /** The contents of the cluster file and of the files that it includes or refers to, keyed by path. */
@@ -22,7 +30,7 @@ export async function check(input: Input & Files): Promise<CheckResult> {
 }
 
 /** Compiles a cluster file. Rejects only if the file is missing. */
-export async function compile(input: Input & Files): Promise<Compiled> {
+export async function compile(input: Input & Files): Promise<Compiled<GeneratedTree>> {
   return compileResult(await analyzeFiles(input, { needsSecrets: true })).result;
 }
 

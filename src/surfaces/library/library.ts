@@ -4,7 +4,7 @@ import { diagnosticsJson, type DiagnosticJson, type SuppressedJson } from "../..
 import type { Disk } from "../../support/disk.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { drawCluster, type DrawOptions } from "../graph/draw-cluster.ts";
-import type { ClusterTrees, NodeTree } from "../../compiler/generate/tree.ts";
+import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tree.ts";
 import { format as formatSource } from "../../compiler/syntax/format.ts";
 import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 
@@ -33,13 +33,25 @@ export interface CheckResult {
   readonly ok: boolean;
 }
 
-export interface Compiled extends CheckResult {
+/**
+ * The files and services of a node. `record` and `bundles` are index signatures, because only those can be both omitted by
+ * code that constructs a tree, and read without a check for undefined. Declare any new property as optional.
+ */
+export interface NodeTree extends Omit<Tree, "record" | "bundles"> {
+  readonly [record: `record${string}`]: Tree["record"];
+  readonly [bundles: `bundles${string}`]: Tree["bundles"];
+}
+
+/** A tree from `compile`, which has every property. */
+export type GeneratedTree = Readonly<Tree>;
+
+export interface Compiled<Node = NodeTree> extends CheckResult {
   readonly cluster: string | undefined;
   /**
    * The files and services of each node, in the order of the cluster file. Empty if there are errors. Nodes are generated
    * during the iteration and not kept, so large clusters need little memory.
    */
-  nodes(): Iterable<NodeTree>;
+  nodes(): Iterable<Node>;
   /**
    * Returns an SVG picture of the cluster, like `mesosc graph`, with any errors marked. Returns undefined if the cluster
    * file declares no cluster. The colors follow the viewer's color scheme unless you set a theme.
@@ -87,9 +99,12 @@ export function checkResult({ diagnostics: active, allowed, checked, missingSecr
 }
 
 /** The result, and the trees if there are no errors. */
-export function compileResult(analysis: Analysis): { readonly result: Compiled; readonly trees?: ClusterTrees } {
+export function compileResult(analysis: Analysis): {
+  readonly result: Compiled<GeneratedTree>;
+  readonly trees?: ClusterTrees;
+} {
   const trees = analysis.checked === undefined ? undefined : generate(analysis.checked);
-  const result: Compiled = {
+  const result: Compiled<GeneratedTree> = {
     ...checkResult(analysis),
     cluster: analysis.cluster?.name,
     nodes: () => trees?.nodes() ?? [],
