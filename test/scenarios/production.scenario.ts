@@ -17,7 +17,7 @@ import { pids, shell, waitFor } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
 
 const name = "a new user follows the production guide";
-const version = "3.9.4";
+const version = "3.9.6";
 const home = `apache-zookeeper-${version}-bin`;
 const nodes = `${network}.[1..3]`;
 const others = { prometheus: `${network}.20`, stranger: `${network}.21` };
@@ -96,7 +96,7 @@ printf '%s\\n' 'create /greeting hello' whoami quit | sh connect.sh`);
 
   const backUp = "systemctl start zookeeper-backup; journalctl -u zookeeper-backup; grep -rl /greeting /backup";
   await outputOf(`${ssh} ${hosts.z1.address} '${backUp}'`);
-  expect.soft(await outputOf(`mesosc backups ${sshConfig}`)).toMatch(/scheduled +3\.9\.4 .* zk1:\/backup\/zookeeper\//);
+  expect.soft(await outputOf(`mesosc backups ${sshConfig}`)).toMatch(/scheduled +3\.9\.6 .* zk1:\/backup\/zookeeper\//);
 
   // A new client restarts no server.
   const before = await pids(servers);

@@ -81,6 +81,11 @@ export const scraperClient: StarterClient = {
       value: "tarball",
       why: "Unlike Debian's package, Apache's tarball has the Prometheus library.",
     },
+    {
+      option: "version",
+      value: "3.9.6",
+      why: "The version that you install. See https://zookeeper.apache.org/security.html.",
+    },
     { option: "metrics", value: "true", why: "Serve metrics for Prometheus." },
   ],
 };
@@ -157,7 +162,9 @@ function combinedSettings(clients: readonly StarterClient[]): readonly ClientSet
 
 /** Formats a value in cluster file syntax. */
 export function valueLiteral(value: ClientSetting["value"]): string {
-  return typeof value === "number" || /^\d*[a-z]+$/i.test(value) ? String(value) : JSON.stringify(value);
+  return typeof value === "number" || /^(?:\d*[a-z]+|\d+\.\d+\.\d+)$/i.test(value)
+    ? String(value)
+    : JSON.stringify(value);
 }
 
 function fill(name: string, values: Parameters<typeof render>[1]): string {
