@@ -57,6 +57,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["conflict-marker", { layer: "link", severity: "error", load: () => import("./link/codes/conflict-marker.ts") }],
   ["credentials-mismatch", { layer: "checks", severity: "error", load: () => import("./checks/credentials-mismatch.ts") }],
   ["credentials-missing", { layer: "checks", severity: "error", allowable: false, load: () => import("./checks/credentials-missing.ts") }],
+  ["credentials-plaintext", { layer: "checks", severity: "warning", load: () => import("./checks/credentials-plaintext.ts") }],
   ["data-diverged", { layer: "record", severity: "error", load: () => import("./record/codes/data-diverged.ts") }],
   ["default-recommended", { layer: "checks", severity: "information", load: () => import("./checks/default-recommended.ts") }],
   ["disk-full", { layer: "host", severity: "error", load: () => import("./host/codes/disk-full.ts") }],

@@ -32,3 +32,16 @@ test.each([
 ])("works: masters { %s }, agents { %s }, marathon { %s }", (masters, agents, marathon) => {
   expect(found(masters, agents, marathon)).toEqual([]);
 });
+
+test.each([
+  [optional, "mesos-compose on m1 { MESOS_USERNAME = a  MESOS_PASSWORD = b }", 1],
+  [optional, 'mesos-dns on m1 { mesosAuthentication = basic  mesosCredentials = { principal: "a", secret: "b" } }', 1],
+  [optional, "mesos-compose on m1 { MESOS_USERNAME = a  MESOS_PASSWORD = b  MESOS_SSL = true }", 0],
+  [optional, "mesos-compose on m1", 0],
+  ["", "mesos-compose on m1 { MESOS_USERNAME = a  MESOS_PASSWORD = b }", 0],
+])("a password in plaintext: masters { %s }, framework %s", (masters, framework, count) => {
+  const text = `cluster c { os = debian12  versions { mesos = 1.11.0 } }
+masters on m[1..3] { ${masters} }
+framework ${framework}`;
+  expect(messages("credentials-plaintext", text)).toHaveLength(count);
+});

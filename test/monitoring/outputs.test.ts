@@ -28,6 +28,19 @@ test("each target has its endpoint's address, and labels", async () => {
   });
 });
 
+test("Marathon with credentials is scraped over HTTPS, although it has a plaintext port", async () => {
+  const text = `cluster c { os = debian12  packaging = tarball }
+node m1 at 10.0.0.1
+ensemble main on m1
+masters on m1 { tls = true }
+framework marathon on m1 { tls = true  metrics_prometheus = true  disable_http = false  http_credentials = "a:b" }`;
+  const folder = temporaryFolder({ "c.mesos": text });
+  const { results } = await mesosc(["client-config", "--for", "prometheus"], { folder });
+  expect(load(results)).toMatchObject({
+    scrape_configs: [{ scheme: "https", static_configs: [{ targets: ["10.0.0.1:8443"] }] }],
+  });
+});
+
 test("Marathon without a plaintext port is scraped over HTTPS", async () => {
   const text = `cluster c { os = debian12  packaging = tarball }
 node m[1..3] at 10.0.0.[1..3]

@@ -22,6 +22,7 @@ export { default as clientTimeout } from "./client-timeout.ts";
 export { default as clientTls } from "./client-tls.ts";
 export { default as credentialsMismatch } from "./credentials-mismatch.ts";
 export { default as credentialsMissing } from "./credentials-missing.ts";
+export { default as credentialsPlaintext } from "./credentials-plaintext.ts";
 export { default as defaultRecommended } from "./default-recommended.ts";
 export { default as dnsInvalid } from "./dns-invalid.ts";
 export { default as ensembleEven } from "./ensemble-even.ts";

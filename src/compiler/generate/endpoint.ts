@@ -1,11 +1,11 @@
 // The health check endpoint of a service and its credentials, from the service's target and the cluster file.
-import { inVersionRange } from "../catalog/version.ts";
 import { credentialsIn } from "../catalog/types/credentials.ts";
 import { portsOf } from "../model/ports.ts";
 import { argumentOf } from "./arguments.ts";
 import type { Installation } from "./installation.ts";
 import { settingOf, type Member } from "../model/cluster.ts";
 import { healthOf } from "../model/health.ts";
+import { tlsVariablesOf } from "../model/libprocess-tls.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { joinTexts, type Text } from "../../support/secret.ts";
 import type { TlsFacts } from "../targets/target.ts";
@@ -13,10 +13,12 @@ import type { TlsFacts } from "../targets/target.ts";
 export interface HealthEndpoint {
   readonly address: string;
   readonly port: number;
-  /** `user:password` for HTTP; empty if there are no credentials. */
+  /** `user:password` for HTTP; empty if there are no credentials, or if only `secure` may receive them. */
   readonly credentials: Text;
   /** Undefined without TLS. */
   readonly tls: TlsFiles | undefined;
+  /** The endpoint for requests with credentials, if the service accepts both plaintext and TLS. */
+  readonly secure?: HealthEndpoint;
 }
 
 /** The paths of the service's own certificate and key. Unset fields are empty. */
@@ -34,15 +36,24 @@ export function endpointOf(installation: Installation): HealthEndpoint | undefin
   const ports = portsOf(member);
   const port = ports.find(({ key }) => key === health?.port) ?? ports[0];
   if (health === undefined || port === undefined) return undefined;
-  const tls = health.tls?.find(
-    (facts) => inVersionRange(facts, member.version) && usesTls(installation, facts, port.key),
+  const isOn = (name: string | undefined): boolean => ["true", "1"].includes(String(valueOf(installation, name)));
+  // Some daemons have a separate TLS port, and others have a flag.
+  const enabled = tlsVariablesOf(member).filter((facts) =>
+    facts.port === undefined ? isOn(facts.if) : ports.some(({ key }) => key === facts.port),
   );
-  return {
+  const required = enabled.find((facts) => (facts.port === undefined ? !isOn(facts.unless) : facts.port === port.key));
+  const endpoint = {
     address: addressOf(installation, health.address),
     port: port.port,
     credentials: credentialsOf(member, health.login),
-    tls: tls === undefined ? undefined : tlsFiles(installation, tls),
+    tls: required === undefined ? undefined : tlsFiles(installation, required),
   };
+  const [optional] = enabled;
+  if (required !== undefined || optional === undefined || endpoint.credentials === "") return endpoint;
+  const tlsPort = ports.find(({ key }) => key === optional.port) ?? port;
+  const address = addressOf(installation, tlsPort.facts.address ?? health.address);
+  const secure = { ...endpoint, address, port: tlsPort.port, tls: tlsFiles(installation, optional) };
+  return { ...endpoint, credentials: "", secure };
 }
 
 /** The node's address, unless the option binds the service to a specific address. */
@@ -51,13 +62,6 @@ function addressOf(installation: Installation, option: string | undefined): stri
   const own = String(valueOf(installation, option));
   const listensEverywhere = ["", "0.0.0.0", "::"].includes(own);
   return listensEverywhere ? (node.address?.text ?? node.name) : own;
-}
-
-/** Some daemons have a separate TLS port, and others have a flag. `portOption` names the port that is probed. */
-function usesTls(installation: Installation, facts: TlsFacts, portOption: string): boolean {
-  if (facts.port !== undefined) return facts.port === portOption;
-  const isOn = (name: string | undefined): boolean => ["true", "1"].includes(String(valueOf(installation, name)));
-  return isOn(facts.if) && !isOn(facts.unless);
 }
 
 function tlsFiles(installation: Installation, facts: TlsFacts): TlsFiles {

@@ -8,7 +8,7 @@ import { applies } from "./conditions.ts";
 import { listenAddress, withoutBrackets } from "./listen-addresses.ts";
 import { isLoopback, isWildcard } from "./loopback.ts";
 import { effectiveText } from "./member-settings.ts";
-import { metricsPortOf } from "./metrics.ts";
+import { metricsPortsOf } from "./metrics.ts";
 import { taskPortsOf } from "./offered-ports.ts";
 import { portsOf, serverOf, type Port } from "./ports.ts";
 import { roleTitle } from "./role-title.ts";
@@ -91,7 +91,7 @@ function fixedSockets(own: Port): readonly Socket[] {
   const endpoint = { member, host: withoutBrackets(hostOf(own)) };
   const isLocal = isLoopback(endpoint.host) && !isLoopback(nodeHost(member));
   const serves = isLocal ? "local" : (facts.serves ?? "api");
-  const hasMetrics = metricsPortOf(member) === own;
+  const hasMetrics = metricsPortsOf(member).includes(own);
   const listener: Listener = { ports: only(port), protocol: "tcp", purpose, key, serves, hasMetrics };
   const udp: readonly Socket[] = facts.udp === true ? [{ listener: { ...listener, protocol: "udp" }, endpoint }] : [];
   return [{ listener, endpoint }, ...udp, ...additionalSockets(member, listener)];

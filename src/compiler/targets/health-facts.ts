@@ -129,7 +129,7 @@ export interface MetricsFacts extends Conditional {
   readonly path: SingleLine;
   /** The option with the endpoint's port. No metrics are available while that port is closed. */
   readonly port: OptionName;
-  /** The option with the port that serves the endpoint over HTTPS, which is used if `port` is closed. */
+  /** The option with the port that serves the endpoint over HTTPS, which is used if `port` is closed or `login` is set. */
   readonly tlsPort?: OptionName;
   /** The option with the endpoint's listen address. */
   readonly address?: OptionName;

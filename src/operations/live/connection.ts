@@ -22,6 +22,8 @@ export interface Endpoint extends HostPort {
   readonly credentials: Text;
   /** Undefined without TLS. */
   readonly tls: ClientTls | undefined;
+  /** The endpoint with the credentials, if the service accepts both plaintext and TLS. */
+  readonly secure?: Endpoint;
 }
 
 export interface ClientTls {
@@ -74,6 +76,8 @@ export interface Connection {
   readonly reached: string | undefined;
   /** Whether a TCP connection was established. */
   readonly hasConnected: boolean;
+  /** Whether any response had status 401. */
+  readonly wasChallenged: boolean;
   readonly close: () => void;
 }
 
@@ -84,6 +88,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
   const secure = tls === undefined ? {} : tlsOptions(host, tls, certificate);
   let reached: string | undefined;
   let credentials = "";
+  let wasChallenged = false;
   // Credentials are sent only to a service whose certificate is verified.
   const options = (): ConnectionOptions => ({
     host,
@@ -134,6 +139,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       if (!request.startsWith("/")) return exchange(bytesOf(request), limits);
       const result = await get(request, limits);
       const requiresCredentials = "status" in result && result.status === 401;
+      wasChallenged ||= requiresCredentials;
       const hasUntriedCredentials = credentials === "" && endpoint.credentials !== "";
       if (!requiresCredentials || !hasUntriedCredentials) return result;
       credentials = Buffer.from(reveal(endpoint.credentials)).toString("base64");
@@ -147,6 +153,9 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
     },
     get hasConnected(): boolean {
       return hasConnected;
+    },
+    get wasChallenged(): boolean {
+      return wasChallenged;
     },
     close: (): void => agent.destroy(),
   };

@@ -64,14 +64,15 @@ export async function probeService(
 ): Promise<ProbeResult> {
   const { endpoint, otherEndpoint } = service;
   if (endpoint === undefined) return emptyProbeResult;
-  const { probe, isSilent } = await probeAt({ ...service, endpoint }, milliseconds, asks);
-  if (isRecognized(probe) || isSilent || otherEndpoint === undefined) return probe;
+  const { probe, isSilent, wasChallenged } = await probeAt({ ...service, endpoint }, milliseconds, asks);
+  const needsTls = wasChallenged === true && endpoint.secure !== undefined;
+  if ((isRecognized(probe) && !needsTls) || isSilent || otherEndpoint === undefined) return probe;
   const { probe: other } = await probeAt(
     { ...service, endpoint: otherEndpoint, otherEndpoint: endpoint },
     milliseconds,
     asks,
   );
-  return isRecognized(other) ? { ...other, hasOtherTls: true } : probe;
+  return isRecognized(other) ? { ...other, hasOtherTls: !needsTls } : probe;
 }
 
 function isRecognized({ state }: ProbeResult): boolean {
@@ -84,7 +85,7 @@ async function probeAt(
   milliseconds: number,
   asks: readonly QueryFacts[],
   [certificate, ...others] = service.endpoint.tls === undefined ? [] : service.clientCertificates,
-): Promise<{ readonly probe: ProbeResult; readonly isSilent: boolean }> {
+): Promise<{ readonly probe: ProbeResult; readonly isSilent: boolean; readonly wasChallenged?: boolean }> {
   const connection = openConnection(service.endpoint, certificate);
   try {
     const health = probedHealth(service);
@@ -101,7 +102,8 @@ async function probeAt(
     if (!isRecognized(probe) || health === undefined) return { probe, isSilent: false };
     const read = pageReader(connection, new Map([[page, first]]), milliseconds);
     const leads = hasMatch(first, health.leads);
-    return { probe: await probeDetails(asks, { ...probe, leads }, service, read), isSilent: false };
+    const detailed = await probeDetails(asks, { ...probe, leads }, service, read);
+    return { probe: detailed, isSilent: false, wasChallenged: connection.wasChallenged };
   } finally {
     connection.close();
   }

@@ -15,7 +15,7 @@ import {
 } from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
-import { endpointOf } from "../../compiler/generate/endpoint.ts";
+import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";
 import type { HostName } from "../../compiler/record/compare.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
@@ -91,11 +91,12 @@ function probeEndpointOf(
     const host = member.node.address?.text ?? member.node.name;
     return port === undefined ? undefined : { host, port: port.port, credentials: "", tls: undefined };
   }
-  const { address, port, credentials, tls } = health;
-  if (tls === undefined) return { host: address, port, credentials, tls };
-  const secure = tlsPortsOf(member).find((each) => each.port === port);
-  const client = { names: [...names], authorities: secure?.store.isManaged === true ? authorities : undefined };
-  return { host: address, port, credentials, tls: client };
+  const convert = ({ address: host, port, credentials, tls, secure }: HealthEndpoint): Endpoint => {
+    if (tls === undefined) return { host, port, credentials, tls, ...(secure && { secure: convert(secure) }) };
+    const isManaged = tlsPortsOf(member).some((each) => each.port === port && each.store.isManaged);
+    return { host, port, credentials, tls: { names: [...names], authorities: isManaged ? authorities : undefined } };
+  };
+  return convert(health);
 }
 
 /** Credentials that the cluster file protects with TLS are never sent without it. */
@@ -105,6 +106,7 @@ function otherEndpointOf(
   endpoint: Endpoint,
   names: ReadonlySet<string>,
 ): Endpoint | undefined {
+  if (endpoint.secure !== undefined) return endpoint.secure;
   const health = healthOf(member);
   const facts = health?.tls?.find((each) => inVersionRange(each, member.version));
   if (facts === undefined) return undefined;

@@ -71,12 +71,13 @@ function identityFile(member: Member): string {
 }
 
 function connectionFacts(endpoint: HealthEndpoint | undefined): Facts {
-  const tls = endpoint?.tls;
+  const { address = "", port = "", credentials = "", tls } = endpoint?.secure ?? endpoint ?? {};
   return {
     address: endpoint?.address ?? "",
     port: String(endpoint?.port ?? ""),
-    login: endpoint?.credentials ?? "",
-    tls: tls === undefined ? "" : "yes",
+    login: credentials,
+    tls: endpoint?.tls === undefined ? "" : "yes",
+    tls_endpoint: tls === undefined ? "" : `${address}:${port}`,
     key_store: tls?.keyStore ?? "",
     certificate: tls?.certificate ?? "",
     password: tls?.password ?? "",

@@ -82,7 +82,11 @@ print_version() {
 describe() {
   case $1 in
     starting) echo "it was running but not ready." ;;
-    refused) echo "it rejected the credentials or the certificate of the health check." ;;
+    refused)
+      if [ "$(ask "${request-}")" = "Credentials withheld" ]; then echo "it required credentials, but openssl got no TLS response from $tls_endpoint."
+      else echo "it rejected the credentials or the certificate of the health check."
+      fi
+      ;;
     sole | leading | working | forwarding) echo "it was healthy, but didn't have the expected ID." ;;
     unknown) echo "it didn't answer the health check." ;;
     *) echo "it wasn't running." ;;

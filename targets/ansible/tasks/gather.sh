@@ -1,10 +1,31 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
 
 with_facts() (
-  # shellcheck disable=SC1090
-  [ ! -e "$1" ] || . "$1"
+  if [ -e "$1" ]; then
+    local planned_key_store=${key_store-} planned_certificate=${certificate-}
+    unset tls_endpoint
+    # shellcheck disable=SC1090
+    . "$1"
+    [ -n "${tls_endpoint+set}" ] || [ -z "${login-}" ] || [ -n "${tls-}" ] || infer_tls_endpoint "$planned_key_store" "$planned_certificate"
+  fi
   "${@:2}"
 )
+
+# In the facts of mesosc 0.5 and older, only the record shows that a service accepts TLS in addition to plaintext.
+# Those facts also lack its key and certificate, which are $1 and $2.
+infer_tls_endpoint() {
+  if [[ ${record-} =~ \"(LIBPROCESS_)?SSL_ENABLED\":\"(true|1)\" ]]; then
+    tls_endpoint=$address:$port key_store=$1 certificate=$2
+  elif [[ ${record-} == *'"ssl_keystore_path":'* ]]; then
+    tls_endpoint=$(recorded_value https_address "$address"):$(recorded_value https_port 8443)
+  fi
+}
+
+# The string in $record with the key $1, or else $2.
+recorded_value() {
+  local pattern="\"$1\":\"([^\"]*)\""
+  if [[ ${record-} =~ $pattern ]]; then echo "${BASH_REMATCH[1]}"; else echo "${2-}"; fi
+}
 
 # Runs a command with the facts of the last rollout, because that is how the service runs now.
 as_deployed() {

@@ -7,14 +7,14 @@
 #   starting               it reports that it doesn't serve clients
 #   restarting             it has exited, and the init system starts it again
 #   new, stopped, paused   it isn't running: `new` if it was never rolled out here, `paused` until it gets new files
-#   refused                it rejects the credentials or the certificate
+#   refused                it rejects the credentials or the certificate, or its TLS for the credentials doesn't answer
 #   unknown                it doesn't answer. It may be healthy, with a full connection limit for example.
 state() {
   local answer=""
   ! has_health_check || answer=$(ask "$request")
   if [ -z "$answer" ]; then state_of_process
   elif matches "${forwarding-}"; then echo forwarding
-  elif matches 'HTTP/1.[01] 40[13]|SSL alert number'; then echo refused
+  elif matches 'HTTP/1.[01] 40[13]|SSL alert number|^Credentials withheld'; then echo refused
   elif matches "${starting-}" && listens "${leads_port-}"; then echo leading
   elif matches "${starting-}" || ! matches "$works"; then echo starting
   elif ! is_served; then echo unknown

@@ -35,6 +35,8 @@ find_leader() {
     place=$(sed -nE 's|^[Ll]ocation: ([a-z]+:)?//([^/]+).*|\2|p' <<<"$answer")
     if [ -z "$place" ]; then echo "leaderless The master at $own reports no leader."; return 1; fi
     address=${place%:*} port=${place##*:}
+    # While TLS is being disabled, the leader keeps it longer than this master.
+    tls_endpoint=${tls_endpoint:+$place} possible_tls_endpoint=$place
     ask_master "$request" || return
   fi
   # The others name a stopped leader until its ZooKeeper session has expired.
@@ -45,7 +47,14 @@ find_leader() {
 ask_master() {
   local reason
   answer=$(ask "$1")
+  ! report_withheld || return
   ! reason=$(refusal "$1") || { echo "refused $reason"; return 1; }
+}
+
+# Fails unless $answer lacks a response because the credentials require TLS.
+report_withheld() {
+  [ "$answer" = "Credentials withheld" ] &&
+    echo "silent The master at $address:$port requires credentials, but openssl got no TLS response from it. They aren't sent in plaintext."
 }
 
 # $2 lists the endpoints of different Mesos versions.
@@ -53,6 +62,7 @@ print_list() {
   local page status reason="The master at $address:$port doesn't list its $1."
   for page in $2; do
     answer=$(ask "$page")
+    ! report_withheld || return
     read -r _ status _ <<<"$answer"
     case $status in
       200) echo "page $1 $(tail -n 1 <<<"$answer")" && return ;;
@@ -75,6 +85,7 @@ request_drains() {
   find_leader || return 0
   for id; do
     answer=$(post /api/v1 "{\"type\":\"DRAIN_AGENT\",\"drain_agent\":{\"agent_id\":{\"value\":\"$id\"}}}")
+    ! report_withheld || return 0
     read -r _ status _ <<<"$answer"
     echo "drain $id ${status:-0} $(sed '1,/^$/d' <<<"$answer" | head -n 1)"
   done
