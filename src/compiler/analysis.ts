@@ -106,14 +106,17 @@ export function analyze(input: AnalysisInput): Analysis {
   const settings = input.settings ?? noSettings;
   const needsSecrets = input.needsSecrets === true || settings.severities.get(secretMissing.code) === "error";
   const missing = needsSecrets ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
-  const diagnostics = sortDiagnostics([
-    ...settings.diagnostics,
-    ...applySeverities([...remaining.diagnostics, ...clashes, ...missing], settings),
-  ]);
+  const active = applySeverities([...remaining.diagnostics, ...clashes, ...missing], settings);
+  // Errors from parsing and linking prevent compiling even if a comment or mesosc.json suppresses their code.
+  const blocking = active.some(isError) ? [] : earlier.filter(isError);
+  const diagnostics = sortDiagnostics([...settings.diagnostics, ...blocking, ...active]);
+  const allowed = [...inherited.allowed, ...remaining.allowed].filter(
+    ({ data }) => !blocking.some((error) => error.data === data),
+  );
   return {
     ...linked,
     diagnostics,
-    allowed: applySeverities([...inherited.allowed, ...remaining.allowed], settings),
+    allowed: applySeverities(allowed, settings),
     sources: files.map(({ span }) => span.source),
     files,
     bases,

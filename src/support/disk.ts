@@ -6,7 +6,7 @@ export interface Disk {
   text(path: string): string;
   /** The text of a file that the user named, which may be a pipe. Keeps the byte order mark, so that `fmt` can remove it. */
   textOfAny(path: string): string;
-  /** The first characters of a regular file, enough to recognize it; undefined if there is none. */
+  /** The first characters of a file, enough to recognize it; undefined if there is none. Throws if it is unreadable. */
   beginning(path: string): string | undefined;
   /** The canonical path, with symbolic links resolved. Returns the path unchanged if the file doesn't exist. */
   identity(path: string): string;

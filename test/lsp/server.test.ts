@@ -229,6 +229,20 @@ test("excluded files have no code actions", async () => {
   expect(await actions("old/cluster.mesos")).toEqual([]);
 });
 
+test.each([
+  ["invalid", { "mesosc.json": '{ "exclude": ["*.mesos"], ' }],
+  ["invalid and excludes the file", { "mesosc.json": '{ "exclude": ["*.mesos"], "other": 1 }' }],
+  ["unreadable", { "mesosc.json/file": "" }],
+])("a mesosc.json that is %s is reported, and disables fixes on save", async (_, files) => {
+  const editor = await startEditorInProcess(files);
+  await editor.open("cluster.mesos", `${sound}let a = 'b'\n`);
+  expect(await codes(editor, "mesosc.json")).toEqual(["settings-invalid"]);
+  const start = { line: 0, character: 0 };
+  const context = { diagnostics: [], only: ["source.fixAll"] };
+  const params = { textDocument: { uri: editor.uri("cluster.mesos") }, range: { start, end: start }, context };
+  expect(await editor.request("textDocument/codeAction", params)).toEqual([]);
+});
+
 test("nothing is registered that the editor doesn't support", async () => {
   const editor = await startEditorInProcess({}, { capabilities: { workspace: { configuration: true } } });
   await editor.diagnostics("none");

@@ -37,7 +37,8 @@ export function applySeverities(
  * mesosc, so the first few hundred characters of the file are enough.
  */
 export function isManifest(beginning: string): boolean {
-  return /^\uFEFF?\s*\{\s*"(?:mesosc|cluster)"\s*:\s*"/.test(beginning);
+  const hasSettings = /^[^{]*\{[^[{]*"(?:severities|exclude)"\s*:/.test(beginning);
+  return !hasSettings && /^\uFEFF?\s*\{\s*"(?:mesosc|cluster)"\s*:\s*"/.test(beginning);
 }
 
 /** Whether a parsed mesosc.json contains only the keys of a settings file. */

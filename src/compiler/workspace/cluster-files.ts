@@ -126,7 +126,7 @@ export function foldersAbove(disk: Disk, path: string): readonly string[] {
 }
 
 /** Why a file can't be read, for messages. */
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
   return reasons.get(code) ?? (error instanceof Error ? error.message : String(error));
 }

@@ -1,5 +1,15 @@
 // The local file system.
-import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from "node:fs";
+import {
+  closeSync,
+  fstatSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  statSync,
+} from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Disk, Entry } from "../../support/disk.ts";
@@ -47,7 +57,9 @@ export const realDisk: Disk = {
   },
   textOfAny: (path) => openText(path).text,
   beginning(path) {
-    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return undefined;
+    if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return undefined;
+    if (!statSync(path).isFile())
+      throw Object.assign(new Error("it is not a regular file"), { code: "EINVAL", syscall: "read", path });
     const descriptor = openSync(path, "r");
     const bytes = Buffer.alloc(256);
     const length = readSync(descriptor, bytes);

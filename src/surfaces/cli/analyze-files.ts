@@ -45,6 +45,8 @@ export async function analyzeFiles(
   const lets = new Set(analyses.flatMap((analysis) => analysis.lets));
   const unknown = [...definitions.keys()].find((name) => !lets.has(name));
   if (unknown === undefined) return analyses;
+  // An error may have hidden the declaration.
+  for (const analysis of analyses) if (analysis.checked === undefined) printDiagnostics(shell, analysis);
   const help = `declare it in the cluster file: let ${visible(unknown)} = …`;
   throw unknownName(`-D ${visible(unknown)}: no such variable`, unknown, lets, help);
 }
@@ -68,13 +70,18 @@ export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Fl
 
 const suggestions = new Set([defaultRecommended.code, runsAsRoot.code]);
 
-/** Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults. */
+/**
+ * Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults,
+ * unless mesosc.json raises their severity.
+ */
 export function printDiagnostics(
   { messages }: Shell,
   { diagnostics, allowed }: Analysis,
   more: readonly Diagnostic[] = [],
 ): void {
-  const shown = [...diagnostics, ...more, ...allowed].filter(({ code }) => !suggestions.has(code.code));
+  const shown = [...diagnostics, ...more, ...allowed].filter(
+    ({ code }) => code.severity !== "information" || !suggestions.has(code.code),
+  );
   messages.write(printText(shown, messages.palette));
 }
 

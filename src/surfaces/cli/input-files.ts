@@ -1,8 +1,10 @@
 // Finds the cluster files that the command line refers to.
 import { statSync, type Stats } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
+import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
 import { clusterFilesIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { filesBelow, globFiles } from "../../compiler/workspace/glob.ts";
@@ -31,21 +33,31 @@ export function inputFile(operand: string, folder: string): string {
   );
 }
 
+interface InputFiles {
+  readonly files: readonly string[];
+  /** The errors in the mesosc.json of each file, including the excluded ones. May contain duplicates. */
+  readonly settingsErrors: readonly Diagnostic[];
+}
+
 /**
  * Like `inputFile`, for several operands (default: the current directory). Directories, and globs that the shell did
  * not expand, are expanded to cluster files in name order. Skips files that a mesosc.json excludes, with a message if
  * the file was named explicitly.
  */
-export async function inputFiles(operands: readonly string[], { folder, messages }: Shell): Promise<string[]> {
+export async function inputFiles(operands: readonly string[], { folder, messages }: Shell): Promise<InputFiles> {
   const files = new Set<string>();
+  const settingsErrors: Diagnostic[] = [];
   for (const operand of operands.length === 0 ? ["."] : operands) {
     const expanded = expandOperand(operand, folder);
     for (const file of expanded ?? [inputFile(operand, folder)]) {
-      if (file === "-" || !(await isExcluded(file, folder))) files.add(file);
+      const path = resolve(folder, file);
+      const settings = file === "-" ? noSettings : await settingsOf(realDisk, dirname(path), folder);
+      for (const error of settings.diagnostics) settingsErrors.push(error);
+      if (!(await isExcluded(path, settings))) files.add(file);
       else if (expanded === undefined) messages.write(`skipped ${visible(file)}: excluded by mesosc.json\n`);
     }
   }
-  return [...files];
+  return { files: [...files], settingsErrors };
 }
 
 /** Expands a directory or a glob; undefined for any other operand. */
@@ -81,10 +93,11 @@ export function onlyClusterFile(folder: string): string {
   );
 }
 
-async function isExcluded(file: string, folder: string): Promise<boolean> {
-  const path = resolve(folder, file);
-  const { exclude, folder: base = folder } = await settingsOf(realDisk, dirname(path), folder);
-  if (exclude.length === 0) return false;
+async function isExcluded(
+  path: string,
+  { exclude, folder: base }: Settings & { readonly folder?: string },
+): Promise<boolean> {
+  if (base === undefined || exclude.length === 0) return false;
   const { matchesExclude } = await import("../../compiler/settings/exclude.ts");
   return matchesExclude(exclude, relative(base, path), path) && statOf(path) !== undefined;
 }

@@ -45,8 +45,12 @@ export function createPublisher(connection: Connection, session: Session): () =>
 
 /** The diagnostics of each file of the open clusters. A diagnostic that several clusters share is listed once. */
 export function openDiagnostics(session: Session): ReadonlyMap<string, readonly EditorDiagnostic[]> {
-  const clusterFiles = session.project.openClusterFiles().filter(({ isExcluded }) => !isExcluded);
-  const all = sortDiagnostics(clusterFiles.flatMap(({ analysis }) => analysis.diagnostics));
+  const clusterFiles = session.project.openClusterFiles();
+  const all = sortDiagnostics(
+    clusterFiles.flatMap(({ analysis, isExcluded }) =>
+      isExcluded ? analysis.settings.diagnostics : analysis.diagnostics,
+    ),
+  );
   const byFile = groupBy(all, ({ span }) => uriOf(span.source.uri));
   return new Map([...byFile].map(([uri, own]) => [uri, own.map((each) => editorDiagnostic(each, session))]));
 }

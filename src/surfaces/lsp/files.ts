@@ -4,6 +4,8 @@ import { codes } from "../../compiler/codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import { isGlob } from "../../compiler/link/names/glob.ts";
 import type { FindFiles, FoundFile } from "../../compiler/link/includes.ts";
+import { diagnose } from "../../compiler/diagnostics/code.ts";
+import settingsInvalid from "../../compiler/settings/codes/settings-invalid.ts";
 import { matchesExclude } from "../../compiler/settings/exclude.ts";
 import { readSettings } from "../../compiler/settings/read-settings.ts";
 import {
@@ -11,11 +13,11 @@ import {
   findOnDisk,
   findSettings,
   foldersAbove,
+  reasonOf,
   textOnDisk,
 } from "../../compiler/workspace/cluster-files.ts";
-import { noSettings } from "../../compiler/settings/settings.ts";
+import { noSettings, type Settings, type SettingsFile } from "../../compiler/settings/settings.ts";
 import type { Source } from "../../compiler/text/source.ts";
-import { tryTo } from "../../support/try-to.ts";
 import { type Documents, uriOf } from "./documents.ts";
 
 export type Files = ReturnType<typeof createFiles>;
@@ -97,9 +99,21 @@ export function createFiles(disk: Disk, documents: Documents, workspaceFolders: 
 
 function settingsFor(disk: Disk, identity: string) {
   const folder = dirname(identity);
-  // The file may be unreadable.
-  const found = tryTo(() => findSettings(disk, folder, folder));
+  let found: SettingsFile | undefined;
+  try {
+    found = findSettings(disk, folder, folder);
+  } catch (error) {
+    return { settings: unreadableSettings(error, folder), isExcluded: false };
+  }
   if (found === undefined) return { settings: noSettings, isExcluded: false };
   const settings = readSettings({ ...found.source, uri: uriOf(resolve(folder, found.source.uri)) }, codes);
   return { settings, isExcluded: matchesExclude(settings.exclude, relative(found.folder, identity), identity) };
+}
+
+function unreadableSettings(error: unknown, folder: string): Settings {
+  const name = "mesosc.json";
+  const path = error instanceof Error && "path" in error ? String(error.path) : join(folder, name);
+  const span = { source: { uri: uriOf(path), name, text: "" }, start: 0, end: 0 };
+  const problem = `cannot read ${name}: ${reasonOf(error)}`;
+  return { ...noSettings, diagnostics: [diagnose(settingsInvalid, span, { problem })] };
 }

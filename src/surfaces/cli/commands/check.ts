@@ -45,13 +45,12 @@ export const check: CliCommand = {
     ]);
   },
   async run(shell, { operands, flags }) {
-    const analyses = withoutIncludedFiles(
-      await analyzeFiles(shell, await inputFiles(operands, shell), flags),
-      shell.folder,
-    );
-    const diagnostics = analyses.flatMap(({ diagnostics: active, allowed }) =>
+    const { files, settingsErrors } = await inputFiles(operands, shell);
+    const analyses = withoutIncludedFiles(await analyzeFiles(shell, files, flags), shell.folder);
+    const found = analyses.flatMap(({ diagnostics: active, allowed }) =>
       flags["omitAllowed"] === true ? active : [...active, ...allowed],
     );
+    const diagnostics = [...settingsErrors, ...found];
     const { results } = shell;
     const format = single(flags, "format") ?? "text";
     const needsRepositoryPaths = format === "github" || format === "sarif";

@@ -34,7 +34,13 @@ export const fmt: CliCommand = {
     ]);
   },
   async run(shell, { operands, flags }): Promise<ExitCode> {
-    const outcomes = (await inputFiles(operands, shell)).map((file) => outcomeOf(file, shell));
+    const { files, settingsErrors } = await inputFiles(operands, shell);
+    // With invalid settings, it is unknown which files are excluded.
+    if (settingsErrors.length > 0) {
+      shell.messages.write(`${printText(settingsErrors, shell.messages.palette)}nothing was formatted\n`);
+      return 1;
+    }
+    const outcomes = files.map((file) => outcomeOf(file, shell));
     const mode = flags["check"] === true ? "compare" : "write";
     for (const outcome of outcomes) finish(outcome, mode, shell);
     return printSummary(outcomes, mode, shell);

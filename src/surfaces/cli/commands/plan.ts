@@ -184,6 +184,7 @@ async function fromRevision(shell: Shell, file: string, revision: string, flags:
     const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk: diskWithoutPem() });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
     if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
+      if (analysis !== undefined) printDiagnostics(shell, analysis);
       throw new UsageError(
         `${visible(file)} has syntax errors in revision ${visible(revision)}`,
         "use a revision without syntax errors",

@@ -25,9 +25,11 @@ export const codeAction = declareRequest(
     const { start, end } = spanOf(found.source, params.range);
     const ofFile = all.filter(({ span }) => span.source.uri === found.source.uri);
     const here = ofFile.filter(({ span }) => span.start <= end && start <= span.end);
+    // An invalid mesosc.json may be meant to exclude this file.
+    const hasValidSettings = files.every(({ analysis }) => analysis.settings.diagnostics.length === 0);
     return [
       ...(isRequested(params, CodeActionKind.QuickFix) ? quickFixes(here, ofFile, session) : []),
-      ...(isRequested(params, fixAll) ? fixAllActions(ofFile, session) : []),
+      ...(hasValidSettings && isRequested(params, fixAll) ? fixAllActions(ofFile, session) : []),
     ];
   },
 );
