@@ -63,7 +63,7 @@ export function analyze(input: AnalysisInput): Analysis {
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
   const parseDiagnostics = [...input.targetDiagnostics, ...parsed.diagnostics];
-  const earlier = [...parseDiagnostics, ...linked.diagnostics];
+  const earlier = [...parseDiagnostics, ...withSuggestionsInLets(linked.diagnostics, files)];
 
   const checkable = parsed.areErrorsLocal
     ? dropRolesWithErrors(linked, files, parseDiagnostics.filter(isError))
@@ -126,6 +126,21 @@ export function analyze(input: AnalysisInput): Analysis {
     definitions: host.definitions,
     host,
   };
+}
+
+/** A fix for one use of a variable isn't safe, because it changes the other uses too: `"1"` and `1` differ in JSON. */
+function withSuggestionsInLets(
+  diagnostics: readonly Diagnostic[],
+  files: readonly FileSyntax[],
+): readonly Diagnostic[] {
+  const lets = files.flatMap(({ declarations }) => declarations.filter(({ kind }) => kind === "let"));
+  return diagnostics.map((diagnostic) => {
+    const { fix } = diagnostic;
+    if (fix?.safe !== true) return diagnostic;
+    const { source, start } = diagnostic.span;
+    const isInLet = lets.some(({ span }) => span.source === source && span.start <= start && start < span.end);
+    return { ...diagnostic, fix: { ...fix, safe: !isInLet } };
+  });
 }
 
 /** Analyzes the cluster that this one amends, without reading its secrets. */

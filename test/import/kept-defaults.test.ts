@@ -120,13 +120,17 @@ test("check suggests the safer defaults, as information with a fix that is never
   const { text, diagnostics } = await importHosts({ z1: zooKeeperHost("") });
   expect(text).toMatch(/tickTime += 3000\n +initLimit += unset/);
   const suggestions = diagnostics.filter(({ code }) => code.code === "default-recommended");
-  expect(suggestions.map((each) => [each.code.severity, each.fix?.likely, /`.*?`/.exec(messageOf(each))?.[0]])).toEqual(
-    [
-      ["information", true, "`autopurge.purgeInterval = 0`"],
-      ["information", true, "`admin.enableServer = true`"],
-      ["information", true, "`4lw.commands.whitelist = [srvr]`"],
-    ],
-  );
+  expect(
+    suggestions.map((each) => [
+      each.code.severity,
+      each.fix && each.fix.safe !== true,
+      /`.*?`/.exec(messageOf(each))?.[0],
+    ]),
+  ).toEqual([
+    ["information", true, "`autopurge.purgeInterval = 0`"],
+    ["information", true, "`admin.enableServer = true`"],
+    ["information", true, "`4lw.commands.whitelist = [srvr]`"],
+  ]);
 });
 
 test.each([

@@ -34,14 +34,12 @@ function* findings(role: Role, name: string, derivation: DerivationConditions): 
     if (entry?.valueSpan === undefined || seen.has(entry.valueSpan)) continue;
     if (!inVersionRange(derivation, member.version) || unless.some((other) => member.settings.has(other))) continue;
     seen.add(entry.valueSpan);
-    const fix = removeSetting(entry);
     yield {
       span: entry.valueSpan,
       message: `with \`${name} = ${spanText(entry.valueSpan)}\`, ${otherwise}`,
       label: "the daemon's default",
       help: `remove it to use mesosc's default${ownDefault(member, name, derivation)}`,
-      // The fix changes the daemon's behavior, so `--fix` must not apply it.
-      fix: fix && { ...fix, likely: true },
+      fix: removeSetting(entry),
     };
   }
 }

@@ -74,8 +74,11 @@ export interface Fix {
   /** An imperative sentence for menus, with code in backticks: ``Remove `quorum` ``. */
   readonly title: string;
   readonly edits: readonly Edit[];
-  /** Marks a spelling suggestion, which is offered but never applied automatically. */
-  readonly likely?: true;
+  /**
+   * Whether the fix only changes the notation of what the author evidently meant, so that it can be applied without
+   * review. Other fixes are suggestions: they guess a name or a unit, choose a value, or add or remove a setting.
+   */
+  readonly safe?: boolean;
 }
 
 export interface Edit {
@@ -118,9 +121,7 @@ export function diagnose<Data>(
   } = {},
 ): Diagnostic {
   const near = nearestIn(data);
-  const written = "fix" in more ? more.fix : near === undefined ? undefined : replaceName(span, near);
-  // The similar name is a guess.
-  const fix = written === undefined || near === undefined ? written : { ...written, likely: true as const };
+  const fix = "fix" in more ? more.fix : near === undefined ? undefined : replaceName(span, near);
   const other = more.otherFix === undefined ? {} : { otherFix: more.otherFix };
   return { code, span, data, related: more.related ?? [], fix, ...other, redact: more.redact ?? [] };
 }

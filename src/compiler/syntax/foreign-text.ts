@@ -55,7 +55,9 @@ export function repairLookAlikes(source: Source, tokens: readonly Token[]): Repa
   const byLine = groupBy(edits, ({ span }) => position(source, span.start).line);
   const diagnostics = [...byLine.values()].map((own) => {
     const [{ span, text }] = own;
-    const fix = { title: "Use ASCII characters", edits: own };
+    // A dash, for example, may have replaced one hyphen or two.
+    const safe = own.every((edit) => /^[" ]+$/.test(edit.text));
+    const fix = { title: "Use ASCII characters", edits: own, safe };
     return diagnose(syntaxError, span, problems.lookAlike(source.text.charAt(span.start), text), { fix });
   });
   return { text: pieces.join("") + source.text.slice(edits.at(-1)?.span.end), diagnostics };

@@ -27,7 +27,8 @@ export function readName(reader: Reader, token: Token, what: "name" | "key"): Wo
   const text = token.image.slice(1, -1);
   const candidate = what === "name" ? text.trim().replace(/\s+/g, "-") : text;
   const replacement = isWord(candidate) ? candidate : undefined;
-  reader.correct(span, problems.quoted(what, token.image, replacement), replace(span, replacement));
+  const fix = replace(span, replacement, { safe: replacement === text && !/[$[*?]/.test(text) });
+  reader.correct(span, problems.quoted(what, token.image, replacement), fix);
   const word = { kind: "word", text, span: partOf(span, 1, token.image.length - 1) } as const;
   return isWord(text) ? word : { ...word, hasError: true };
 }
@@ -76,7 +77,11 @@ export function readWordValue(reader: Reader, token: Token): WordSyntax {
   if (amount === undefined || reader.isNext(t.Separator, 2) || reader.isNext(t.LeftBrace, 2)) return word;
   reader.read();
   const span = reader.since(token);
-  reader.report(span, problems.splitAmount(`${token.image} ${unit.image}`, amount), replace(span, amount));
+  reader.report(
+    span,
+    problems.splitAmount(`${token.image} ${unit.image}`, amount),
+    replace(span, amount, { safe: true }),
+  );
   return invalidWord(span);
 }
 
@@ -113,7 +118,9 @@ export function readString(reader: Reader, token: Token): StringSyntax {
   const span = reader.spanOf(token);
   if (isOf(token, t.OtherQuoted)) {
     const replacement = `"${token.image.slice(1, -1).replace(/[\\"]/g, "\\$&")}"`;
-    reader.report(span, problems.otherQuotes(token.image, replacement), replace(span, replacement));
+    // Languages differ in what `$` and `\` mean in single quotes, and backticks may be meant to run a command.
+    const safe = !/[$\\`]/.test(token.image);
+    reader.report(span, problems.otherQuotes(token.image, replacement), replace(span, replacement, { safe }));
     return decodeString(span, "closed").syntax;
   }
   const { syntax, diagnostics } = decodeString(span, unterminatedStrings.includes(token.tokenType) ? "open" : "closed");

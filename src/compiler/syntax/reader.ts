@@ -188,7 +188,7 @@ export abstract class Reader extends GrammarParser<Parts> {
   keyword(token: Token): Token {
     const keyword = token.image.toLowerCase();
     if (keyword !== token.image && isOf(token, t.Keyword)) {
-      const fix = replace(this.spanOf(token), keyword);
+      const fix = replace(this.spanOf(token), keyword, { safe: true });
       this.correct(this.spanOf(token), problems.keywordCase(token.image, keyword), fix);
     }
     const isColon = this.isNext(t.Colon);
@@ -294,6 +294,8 @@ export abstract class Reader extends GrammarParser<Parts> {
 }
 
 /** A fix that replaces a span, or undefined if there is no replacement. */
-export function replace(span: Span, text: string | undefined): Fix | undefined {
-  return text === undefined ? undefined : { title: `Write \`${problems.excerpt(text)}\``, edits: [{ span, text }] };
+export function replace(span: Span, text: string | undefined, { safe = false } = {}): Fix | undefined {
+  return text === undefined
+    ? undefined
+    : { title: `Write \`${problems.excerpt(text)}\``, edits: [{ span, text }], safe };
 }

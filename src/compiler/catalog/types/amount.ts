@@ -73,8 +73,12 @@ function optionUnit({ unit }: Option): number | undefined {
 }
 
 /** Durations and sizes are never negative, but some options give -1 a meaning. */
-function readMinusOne(datum: Datum, { minusOne }: Option): Value | undefined {
-  const isSpecial = minusOne !== undefined && datum.kind === "word" && datum.text === "-1";
+function isMinusOne(text: string, { minusOne }: Option): boolean {
+  return minusOne !== undefined && text === "-1";
+}
+
+function readMinusOne(datum: Datum, option: Option): Value | undefined {
+  const isSpecial = datum.kind === "word" && isMinusOne(datum.text, option);
   return isSpecial ? { kind: "number", value: -1, text: "-1" } : undefined;
 }
 
@@ -99,10 +103,7 @@ export const duration: ValueType = {
     const unit = optionUnit(option);
     const milliseconds = plain !== undefined && unit !== undefined ? plain * unit : parseDuration(text);
     if (datum.kind !== "word" || milliseconds === undefined) {
-      // An option with its own example isn't usually measured in seconds.
-      const seconds = option.expects === undefined ? plain : undefined;
-      const replacement = suggestDuration(datum, seconds, milliseconds);
-      return rejectValue(datum, option, this.expects(option), report, replacement);
+      return rejectValue(datum, option, this.expects(option), report, suggestDuration(text, option));
     }
     const scale = { unit: unit ?? 1, name: unit === undefined ? "ms" : (option.unit ?? ""), parse: parseDuration };
     // Limits in ticks cannot be checked here: the length of a tick is another setting, `tickTime`.
@@ -127,15 +128,15 @@ export function printDuration(milliseconds: number, option: Option, tick: number
   return unit === undefined ? printMilliseconds(milliseconds) : String(Math.round(milliseconds / unit));
 }
 
-/** `30` probably means seconds, `"30s"` needs no quotes, and `5M` should be lower case. */
-function suggestDuration(
-  datum: Datum,
-  plain: number | undefined,
-  milliseconds: number | undefined,
-): string | undefined {
-  if (plain !== undefined) return `${plain}s`;
-  if (datum.kind === "string" && milliseconds !== undefined) return datum.text;
-  const lower = plainText(datum)?.toLowerCase().replace(/\s/g, "") ?? "";
+/** `"30s"` needs no quotes, `5M` should be lower case, and `30` probably means seconds if the option has no unit. */
+function suggestDuration(text: string, option: Option): string | undefined {
+  if (isMinusOne(text, option)) return text;
+  if (/^\d+$/.test(text)) {
+    if (option.unit === "ticks" || optionUnit(option) !== undefined) return text;
+    // An option with its own example isn't usually measured in seconds.
+    return option.expects === undefined ? `${text}s` : undefined;
+  }
+  const lower = text.toLowerCase().replace(/\s/g, "");
   return parseDuration(lower) === undefined ? undefined : lower;
 }
 
@@ -151,7 +152,8 @@ export const size: ValueType = {
     const unit = unitNamed(sizeUnits, option.unit);
     const bytes = unit !== undefined && /^\d+$/.test(text) ? Number(text) * unit.size : parseSize(text);
     if (datum.kind !== "word" || bytes === undefined) {
-      return rejectValue(datum, option, this.expects(option), report, suggestSize(text));
+      const replacement = bytes !== undefined || isMinusOne(text, option) ? text : suggestSize(text);
+      return rejectValue(datum, option, this.expects(option), report, replacement);
     }
     const scale: Scale = { unit: unit?.size ?? 1, name: unit?.words ?? "B", parse: parseSize };
     if (!isWithin(bytes, option, scale, datum, option, report)) return undefined;

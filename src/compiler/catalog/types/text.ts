@@ -3,7 +3,7 @@ import { isIPv4, isIPv6 } from "../ip-address.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { replaceText, diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { isKnown, revealOutline } from "../../../support/secret.ts";
-import type { Span } from "../../text/source.ts";
+import { spanText, type Span } from "../../text/source.ts";
 import emptyValue from "../codes/empty-value.ts";
 import notInEnum from "../codes/not-in-enum.ts";
 import outOfRange from "../codes/out-of-range.ts";
@@ -14,7 +14,7 @@ import { describeAvailability } from "../shape.ts";
 import type { Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
 
-/** Reports a type mismatch, with a fix if there is an obvious replacement. */
+/** Reports a type mismatch, with a fix if there is an obvious replacement. Only removing quotes is safe. */
 export function rejectValue(
   datum: Datum,
   { name: key }: Pick<Option, "name">,
@@ -24,7 +24,10 @@ export function rejectValue(
 ): undefined {
   const data = { key, expected, found: showDatum(datum) };
   if (replacement === undefined) return report(diagnose(wrongType, datum.span, data));
-  const fix = replaceText(datum.span, replacement);
+  const written = spanText(datum.span);
+  // Replacing a variable or an interpolation would hard-code its current value.
+  const isLiteral = written === (datum.kind === "string" ? `"${datum.text}"` : plainText(datum));
+  const fix = isLiteral ? { ...replaceText(datum.span, replacement), safe: written === `"${replacement}"` } : undefined;
   return report(diagnose(wrongType, datum.span, { ...data, hint: `use \`${replacement}\`` }, { fix }));
 }
 

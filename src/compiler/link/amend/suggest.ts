@@ -21,6 +21,6 @@ export function suggestAmend(diagnostic: Diagnostic, files: readonly FileSyntax[
   const edits = [{ span: partOf(repeated.span, 0, 0), text: "amend " }];
   return diagnose(duplicateName, span, words, {
     related: [{ span: included, message: "first declared here" }],
-    fix: { title: "Amend the included declaration", edits, likely: true },
+    fix: { title: "Amend the included declaration", edits },
   });
 }

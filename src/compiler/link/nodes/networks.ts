@@ -1,7 +1,7 @@
 // Reads a network in CIDR notation, such as 10.30.0.0/24.
 import { isIPv4, networkAddress } from "../../catalog/ip-address.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, replaceText, type Fix } from "../../diagnostics/code.ts";
+import { diagnose, replaceText } from "../../diagnostics/code.ts";
 import type { Address } from "../../model/cluster.ts";
 import { spanText } from "../../text/source.ts";
 import networkMalformed from "../codes/network-malformed.ts";
@@ -29,8 +29,7 @@ export function readNetwork({ text, span }: AddressText, report: Report): Addres
     label: "not the network's first address",
     help: `write \`${network}\` for the whole network, or \`${address}\` for one host`,
   };
-  // Neither fix is automatic, because they admit different hosts.
-  const offer = (replacement: string): Fix => ({ ...replaceText(span, replacement), likely: true });
-  const fixes = spanText(span) === text ? { fix: offer(network), otherFix: offer(address) } : {};
+  const fixes =
+    spanText(span) === text ? { fix: replaceText(span, network), otherFix: replaceText(span, address) } : {};
   return report(diagnose(networkMalformed, span, words, fixes));
 }

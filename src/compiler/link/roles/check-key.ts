@@ -93,7 +93,7 @@ export function diagnoseDeprecated(
   const alias = facts.aliases?.find((each) => each.name === key && key !== name && inVersionRange(each, version));
   if (alias?.deprecated === true) {
     const words = { message: `\`${key}\` was renamed and is deprecated in ${daemon}`, label: `use \`${name}\`` };
-    return diagnose(optionDeprecated, keySpan, words, { fix: renameFix(entry, name) });
+    return diagnose(optionDeprecated, keySpan, words, { fix: { ...renameFix(entry, name), safe: true } });
   }
   const { deprecated } = facts;
   if (deprecated === undefined || !inVersionRange(deprecated, version)) return undefined;

@@ -72,7 +72,7 @@ function reportLookAlikes(span: Span, isJvm: boolean, report: Report): void {
     label: first.text === " " ? "write a space" : `write \`${first.text}\``,
     help: "retype it with ASCII characters",
   };
-  const fix = { title: "Use ASCII characters", edits, ...(isFatal ? {} : { likely: true as const }) };
+  const fix = { title: "Use ASCII characters", edits };
   report(
     diagnose(isFatal ? { ...lookAlikeCharacter, severity: "error" } : lookAlikeCharacter, first.span, words, { fix }),
   );

@@ -47,7 +47,7 @@ function quickFixes(here: readonly Diagnostic[], all: readonly Diagnostic[], ses
     const preference = isPreferred ? { isPreferred } : {};
     return [{ title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, ...preference, edit }];
   };
-  const fixes = here.flatMap((each) => [...actions(each, each.fix, true), ...actions(each, each.otherFix)]);
+  const fixes = here.flatMap((each) => [...actions(each, each.fix, each.fix?.safe), ...actions(each, each.otherFix)]);
   const suppressions = here.flatMap((each) => actions(each, allowFix(each)));
   const explained = session.client.opens === "nothing" ? [] : groupBy(here, ({ code }) => code.code);
   const pages = [...explained].map(([code, same]): CodeAction => ({
@@ -59,28 +59,28 @@ function quickFixes(here: readonly Diagnostic[], all: readonly Diagnostic[], ses
   return [...fixes, ...ofKind(here, all, session), ...suppressions, ...pages];
 }
 
-/** A fix for all diagnostics with the same code, if there are several. */
+/** Combines the safe fixes of the diagnostics with the same code, if there are several. */
 function ofKind(here: readonly Diagnostic[], ofFile: readonly Diagnostic[], session: Session): readonly CodeAction[] {
-  const codes = new Set(here.flatMap(({ code, fix }) => (fix === undefined ? [] : [code.code])));
+  const codes = new Set(here.flatMap(({ code, fix }) => (fix?.safe === true ? [code.code] : [])));
   return [...codes].flatMap((code) => {
-    const same = ofFile.filter((diagnostic) => diagnostic.code.code === code && diagnostic.fix !== undefined);
+    const same = ofFile.filter((diagnostic) => diagnostic.code.code === code && diagnostic.fix?.safe === true);
     if (same.length < 2) return [];
-    const edit = workspaceEdit(allFixes(same, "any"), session);
+    const edit = workspaceEdit(safeEdits(same), session);
     return [{ title: `Fix all ${code} problems in this file`, kind: CodeActionKind.QuickFix, edit }];
   });
 }
 
 function fixAllActions(ofFile: readonly Diagnostic[], session: Session): readonly CodeAction[] {
-  const edits = allFixes(ofFile, "sure");
+  const edits = safeEdits(ofFile);
   if (edits.length === 0) return [];
   return [{ title: "Fix all auto-fixable problems", kind: fixAll, edit: workspaceEdit(edits, session) }];
 }
 
-/** The edits of all fixes. Of two overlapping fixes only the first is applied; `sure` skips fixes that are guesses. */
-function allFixes(diagnostics: readonly Diagnostic[], which: "sure" | "any"): readonly Edit[] {
+/** The edits of all safe fixes. Of two overlapping fixes only the first is applied. */
+function safeEdits(diagnostics: readonly Diagnostic[]): readonly Edit[] {
   const edits: Edit[] = [];
   for (const { fix } of diagnostics) {
-    if (fix === undefined || (which === "sure" && fix.likely === true)) continue;
+    if (fix?.safe !== true) continue;
     if (!fix.edits.some((edit) => edits.some((other) => collide(edit, other)))) edits.push(...fix.edits);
   }
   return edits;
