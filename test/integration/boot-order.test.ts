@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 
 const beforeNetwork = "Wants=network-pre.target\nBefore=network-pre.target";
 const early = `DefaultDependencies=no\n${beforeNetwork}`;
@@ -52,7 +52,7 @@ client app at 10.0.0.9 { uses = [main, masters, tasks]  zk = main/app }`,
   return stderr + stdout;
 }
 
-describe.skipIf(!needsProgram("systemd-analyze")).each(["systemd", "sysv"])("init = %s", (init) => {
+describe.skipIf(lacks("systemd")).each(["systemd", "sysv"])("init = %s", (init) => {
   test.each(Object.entries(hosts))("the table loads after %s, and before the services", async (_, units) => {
     const output = await simulateBoot(init, units);
     expect(output.match(/.*ordering cycle.*/g)).toBeNull();

@@ -8,7 +8,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { needsProgram, runAsync } from "../helpers/installed.ts";
+import { runAsync } from "../helpers/installed.ts";
+import { lacks } from "../helpers/needs.ts";
 import { certify } from "./boot/certificates.ts";
 
 const address = "127.8.49.1";
@@ -29,7 +30,7 @@ async function listen(server: Server, port = 0): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-describe.skipIf(!needsProgram("openssl", "timeout"))("credentials", () => {
+describe.skipIf(lacks("linux", "bash", "openssl"))("credentials", () => {
   const folder = temporaryFolder({}, afterAll);
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");
 
