@@ -14,7 +14,7 @@ export const readYaml = (path) => parseYaml(readFileSync(join(root, path), "utf8
 export function compileTargets() {
   const paths = readdirSync(join(root, "targets"), { recursive: true })
     .map((path) => `targets/${path.replaceAll("\\", "/")}`)
-    .filter((path) => !/^targets\/(ansible|schemas|texts)\//.test(path));
+    .filter((path) => !/^targets\/(runtime|schemas|texts)\//.test(path));
   for (const path of paths) if (path.endsWith(".json")) rmSync(join(root, path));
   for (const path of paths)
     if (path.endsWith(".yaml")) writeFileSync(join(root, path.replace(/yaml$/, "json")), `${print(readYaml(path))}\n`);

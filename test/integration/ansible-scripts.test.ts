@@ -9,7 +9,7 @@ import { lacks } from "../helpers/needs.ts";
 import { joinedScripts } from "./host-scripts.ts";
 
 const root = join(import.meta.dirname, "../..");
-const folder = join(root, "targets/ansible");
+const folder = join(root, "targets/runtime/adapters/ansible");
 
 test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   // The facts about a service precede the scripts. The last script calls functions by name.
@@ -37,7 +37,7 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
   ];
   for (const plugin of ["action_plugins", "lookup_plugins"]) {
     const { stdout } = run("env", [
-      `MYPYPATH=${folder}/action_plugins`,
+      `MYPYPATH=${folder}/action_plugins:${root}/targets/runtime/executor`,
       "mypy",
       ...options,
       join(folder, plugin, "mesosc.py"),
@@ -48,7 +48,7 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
 
 test.skipIf(lacks("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has no findings", (...words) => {
   const options = ["--no-cache", "--quiet", "--config", ".config/ruff.toml"];
-  const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "targets/ansible", "test"]);
+  const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "targets", "test"]);
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: "" });
 });
 

@@ -6,7 +6,7 @@ import { run, type RunResult } from "../helpers/installed.ts";
 import { lacks } from "../helpers/needs.ts";
 import { log, preallocated, record, zxid, zxids } from "./backup/files.ts";
 
-const sources = join(import.meta.dirname, "../../targets/backup");
+const sources = join(import.meta.dirname, "../../targets/runtime/host/backup");
 const five = log(zxids(1, 1, 5));
 const next = record(zxid(1, 6));
 /** A restore begins such an epoch. */

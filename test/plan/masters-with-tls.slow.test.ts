@@ -7,9 +7,9 @@ import { lacks } from "../helpers/needs.ts";
 const watch = (probes: unknown, changed: string): string => `
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from mesosc_rollout.report import Report
+from mesosc_rollout.hosts.report import Report
 from mesosc_rollout.store import FileStore
-from mesosc_rollout.watch import Watch
+from mesosc_rollout.mesos.watch import Watch
 with TemporaryDirectory() as directory:
     run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
     watch = Watch(run, 0, None, {(host, "master"): Report("working") for host in "${changed}"})
@@ -41,7 +41,7 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
   ])("a restart (%s) beside a peer that reports `%s`", async (wait, fact, expected) => {
     const script = `
 from mesosc_rollout.gate import host_can_rejoin
-from mesosc_rollout.report import parse_report
+from mesosc_rollout.hosts.report import parse_report
 report = parse_report("master", [f"report master {each}" for each in ("status working", "${fact}", "end")], 0)
 step = Fake(service="master", wait="${wait}", kind=Fake(restarts_in_place=True))
 result = host_can_rejoin(Fake(step=step, hosts="a", group=Fake(voters="ab"), report=lambda _: report, healthy=lambda *_, without: ["b"]))`;

@@ -6,11 +6,11 @@ import { lacks } from "../helpers/needs.ts";
 /** The result of `decide` for each status of the server z1. */
 const outcomes = (decide: string): Promise<unknown> =>
   executorResult(`
-from mesosc_rollout.backups import BackupSurvey
+from mesosc_rollout.steps.backups import BackupSurvey
 from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.facts import parse_facts
-from mesosc_rollout.report import Report
-from mesosc_rollout.restore_survey import RestoreSurvey
+from mesosc_rollout.hosts.facts import parse_facts
+from mesosc_rollout.hosts.report import Report
+from mesosc_rollout.restore.restore_survey import RestoreSurvey
 def decide(report):${decide}
 def outcome(status):
     try:

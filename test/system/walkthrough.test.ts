@@ -43,7 +43,7 @@ async function compileInto(out: string): Promise<ListedNodes> {
   return nodes;
 }
 
-/** Also omits the code that all guards share, which is reviewed in targets/guard. */
+/** Also omits the code that all guards share, which is reviewed in targets/runtime/host/guard. */
 async function compileForReview(out: string): Promise<void> {
   const { code } = builtinTargets().guard;
   for (const [node, { files }] of Object.entries(await compileInto(out))) {

@@ -1,4 +1,4 @@
-// The backup script of a service, and the timer or cron entry that runs it. Their sources are in targets/backup.
+// The backup script of a service, and the timer or cron entry that runs it. Their sources are in targets/runtime/host/backup.
 import { memoize } from "../../support/memoize.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { backupOf, formatInterval, type BackupSettings } from "../model/backup.ts";

@@ -1,4 +1,4 @@
-// The nftables table of a node, and the files that load it at boot. Their sources are in targets/firewall.
+// The nftables table of a node, and the files that load it at boot. Their sources are in targets/runtime/host/firewall.
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { mergeAddresses } from "../catalog/address-ranges.ts";

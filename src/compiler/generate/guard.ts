@@ -1,4 +1,4 @@
-// The script that prevents a service from starting without its data. All init systems run it; its source is in targets/guard.
+// The script that prevents a service from starting without its data. All init systems run it; its source is in targets/runtime/host/guard.
 import { memoizeByText } from "../../support/memoize.ts";
 import { guardPath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";

@@ -16,7 +16,7 @@ export interface DataFormat {
 export const jsonFormat: DataFormat = { extension: ".json", toJson: (text) => text };
 
 /** The backup script checks mounts as the start guard does, and sends requests as the playbook does. */
-const sharedBackupParts = ["guard/mounts", "ansible/tasks/requests"];
+const sharedBackupParts = ["guard/mounts", "rollout/requests"];
 
 /** The parts that select the files of each daemon. */
 const backupParts = {
@@ -85,28 +85,28 @@ export function readTargetFolder(
     shapes: sources("shapes/"),
     clients: sources("clients/"),
     guard: {
-      values: template("guard/", "service.hbs"),
+      values: template("runtime/host/guard/", "service.hbs"),
       get code() {
-        return ["mounts.sh", "guard.sh"].map((name) => template("guard/", name).text).join("\n");
+        return ["mounts.sh", "guard.sh"].map((name) => template("runtime/host/guard/", name).text).join("\n");
       },
     },
     firewall: {
-      table: template("firewall/", "table.hbs"),
-      script: template("firewall/", "script.hbs"),
-      unit: template("firewall/", "unit.hbs"),
-      dropIn: template("firewall/", "drop-in.hbs"),
-      initScript: template("firewall/", "init-script.hbs"),
-      job: template("firewall/", "job.hbs"),
+      table: template("runtime/host/firewall/", "table.hbs"),
+      script: template("runtime/host/firewall/", "script.hbs"),
+      unit: template("runtime/host/firewall/", "unit.hbs"),
+      dropIn: template("runtime/host/firewall/", "drop-in.hbs"),
+      initScript: template("runtime/host/firewall/", "init-script.hbs"),
+      job: template("runtime/host/firewall/", "job.hbs"),
     },
     backup: {
-      values: template("backup/", "values.hbs"),
-      service: template("backup/", "service.hbs"),
-      timer: template("backup/", "timer.hbs"),
-      cron: template("backup/", "cron.hbs"),
+      values: template("runtime/host/backup/", "values.hbs"),
+      service: template("runtime/host/backup/", "service.hbs"),
+      timer: template("runtime/host/backup/", "timer.hbs"),
+      cron: template("runtime/host/backup/", "cron.hbs"),
       get code() {
         const scripts = Object.entries(backupParts).map(([daemon, own]) => {
           const parts = ["backup/archive", ...own, "backup/take", "backup/catalog", "backup/commands"];
-          const texts = [...sharedBackupParts, ...parts].map((part) => template("", `${part}.sh`).text);
+          const texts = [...sharedBackupParts, ...parts].map((part) => template("runtime/host/", `${part}.sh`).text);
           return [daemon, texts.join("\n")] as const;
         });
         return Object.fromEntries(scripts);

@@ -295,7 +295,7 @@ export interface InitManifest {
   readonly start?: NonEmptyString;
 }
 
-/** The source of the script that prevents a service from starting without its data: targets/guard. */
+/** The source of the script that prevents a service from starting without its data: targets/runtime/host/guard. */
 export interface GuardSource {
   /** Sets the values of one service. */
   readonly values: Template;
@@ -303,10 +303,10 @@ export interface GuardSource {
   readonly code: string;
 }
 
-/** The templates of the nftables table, and of the files that load it: targets/firewall. */
+/** The templates of the nftables table, and of the files that load it: targets/runtime/host/firewall. */
 export type FirewallSource = Readonly<Record<"table" | "script" | "unit" | "dropIn" | "initScript" | "job", Template>>;
 
-/** The source of the backup script, and of the files that schedule it: targets/backup. */
+/** The source of the backup script, and of the files that schedule it: targets/runtime/host/backup. */
 export interface BackupSource {
   /** Sets the values of one service. */
   readonly values: Template;

@@ -28,22 +28,34 @@ export function commandText(name: string): string {
 
 /** The files of the Ansible playbook that are the same for all clusters, by path. */
 export function ansibleFiles(): ReadonlyMap<string, string> {
-  const ansible = join(folder, "ansible");
-  const names = readdirSync(ansible, { recursive: true, encoding: "utf8" }).filter((name) =>
-    /\.(py|sh|yml|hbs)$/.test(name),
-  );
-  const files = new Map(
-    names.sort().map((name) => [name.replaceAll("\\", "/"), readFileSync(join(ansible, name), "utf8")]),
-  );
-  files.set("tasks/preflight.sh", preflightCode());
-  // The playbook checks mounts as the start guard does.
-  return files.set("tasks/mounts.sh", readFileSync(join(folder, "guard/mounts.sh"), "utf8"));
+  return new Map([
+    ...runtimeFiles("adapters/ansible", ""),
+    ...runtimeFiles("executor", "action_plugins/"),
+    ...runtimeFiles("host/rollout", "tasks/"),
+    ["tasks/preflight.sh", preflightCode()],
+    // The playbook checks mounts as the start guard does.
+    ["tasks/mounts.sh", shellCode("guard/mounts")],
+  ]);
+}
+
+/** The sources in a directory of `targets/runtime/`, with `prefix` before each path. */
+function runtimeFiles(directory: string, prefix: string): readonly (readonly [path: string, text: string])[] {
+  const parent = join(folder, "runtime", directory);
+  return readdirSync(parent, { recursive: true, encoding: "utf8" })
+    .filter((name) => /\.(py|sh|yml|hbs)$/.test(name))
+    .sort()
+    .map((name) => [prefix + name.replaceAll("\\", "/"), readFileSync(join(parent, name), "utf8")]);
+}
+
+/** The script that collects a host's files for `import` and `status`. */
+export function collectorCode(): string {
+  return shellCode("collect");
 }
 
 /** The part of the preflight script that is the same for all nodes. It only defines functions. */
 export function preflightCode(): string {
   const tests = ["files", "software", "ports", "network", "system", "keystores"].map((name) => `preflight/${name}`);
-  return ["preflight/run", ...tests, "guard/mounts", "ansible/tasks/process"].map(shellCode).join("\n");
+  return ["preflight/run", ...tests, "guard/mounts", "rollout/process"].map(shellCode).join("\n");
 }
 
 /** The functions that print the results of the preflight script for a person. */
@@ -52,5 +64,5 @@ export function preflightReportCode(): string {
 }
 
 function shellCode(name: string): string {
-  return readFileSync(join(folder, `${name}.sh`), "utf8");
+  return readFileSync(join(folder, "runtime/host", `${name}.sh`), "utf8");
 }

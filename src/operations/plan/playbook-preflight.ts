@@ -1,4 +1,4 @@
-// The file with which the playbook runs preflight on a node. mesosc_rollout/findings.py reads its first line.
+// The file with which the playbook runs preflight on a node. mesosc_rollout/hosts/findings.py reads its first line.
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { joinTexts, type Text } from "../../support/secret.ts";
 import { requirementJson } from "../preflight/requirement-json.ts";

@@ -6,7 +6,7 @@ import { nameFault } from "../../compiler/link/names/legal-name.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
-import { commandText } from "../../compiler/workspace/builtin-targets.ts";
+import { collectorCode } from "../../compiler/workspace/builtin-targets.ts";
 import { createNodeFiles, type FileStore } from "../../operations/arguments/node-files.ts";
 import { isAddress, isReachable, shortName } from "../../operations/import/host-names.ts";
 import type { NodeSource } from "../../operations/import/imported-node.ts";
@@ -32,7 +32,7 @@ interface Collection {
 }
 
 async function collect(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<Collection> {
-  const script = commandText("collect.sh");
+  const script = collectorCode();
   const scripts = hosts.map((host) => ({ ...host, interpreter: "sh" as const, script: (host.prelude ?? "") + script }));
   const sources: NodeSource[] = [];
   const failures: RemoteFailure[] = [];

@@ -13,10 +13,10 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-sys.path.append(str(Path(__file__).parents[3] / "targets/ansible/action_plugins"))
+sys.path.append(str(Path(__file__).parents[3] / "targets/runtime/executor"))
 
-from mesosc_rollout import host
-from mesosc_rollout.records import Record
+from mesosc_rollout.hosts import host
+from mesosc_rollout.state.records import Record
 
 from .campaign import Campaign
 from .compiler import ask_parent

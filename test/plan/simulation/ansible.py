@@ -11,9 +11,9 @@ from functools import cache
 from typing import Any
 
 from mesosc_rollout import playbook
-from mesosc_rollout.connection import Command, Reply
-from mesosc_rollout.host import Host
-from mesosc_rollout.lock import Holder
+from mesosc_rollout.hosts.connection import Command, Reply
+from mesosc_rollout.hosts.host import Host
+from mesosc_rollout.hosts.lock import Holder
 from mesosc_rollout.options import Options
 from mesosc_rollout.run import Run
 from mesosc_rollout.task import Task

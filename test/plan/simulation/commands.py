@@ -1,4 +1,4 @@
-"""The host commands of targets/ansible/tasks. The methods are named after the shell functions.
+"""The host commands of targets/runtime/host/rollout. The methods are named after the shell functions.
 
 A command is a generator that yields the seconds for which it waits. Exchanging files and moving data are single steps here:
 test/integration interrupts the real scripts inside them.
@@ -13,9 +13,9 @@ from collections.abc import Callable, Generator, Iterator
 from dataclasses import asdict, replace
 from typing import TypeVar
 
-from mesosc_rollout.connection import Command
-from mesosc_rollout.findings import parse_requirements
-from mesosc_rollout.records import BUNDLE
+from mesosc_rollout.hosts.connection import Command
+from mesosc_rollout.hosts.findings import parse_requirements
+from mesosc_rollout.state.records import BUNDLE
 
 from .compiler import BundleFiles, Files
 from .host import HEALTHY, Archive, Attempt, Bundle, Data, Host, Service

@@ -16,7 +16,7 @@ from typing import Any
 
 from mesosc_rollout.plan import Plan
 from mesosc_rollout.project import Project
-from mesosc_rollout.records import Record
+from mesosc_rollout.state.records import Record
 
 
 class CompileError(Exception):

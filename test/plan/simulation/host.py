@@ -1,4 +1,4 @@
-"""Simulated hosts: their files, data and processes, the init system, and the start guard (targets/guard)."""
+"""Simulated hosts: their files, data and processes, the init system, and the start guard (targets/runtime/host/guard)."""
 
 from __future__ import annotations
 

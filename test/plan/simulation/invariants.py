@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.connection import Reply
+from mesosc_rollout.hosts.connection import Reply
 from mesosc_rollout.plan import Step
-from mesosc_rollout.records import differences
+from mesosc_rollout.state.records import differences
 
 from . import firewall
 from .host import HEALTHY, Host, Service

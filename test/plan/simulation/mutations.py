@@ -7,22 +7,12 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
 
-from mesosc_rollout import (
-    backups,
-    checkpoint,
-    drain,
-    firewall,
-    gate,
-    goal,
-    host,
-    preflight,
-    prepare,
-    progress,
-    registration,
-    start_tasks,
-    turn,
-)
-from mesosc_rollout.connection import Command, Reply
+from mesosc_rollout import gate
+from mesosc_rollout.hosts import host
+from mesosc_rollout.hosts.connection import Command, Reply
+from mesosc_rollout.mesos import drain, goal, registration
+from mesosc_rollout.steps import backups, checkpoint, firewall, turn
+from mesosc_rollout.survey import preflight, prepare, progress, start_tasks
 from mesosc_rollout.task import Call
 
 from .campaign import Campaign

@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
-from mesosc_rollout.lock import Holder
+from mesosc_rollout.hosts.lock import Holder
 
 from .ansible import Flags, Invocation
 from .compiler import LoadedProject, compile_cached

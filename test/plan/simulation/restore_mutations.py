@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from unittest.mock import patch
 
-from mesosc_rollout import after_restore, restore_tasks
-from mesosc_rollout.old_servers import OldServers
-from mesosc_rollout.restore_survey import RestoreSurvey
+from mesosc_rollout.restore import after_restore, restore_tasks
+from mesosc_rollout.restore.old_servers import OldServers
+from mesosc_rollout.restore.restore_survey import RestoreSurvey
 
 from .mutations import Disable, Witness
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.connection import Command, Reply
 from mesosc_rollout.errors import UnreachableError
+from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.plan import Step
 
 from .clock import Waiter

@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from mesosc_rollout import state_file
 from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.records import Record
+from mesosc_rollout.state import state_file
+from mesosc_rollout.state.records import Record
 
 from . import firewall
 from .ansible import Flags, Invocation

@@ -1,0 +1,33 @@
+"""The action `mesosc: { do: NAME }` runs one of the executor's tasks. `node` names the host if the task is delegated."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+
+from ansible.plugins.action import ActionBase
+
+# Ansible loads each plugin as a single file.
+sys.path.append(str(Path(__file__).parent))
+
+from mesosc_ansible.connection import AnsibleConnection
+from mesosc_ansible.controller import AnsibleController, current_run
+from mesosc_rollout.hosts.host import Host
+from mesosc_rollout.options import Options
+from mesosc_rollout.playbook import perform
+from mesosc_rollout.task import Task
+
+
+class ActionModule(ActionBase):  # type: ignore[misc]
+    def run(self, tmp: str | None = None, task_vars: Mapping[str, object] | None = None) -> dict[str, object]:
+        super().run(tmp, task_vars)
+        variables, arguments = task_vars or {}, self._task.args
+        controller = AnsibleController(variables, self._templar, self._loader)
+        node = str(arguments.get("node", variables["inventory_hostname"]))
+        own, run = controller.of_host(node), current_run(controller)
+        host = Host(run, node, AnsibleConnection(self, controller, node))
+        task = Task(run, host, int(arguments.get("step", 0)), Options(own.variable), own.variable("mesosc_inventory"))
+        result: dict[str, object] = {**perform(arguments["do"], task)}
+        # As with `debug`, the message is shown without -v.
+        return {**result, "_ansible_verbose_always": True} if result.get("msg") else result

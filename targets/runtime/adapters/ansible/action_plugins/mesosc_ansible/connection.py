@@ -1,0 +1,154 @@
+"""Runs commands over Ansible's connection, with a deadline. The hosts need bash, but no Python."""
+
+from __future__ import annotations
+
+import signal
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
+from shlex import join, quote
+from types import FrameType
+
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
+from ansible.plugins.action import ActionBase
+
+from mesosc_rollout.errors import RolloutError, UnreachableError
+from mesosc_rollout.hosts.connection import Command, Reply
+
+from .controller import AnsibleController
+
+KEEPALIVE = "-o ServerAliveInterval=10 -o ServerAliveCountMax=3"
+"""Ends the connection to a host that has gone silent, long before the deadline of a command that waits for a service."""
+
+SSH_FAILED = 255
+UPLOAD = "mesosc-upload"
+
+
+class DeadlinePassed(BaseException):
+    """Not an Exception, which Ansible would catch to try again."""
+
+
+@dataclass(frozen=True)
+class AnsibleConnection:
+    action: ActionBase
+    controller: AnsibleController
+    host: str
+
+    def run(self, command: Command) -> Reply:
+        if command.upload:
+            return self._run_with_upload(command)
+        stream = _stream(command, self.controller.read(command.script))
+        bash = f"{self.action._compute_environment_string()} bash -s"
+        with self._guarded(command.seconds), self._without_log(command.has_secret_output):
+            if self._can_pipe():
+                return _reply(self.action._low_level_execute_command(bash, in_data=stream))
+            shell = self.action._connection._shell
+            directory = self.action._make_tmp_path()
+            file = shell.join_path(directory, "mesosc.sh")
+            self.action._transfer_data(file, stream)
+            self.action._fixup_perms2((directory, file), execute=False)
+            try:
+                return _reply(self.action._low_level_execute_command(f"{bash} <{quote(file)}"))
+            finally:
+                with suppress(AnsibleError):
+                    self.action._remove_tmp_path(directory)
+
+    def shell(self, line: str, seconds: float) -> Reply:
+        """Runs the line like Ansible's `raw` module."""
+        with self._guarded(seconds):
+            return _reply(self.action._low_level_execute_command(line, executable=False))
+
+    def _run_with_upload(self, command: Command) -> Reply:
+        """Only root and the SSH user can read Ansible's temporary directory."""
+        # Hosts can share a home directory, so each one has its own file name.
+        name = f"{UPLOAD}-{self.host}"
+        with self._guarded(command.seconds):
+            directory = self.action._make_tmp_path()
+            file = self.action._connection._shell.join_path(directory, name)
+            # A run that was killed has left its copy behind.
+            self.action._low_level_execute_command(f"rm -f {quote(directory)}/../*/{quote(name)}")
+            self.action._transfer_file(command.upload, file)
+        reply = self.run(replace(command, words=(*command.words, file), upload=""))
+        with self._guarded(command.seconds), suppress(AnsibleError):
+            self.action._remove_tmp_path(directory, force=True)
+        return reply
+
+    def _can_pipe(self) -> bool:
+        """Piping takes one round trip instead of five. sudo can require a terminal, which rules it out."""
+        connection = self.action._connection
+        return bool(connection.has_pipelining and (not connection.become or self.action._is_pipelining_enabled("new")))
+
+    @contextmanager
+    def _guarded(self, seconds: float) -> Iterator[None]:
+        """Turns every failure of the connection into one of the executor's errors."""
+
+        def expire(_signal: int, _frame: FrameType | None) -> None:
+            raise DeadlinePassed
+
+        connection = self.action._connection
+        if connection.transport == "ssh":
+            # For each option, ssh takes the first value, which is the operator's.
+            own = connection.get_option("ssh_extra_args") or ""
+            connection.set_option("ssh_extra_args", own if KEEPALIVE in own else f"{own} {KEEPALIVE}")
+        previous = signal.signal(signal.SIGALRM, expire)
+        signal.setitimer(signal.ITIMER_REAL, seconds)
+        try:
+            yield
+        except DeadlinePassed:
+            self._abandon()
+            raise UnreachableError(f"no answer in {seconds:.0f} s") from None
+        except AnsibleConnectionFailure as error:
+            self._abandon()
+            raise UnreachableError(_last_line(str(error))) from error
+        except AnsibleError as error:
+            raise RolloutError(f"Ansible can't run a command: {error}") from error
+        finally:
+            signal.setitimer(signal.ITIMER_REAL, 0)
+            signal.signal(signal.SIGALRM, previous)
+
+    def _abandon(self) -> None:
+        """Otherwise, Ansible would connect again after the task to remove its directory, without a deadline."""
+        self.action._connection._shell.tmpdir = None
+
+    @contextmanager
+    def _without_log(self, is_secret: bool) -> Iterator[None]:
+        """With -vvv, Ansible prints the output of each command."""
+        context = self.action._connection._play_context
+        no_log, context.no_log = context.no_log, context.no_log or is_secret
+        try:
+            yield
+        finally:
+            context.no_log = no_log
+
+
+def _stream(command: Command, script: bytes) -> bytes:
+    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+
+    The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
+    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
+    A script that was cut off by a lost connection must not run.
+    """
+    variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
+    loader = f"""{{
+  trap '' HUP
+  file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
+  trap 'rm -f "$file"' EXIT
+  head -c {len(script)} >"$file" && [ "$(stat -c %s "$file")" = {len(script)} ] || exit
+  TMPDIR=${{file%/*}} {variables} bash "$file" {join(command.words)}
+  exit
+}}
+"""
+    return loader.encode() + script + command.input
+
+
+def _reply(result: dict[str, object]) -> Reply:
+    lines = (*str(result["stdout"]).splitlines(), *str(result["stderr"]).splitlines())
+    if result["rc"] == SSH_FAILED:
+        raise UnreachableError(_last_line("\n".join(lines)))
+    return Reply(int(str(result["rc"])), tuple(line for line in lines if not line.startswith("Shared connection to ")))
+
+
+def _last_line(text: str) -> str:
+    """Ansible puts its own guesses before the message of ssh."""
+    line = text.strip().rpartition("\n")[2].rpartition("via ssh: ")[2].rpartition("over ssh: ")[2].strip()
+    return line if line and not line.endswith("ssh:") else "the SSH session ended"

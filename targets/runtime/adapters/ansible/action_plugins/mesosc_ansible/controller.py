@@ -1,0 +1,79 @@
+"""Ansible's variables, files and temporary directory."""
+
+from __future__ import annotations
+
+import multiprocessing
+import os
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass
+from hashlib import sha256
+from pathlib import Path
+
+from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar
+from ansible.utils.display import Display
+
+from ansible import constants
+from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.hosts.lock import Holder
+from mesosc_rollout.project import Project
+from mesosc_rollout.run import Run
+from mesosc_rollout.store import FileStore
+
+
+@dataclass(frozen=True)
+class AnsibleController:
+    variables: Mapping[str, object]
+    templar: Templar
+    loader: DataLoader
+
+    @property
+    def project(self) -> str:
+        return str(self.variables["playbook_dir"])
+
+    def of_host(self, host: str) -> AnsibleController:
+        """With the variables of the host that the task is delegated to."""
+        delegated = self.variables.get("ansible_delegated_vars")
+        if host == self.variables["inventory_hostname"] or not isinstance(delegated, Mapping) or host not in delegated:
+            return self
+        return AnsibleController(
+            delegated[host], self.templar.copy_with_new_env(available_variables=delegated[host]), self.loader
+        )
+
+    def variable(self, name: str) -> object:
+        if name not in self.variables:
+            return None
+        # Ansible's own variables have no templates, and some are long lists.
+        if name.startswith("ansible_"):
+            return self.variables[name]
+        try:
+            return self.templar.template(self.variables[name])
+        except AnsibleError as error:
+            raise ValueError(str(error)) from error
+
+    def read(self, path: str) -> bytes:
+        try:
+            return Path(self.loader.get_real_file(f"{self.project}/{path}")).read_bytes()
+        except (AnsibleError, OSError) as error:
+            raise RolloutError(f"{self.project}/{path} can't be read: {error}") from error
+
+    def now(self) -> float:
+        """The same clock in all processes. Unlike the monotonic clock, it goes on while a laptop sleeps."""
+        return time.time()
+
+    def sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+
+    def show(self, text: str) -> None:
+        Display().display(text)
+
+
+def current_run(controller: AnsibleController) -> Run:
+    """One playbook can import those of several clusters. Each has its own run."""
+    directory = Path(constants.DEFAULT_LOCAL_TMP, f"mesosc-{sha256(controller.project.encode()).hexdigest()[:16]}")
+    parent = multiprocessing.parent_process()
+    # The name of Ansible's temporary directory has a random part.
+    holder = Holder.of_process(parent.pid or 0 if parent else os.getpid(), str(directory))
+    return Run(Project(controller.project), FileStore(directory), controller, holder)

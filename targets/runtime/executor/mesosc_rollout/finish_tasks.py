@@ -1,0 +1,97 @@
+"""The tasks that end every run, whether or not it has failed."""
+
+from __future__ import annotations
+
+from .errors import RolloutError, UnreachableError
+from .run import Run
+from .state import deployed
+from .steps import backup_tasks
+from .steps.step_tasks import forget_copied_data
+from .summary import summary
+from .task import Call, Result, Task
+from .wording import START_AT_THE_TOP
+
+
+def release(task: Task) -> Result:
+    """Releases the lock. After a successful run, the host also stores the addresses of its cluster."""
+    run, host = task.run, task.host
+    facts = run.facts.get(host.name)
+    if facts is None or facts.unreachable or run.is_check_mode:
+        return {}
+    words: list[str] = []
+    try:
+        if _has_succeeded(run) and host.name in run.plan.nodes:
+            owner = run.rollout.ownership.owner
+            for service in sorted(facts.outdated) if host.name in run.rollout.selected else ():
+                host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
+            backup_tasks.close(task)
+            hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
+            words = [owner, *(word for entry in hosts.items() for word in entry)]
+    finally:
+        _release(task, words)
+    return {}
+
+
+def release_calls(run: Run) -> list[Call]:
+    """The hosts that aren't in the play. If a host may still have the lock, the others note that this run has ended."""
+    if run.is_check_mode:
+        return []
+    facts, in_play = run.facts.all(), set(run.names("ansible_play_hosts_all"))
+    calls = [Call("release", host) for host in facts if host not in in_play and not facts[host].unreachable]
+    released = run.released.all()
+    may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
+    witnesses = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
+    return [*calls, *(Call("note_release", host) for host in witnesses)]
+
+
+def note_release(task: Task) -> Result:
+    """The next run can then take over a lock that this one couldn't remove."""
+    run = task.run
+    if all(run.released.get(host) for host in run.facts.names()):
+        return {}
+    try:
+        task.host.call("", "note_release")
+    except UnreachableError as error:
+        return {"msg": [f"{task.host.name} can't be reached: {error}"]}
+    return {}
+
+
+def report(task: Task) -> Result:
+    """The only task that fails. Up to here, a failure is just noted, so that the lock is released."""
+    run = task.run
+    forget_copied_data(run)
+    if run.survey.get() is not None and not run.is_check_mode:
+        try:
+            deployed.save(run, prune=_has_succeeded(run))
+        except RolloutError as error:
+            run.fail(task.host.name, error, None)
+    if run.survey.get() is None and not run.has_failed:
+        run.fail(task.host.name, RolloutError(START_AT_THE_TOP), None)
+    would_change = run.is_check_mode and not run.has_failed and _has_changes(run)
+    return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": would_change, "msg": summary(run)}
+
+
+def _has_changes(run: Run) -> bool:
+    return any(step.hosts for step in run.rollout.steps) or bool(run.rollout.bundles)
+
+
+def _has_succeeded(run: Run) -> bool:
+    return run.survey.get() is not None and not run.has_failed
+
+
+def _release(task: Task, words: list[str]) -> None:
+    """A lock that remains is no reason to fail a finished rollout."""
+    try:
+        reply = task.host.call("", "release", *words)
+    except UnreachableError:
+        return
+    task.run.released.put(reply.status == 0, task.host.name)
+
+
+def _still_departed(run: Run) -> list[str]:
+    """The departed hosts that may have services or bundles. Later runs don't contact the others."""
+    rollout = run.rollout
+    unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
+    unfinished.update(change.host for change in run.remaining_bundles())
+    unreached = [each for each in rollout.ownership.departed if each not in rollout.reached | rollout.ownership.aliases]
+    return [each for each in rollout.ownership.departed if each in unfinished or each in unreached]

@@ -1,0 +1,377 @@
+"""The gate that every disruptive action passes: stopping or restarting a service, moving its data, installing its package.
+
+Each rule returns the reason for refusing the action, or None. Rules rely only on facts that are known and fresh.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import combinations
+
+from .errors import RolloutError
+from .hosts.report import NOT_RUNNING, Report
+from .plan import Group, Step
+from .wording import COMPILE_AGAIN, listed
+
+RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA), compile"
+
+MAX_AGE = 45
+"""How many seconds a probe stays valid."""
+
+UNREACHED = Report("unreachable")
+
+
+@dataclass(frozen=True)
+class Permit:
+    """Proof that a host has passed the gate."""
+
+    expires: tuple[str, int]
+    """A boot ID and an uptime of that host. A command that was stuck in the network or in a frozen host is refused."""
+    data_id: str
+    """The ID of the data that the group shares; empty if no member has stored one."""
+    is_group_down: bool
+    status: str
+    """The state of the service on that host."""
+
+
+@dataclass(frozen=True)
+class Turn:
+    """The input of the rules."""
+
+    step: Step
+    group: Group
+    batch: tuple[str, ...]
+    """The hosts that take the step now."""
+    hosts: tuple[str, ...]
+    """The hosts of the batch that this verdict applies to."""
+    probes: Sequence[tuple[str, Report]]
+    """The probes of this step, in their order."""
+    reports: Mapping[str, Report]
+    """The latest probe of each host in this turn."""
+    previous: Mapping[str, Report | None]
+    """The hosts that took the step earlier and must still be healthy, with their report at that time."""
+    unfinished: Sequence[str]
+    """The hosts whose turn has passed without a result."""
+    joining: frozenset[str]
+    """The members that haven't joined yet. A service on these hosts was started by its package, or by another cluster."""
+    missing: Sequence[str]
+    """The unreachable members that this membership change requires."""
+    excluded: Sequence[str]
+    """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
+    upcoming: Sequence[str]
+    """The hosts that later steps start to end that downtime."""
+    simultaneous: int
+    """How many hosts have to start together to end that downtime."""
+    forks: int
+    timeout: int
+    now: float
+
+    def report(self, host: str) -> Report:
+        return self.reports.get(host, UNREACHED)
+
+    def describe(self, hosts: Sequence[str]) -> str:
+        return "; ".join(self.report(host).describe(host) for host in hosts)
+
+    def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
+        return [host for host in hosts if host != without and host not in self.joining and self.report(host).is_serving]
+
+    def holds_history(self, host: str) -> bool:
+        """Whether the host's data is meant to be the group's."""
+        is_discarded = host in self.batch and self.step.kind.shrinks
+        return host not in self.joining and host not in self.step.resync and not is_discarded
+
+    @property
+    def data_ids(self) -> dict[str, str]:
+        return {host: each.data_id for host, each in self.reports.items() if each.data_id and self.holds_history(host)}
+
+
+def permit(turn: Turn, host: str) -> Permit:
+    """Raises RolloutError if a rule refuses."""
+    for rule in RULES:
+        refusal = rule(turn)
+        if refusal is not None:
+            raise RolloutError(
+                f"{refusal}\n{listed(turn.hosts)} {'was' if len(turn.hosts) == 1 else 'were'} not changed.",
+                _relapsed(turn),
+            )
+    boot, uptime = turn.report(host).clock
+    # With fewer forks than hosts, some start when the first ones are healthy.
+    seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
+    is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
+    return Permit(
+        (boot, uptime + seconds), next(iter(turn.data_ids.values()), ""), is_group_down, turn.report(host).status
+    )
+
+
+def lock_is_held(turn: Turn) -> str | None:
+    lost = [host for host, report in turn.reports.items() if report.is_reached and not report.has_lock]
+    return f"This run has lost its lock on {listed(lost)}: another run has taken over." if lost else None
+
+
+def hosts_are_ready(turn: Turn) -> str | None:
+    service = turn.step.service
+    for host in turn.hosts:
+        report = turn.report(host)
+        if report.status in ("unreachable", "busy"):
+            return f"{report.describe(host)}."
+        is_rolling = turn.step.starts_service and not turn.step.is_fresh(host) and not turn.step.is_full_restart
+        if report.status == "refused" and is_rolling:
+            return (
+                f"{service} on {report.describe(host)}, so its health is unknown. "
+                f"If its certificates have expired, {RENEW}, and "
+                f"restart all members at once with -e mesosc_full_restart={service}. "
+                f"To restart it without health checks, add -e mesosc_unchecked={service}"
+            )
+    return None
+
+
+def previous_hosts_are_healthy(turn: Turn) -> str | None:
+    if turn.unfinished:
+        return f"{listed(turn.unfinished)} didn't finish this step."
+    for host, then in turn.previous.items():
+        problem = relapse(host, then, turn.report(host))
+        if problem is not None:
+            return f"{turn.step.service} was healthy after its restart, but now {problem}."
+    return None
+
+
+def data_is_in_place(turn: Turn) -> str | None:
+    """A member that had data and has none now is not a new member."""
+    step = turn.step
+    for host in turn.hosts if step.starts_service or step.source else ():
+        report, subject = turn.report(host), f"{step.service} on {host}"
+        if report.data == "unmounted":
+            return f"{subject} keeps its data on {report.data_detail}, which is not mounted. Mount it."
+        if report.data == "unknown":
+            return f"The data of {subject} can't be checked: {report.data_detail}"
+        is_fresh = step.is_fresh(host) or (bool(step.source) and host != step.source)
+        if not is_fresh and (report.data == "lost" or (report.data == "none" and not report.is_empty)):
+            return (
+                f"{subject} is a member, but has no data in {report.data_detail}. If its disk is missing, restore it. "
+                f"If the data is lost, add -e mesosc_resync={host} to copy it from the other members."
+            )
+    return None
+
+
+def no_empty_majority(turn: Turn) -> str | None:
+    """Members without data must not be able to elect a leader, if another member has data."""
+    step, group = turn.step, turn.group
+    for host in [host for host in turn.hosts if host in step.resync]:
+        waiting = [each for each in step.resync if each == host or each not in turn.previous]
+        sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
+        if len(turn.healthy(sources)) < group.quorum:
+            also = [f"{each} is in mesosc_resync too" for each in waiting if each != host and each in group.voters]
+            found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
+            return (
+                f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}. "
+                "If no healthy majority is left, see `mesosc explain restore`."
+            )
+    fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
+    holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
+    if len(fresh) >= group.quorum and holders:
+        return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. {COMPILE_AGAIN}"
+    return None
+
+
+def port_is_owned(turn: Turn) -> str | None:
+    for host in turn.hosts:
+        if turn.report(host).intruder:
+            return (
+                f"On {host}, {turn.report(host).intruder}, which is not part of the service {turn.step.service}. "
+                "Stop that process, on this host only, and run the playbook again."
+            )
+    return None
+
+
+def members_share_one_history(turn: Turn) -> str | None:
+    """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
+    service, advice = turn.step.service, "Stop the service where it has other data, and add -e mesosc_resync=HOST"
+    if not turn.group.voters:
+        return None
+    ids = turn.data_ids
+    if len(set(ids.values())) > 1:
+        found = ", ".join(f"{host} has {ids[host]}" for host in sorted(ids))
+        return f"The members of {service} have the data of different clusters: {found}. {advice}"
+    leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
+    if len(leaders) > 1 and turn.step.needs_count > 0:
+        return (
+            f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+            f"If both remain leaders, each has its own data. {advice}"
+        )
+    positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
+    for host in [host for host in turn.reports if turn.holds_history(host)]:
+        report = turn.report(host)
+        if report.data != "present" or report.data_id:
+            continue
+        if report.status == "sole" and ids:
+            return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
+        if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
+            return (
+                f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
+                "Run the playbook again. If it is this cluster's data and the service hangs, stop the service first."
+            )
+    for (one, earlier), (other, later) in combinations(positions, 2):
+        if later < earlier:
+            return (
+                f"{service} on {one} and {other} don't share their data: {one} was at transaction {earlier:#x}, "
+                f"and then {other} was at {later:#x}. {advice}"
+            )
+    return None
+
+
+def membership_change_reaches_all(turn: Turn) -> str | None:
+    """Members that miss a change of the voters could form a quorum of their own."""
+    if turn.missing:
+        return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
+    others = [host for host in turn.group.voters if host not in turn.batch and host not in turn.joining]
+    stopped = [host for host in others if turn.report(host).status == "stopped"]
+    if stopped and turn.step.changes_membership and turn.step.wait == "together":
+        advice = _advice_for_members(turn, stopped) or ["Start it."]
+        return " ".join([f"{turn.describe(stopped)}, and this step can't end without its vote.", *advice])
+    return None
+
+
+def quorum_remains(turn: Turn) -> str | None:
+    step, group = turn.step, turn.group
+    if step.kind.leaves_stopped or (step.wait == "together" and not step.changes_membership):
+        return None
+    for host in turn.hosts:
+        healthy = turn.healthy(step.needs_of, without=host)
+        if len(healthy) >= step.needs_count or _is_expendable(turn, host):
+            continue
+        others = [each for each in step.needs_of if each != host and each not in healthy]
+        problem = (
+            f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
+            f"but {turn.describe(others)}."
+        )
+        if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
+            return " ".join([problem, *_advice_for_members(turn, others)])
+        if any(turn.report(each).is_serving is None for each in others):
+            return (
+                f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
+                f"If you are sure that {step.service} is down, -e mesosc_full_restart={step.service} restarts all members at once."
+            )
+        return (
+            f"{problem} With no healthy member, a rolling restart can't help. "
+            f"To restart all members at once, add -e mesosc_full_restart={step.service}"
+        )
+    return None
+
+
+def downtime_will_end(turn: Turn) -> str | None:
+    """A step with downtime only begins if enough voters can finish it."""
+    step, group = turn.step, turn.group
+    if turn.excluded:
+        return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without --limit."
+    upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
+    for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
+        refusal = rule(upcoming)
+        if refusal is not None:
+            return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
+    required = min(group.quorum, turn.simultaneous)
+    if turn.forks < required:
+        return f"{required} members of {step.service} have to start at the same time. Add --forks {required}"
+    if step.wait != "together" or not group.voters:
+        return None
+    unreachable = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
+    if len(group.voters) - len(unreachable) < group.quorum:
+        return f"{step.service} would have no quorum after this step: {turn.describe(unreachable)}."
+    return None
+
+
+def host_can_rejoin(turn: Turn) -> str | None:
+    """Open connections outlive an expired certificate or a wrong host name. A restart ends them."""
+    step = turn.step
+    override = f"To skip the health checks, add -e mesosc_unchecked={step.service}"
+    for host in turn.hosts if step.kind.restarts_in_place else ():
+        report = turn.report(host)
+        if report.blocker:
+            return (
+                f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}. Correct that. {override}"
+            )
+        peers = turn.healthy(turn.group.voters, without=host)
+        expired = {peer: f"the certificate of {peer} has expired" for peer in peers if turn.report(peer).has_expired}
+        blockers = {**expired, **report.peer_blockers}
+        blocked = [peer for peer in peers if peer in blockers]
+        # A member that is down has nothing to lose, unless it is certain to fail.
+        if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
+            peer = blocked[0]
+            is_expired = blockers[peer].endswith("has expired")
+            condition = f"To recover, {RENEW}, and" if is_expired else "If this rollout corrects that,"
+            return (
+                f"{step.service} on {host} couldn't rejoin {peer} after a restart: {blockers[peer]}. "
+                f"{condition} restart all members at once with -e mesosc_full_restart={step.service}"
+            )
+    return None
+
+
+def facts_are_fresh(turn: Turn) -> str | None:
+    if turn.step.wait == "together":
+        return None
+    counted = {*turn.healthy(turn.step.needs_of), *(turn.previous if turn.group.voters else ())}
+    stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
+    if not stale:
+        return None
+    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. Run the playbook again."
+
+
+RULES: list[Callable[[Turn], str | None]] = [
+    lock_is_held,
+    hosts_are_ready,
+    previous_hosts_are_healthy,
+    membership_change_reaches_all,
+    port_is_owned,
+    data_is_in_place,
+    members_share_one_history,
+    no_empty_majority,
+    quorum_remains,
+    downtime_will_end,
+    host_can_rejoin,
+    facts_are_fresh,
+]
+
+
+def relapse(host: str, then: Report | None, now: Report) -> str | None:
+    """Why a service that was healthy after its restart doesn't count as healthy now."""
+    if now.intruder:
+        return f"on {host}, {now.intruder}, which is not part of the service"
+    if not now.is_serving:
+        return now.describe(host)
+    if then is not None and now.has_exited_since(then):
+        return f"{host} has exited and was started again"
+    return None
+
+
+def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
+    return now.is_serving is not None and relapse(host, then, now) is not None
+
+
+def _relapsed(turn: Turn) -> list[str]:
+    return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
+
+
+def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
+    """A resync is a restart with the final files, which can't come before the steps of a membership change."""
+    lost = [host for host in hosts if turn.report(host).data in ("lost", "none") and host not in turn.joining]
+    is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
+    if not lost and is_waiting and turn.step.changes_membership:
+        return ["If an interrupted membership change has left no quorum, finish it with its own cluster file first."]
+    if not lost:
+        return []
+    if turn.step.changes_membership:
+        return [
+            f"{listed(lost)} has no data. Restore it, or remove the node from the cluster file, and add it again later."
+        ]
+    return [f"{listed(lost)} has no data. Restore it, or add -e mesosc_resync={','.join(lost)}"]
+
+
+def _is_expendable(turn: Turn, host: str) -> bool:
+    """Whether the host is known to serve no clients, so that the step can only help."""
+    step, group, report = turn.step, turn.group, turn.report(host)
+    if step.kind.shrinks:
+        return report.status in NOT_RUNNING
+    if step.changes_membership or report.is_serving is not False:
+        return False
+    # Among members that are all down, it can't become healthy on its own.
+    return step.kind.undoes or len(group.voters) < 2 or bool(turn.healthy(group.voters))

@@ -1,0 +1,1 @@
+"""The commands that run on hosts, and the types of their results."""

@@ -1,0 +1,148 @@
+"""The facts that are gathered from each host before the first step. tasks/gather.sh prints them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from ..restore.restores import RestoreProgress
+from ..state.records import Record
+from .lock import Lock
+from .report import Report, parse_report, words_after
+
+
+@dataclass(frozen=True)
+class DeployedBundle:
+    state: str
+    """`same` as in the project, `changed`, or `drifted`, which includes an interrupted change."""
+    owner: str
+    record: Record | None
+    temporary_rules: str | None = None
+    """For a firewall: the rules that an unfinished rollout has added, as JSON."""
+
+
+@dataclass(frozen=True)
+class Backup:
+    """An archive from before a change that isn't complete. tasks/backup.sh lists it."""
+
+    host: str
+    service: str
+    change: str
+    time: int
+    """When the run that ordered it began its steps."""
+    reason: str
+    origin: str
+    path: str
+
+    @property
+    def id(self) -> str:
+        return f"{self.change}.{self.time}"
+
+    @property
+    def location(self) -> str:
+        return f"{self.host}:{self.path}"
+
+
+@dataclass(frozen=True)
+class Facts:
+    unreachable: str = ""
+    """Why the connection failed. Then nothing else is known."""
+    problem: str = ""
+    """Why the facts are incomplete, although the host was reached."""
+    machine: str = ""
+    """The same at all addresses of a host, and different on all other hosts."""
+    lock: Lock | None = None
+    """The lock of another run."""
+    released: frozenset[str] = frozenset()
+    """Runs that have ended, but couldn't remove their lock from every host."""
+    files: Mapping[str, str] = field(default_factory=dict)
+    """By service: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run there."""
+    leaving: frozenset[str] = frozenset()
+    """The services that the plan stops somewhere, and that are present."""
+    ended: frozenset[str] = frozenset()
+    """The services that a rollout has removed."""
+    outdated: frozenset[str] = frozenset()
+    """The services whose files are in sync, but whose stored facts are not."""
+    owners: Mapping[str, str] = field(default_factory=dict)
+    """The cluster of each service that was rolled out here. Early versions of mesosc stored none."""
+    records: Mapping[str, Record] = field(default_factory=dict)
+    """The deployed configuration, unless it is the project's."""
+    pending: Mapping[str, Record] = field(default_factory=dict)
+    """The configuration that an interrupted change was deploying."""
+    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The addresses of each cluster after its last complete rollout, by owner."""
+    intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The same for rollouts that began, and didn't finish."""
+    obstacles: tuple[str, ...] = ()
+    """Why imported daemons can't be handed over. Each begins with the name of its service."""
+    reports: Mapping[str, Report] = field(default_factory=dict)
+    bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
+    restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
+    held: frozenset[str] = frozenset()
+    """The services that a restore has stopped, and that the start guard blocks."""
+    missed_restore: frozenset[str] = frozenset()
+    """The services whose data is from before a restore. after_restore.py infers that from all members."""
+    backups: tuple[Backup, ...] = ()
+
+
+def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
+    def words(keyword: str) -> list[list[str]]:
+        return [rest.split() for rest in words_after(keyword, lines)]
+
+    def names(keyword: str) -> frozenset[str]:
+        return frozenset(words_after(keyword, lines))
+
+    def records(keyword: str) -> dict[str, Record]:
+        return {each.name: each for each in map(Record.parse, filter(None, words_after(keyword, lines)))}
+
+    for problem in words_after("problem", lines):
+        return Facts(problem=f"{host}: {problem}")
+    if "end" not in lines:
+        return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
+    try:
+        deployed, pending, bundles = records("deployed"), records("pending"), records("bundle-record")
+        restores = {service: RestoreProgress.parse(service, fields) for service, *fields in words("restore")}
+    except ValueError as error:
+        return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
+    files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}
+    reports = {service: parse_report(service, lines, time) for service in files}
+    temporary = {name: " ".join(rules) for name, *rules in words("temporary-rules")}
+    locks = [Lock(holder, since, int(age)) for since, holder, age in words("locked")]
+    return Facts(
+        machine=next(iter(names("here")), ""),
+        lock=next(iter(locks), None),
+        released=names("released"),
+        files=files,
+        leaving=names("left"),
+        ended=names("ended"),
+        outdated=names("outdated"),
+        owners={service: " ".join(owner) for service, *owner in words("record")},
+        records=deployed,
+        pending=pending,
+        hosts=_by_owner(words("machine")),
+        intended=_by_owner(words("intended")),
+        obstacles=tuple(words_after("obstacle", lines)),
+        reports={service: report for service, report in reports.items() if report},
+        restores=restores,
+        held=names("held"),
+        bundles={
+            name: DeployedBundle(state, " ".join(owner), bundles.get(name), temporary.get(name))
+            for name, state, *owner in words("bundle")
+        },
+        backups=tuple(parse_backups(host, lines)),
+    )
+
+
+def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
+    matches = (re.fullmatch(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)", line) for line in lines)
+    return [Backup(host, each[1], each[2], int(each[3]), each[4], each[5], each[6]) for each in matches if each]
+
+
+def _by_owner(entries: Sequence[Sequence[str]]) -> dict[str, frozenset[str]]:
+    """Each entry is an optional owner, a name and an address."""
+    addresses: dict[str, set[str]] = {}
+    for entry in entries:
+        if len(entry) >= 2:
+            addresses.setdefault(" ".join(entry[:-2]), set()).add(entry[-1])
+    return {owner: frozenset(each) for owner, each in addresses.items()}

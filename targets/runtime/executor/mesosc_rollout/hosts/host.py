@@ -1,0 +1,123 @@
+"""The commands that the executor runs on a host."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from ..errors import RolloutError, UnreachableError
+from ..gate import Permit
+from ..mesos.roster import NoRoster, Roster, parse_roster
+from ..run import Run
+from .connection import Command, Connection, Reply
+from .facts import Facts, parse_facts
+from .findings import Results, parse_requirements, parse_results
+from .report import Report, parse_report
+
+ANY_SERVICE = "tasks/host.sh"
+"""The scripts without the facts and files of a service."""
+PREFLIGHT = "tasks/preflight.sh"
+"""The part of the preflight script that all nodes share."""
+
+COMMAND_SECONDS = 90
+"""The deadline for a command that doesn't wait for anything."""
+INSTALL_SECONDS = 1800
+PREFLIGHT_SECONDS = 60
+"""The deadline for preflight's tests. On a busy host, a shorter one would turn an error into an unknown result."""
+
+
+@dataclass(frozen=True)
+class Host:
+    run: Run
+    name: str
+    connection: Connection
+
+    def gather(self, replaces: str, *, with_preflight: bool) -> tuple[Facts, Results | None]:
+        """Takes the lock, unless a run other than `replaces` holds it."""
+        plan = self.run.plan
+        own = self.run.controller.read(f"{self.name}/.services/gather").decode() if self.name in plan.nodes else ""
+        stopping = sorted({step.service for step in plan.steps if step.kind.shrinks})
+        words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
+        variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
+        command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
+        try:
+            reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
+        except UnreachableError as error:
+            return Facts(unreachable=str(error)), None
+        return parse_facts(self.name, reply.lines, self.run.controller.now()), results
+
+    def preflight(self) -> Results:
+        return self._with_preflight(Command(ANY_SERVICE, ("preflight",), self._common(), COMMAND_SECONDS))[1]
+
+    def probe(self, service: str, patience: float = 0, **variables: object) -> Report:
+        """Waits up to `patience` seconds until the service is healthy. tasks/probe.sh lists the variables."""
+        texts = {"patience": str(round(patience)), **{name: str(value) for name, value in variables.items()}}
+        try:
+            reply = self.call(service, "probe", service, wait=patience, variables=texts)
+        except UnreachableError as error:
+            return Report("unreachable", self.run.controller.now(), str(error))
+        now = self.run.controller.now()
+        unreadable = f"its probe printed no report: {' '.join(reply.lines)[-200:]}"
+        return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
+
+    def roster(self, *lists: str) -> Roster | NoRoster:
+        """For a host with a master. The lists are `agents` and `frameworks`."""
+        try:
+            reply = self.call(self.run.plan.masters.service, "roster", *lists)
+        except UnreachableError as error:
+            return NoRoster("unreachable", f"The master on {self.name} can't be reached: {error}.")
+        return parse_roster(reply.lines, self.run.controller.now())
+
+    def disrupt(self, permit: Permit, command: Command) -> Reply:
+        """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""
+        boot, deadline = permit.expires
+        variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
+        return self.connection.run(replace(command, variables=variables))
+
+    def run_locked(self, command: Command) -> Reply:
+        """For a command that needs no permit, and has its own input or deadline."""
+        return self.connection.run(replace(command, variables={**self._common(), **command.variables}))
+
+    def install(self, _permit: Permit, line: str) -> None:
+        """Some packages restart their service."""
+        self.checked(self.connection.shell(line, INSTALL_SECONDS), "The installation failed")
+
+    def call(self, service: str, *words: str, wait: float = 0, variables: Mapping[str, str] | None = None) -> Reply:
+        """Runs a command that leaves services alone."""
+        command = Command(self.script(service), words, {**self._common(), **(variables or {})}, COMMAND_SECONDS + wait)
+        return self.connection.run(command)
+
+    def checked(self, reply: Reply, failure: str) -> Sequence[str]:
+        if reply.status != 0:
+            raise RolloutError(
+                "\n".join([f"{failure} on {self.name} (exit status {reply.status}):", *reply.lines[-20:]])
+            )
+        return reply.lines
+
+    def script(self, service: str, files: str = "") -> str:
+        """The project has no script for a service or a bundle that leaves a host. The host's stored facts apply instead."""
+        is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
+        return (
+            f"{self.name}/.services/{files}{service}.sh"
+            if is_member or service in self.run.project.bundles(self.name)
+            else ANY_SERVICE
+        )
+
+    def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
+        """The script is sent as input, because a requirement can contain the password of a key store."""
+        controller = self.run.controller
+        own = controller.read(f"{self.name}/.services/preflight")
+        requirements, sent = parse_requirements(own), controller.now()
+        variables = {**command.variables, "preflight_seconds": str(PREFLIGHT_SECONDS)}
+        script = controller.read(PREFLIGHT) + b"\n" + own
+        reply = self.connection.run(replace(command, variables=variables, input=script))
+        return reply, parse_results(requirements, reply.lines, sent, controller.now())
+
+    def _common(self) -> dict[str, str]:
+        plan = self.run.plan
+        return {
+            "imported": plan.imported.get(plan.node(self.name), ""),
+            "holder": "" if self.run.is_check_mode else str(self.run.holder),
+            "unchecked": " ".join(self.run.options.names("unchecked")),
+        }

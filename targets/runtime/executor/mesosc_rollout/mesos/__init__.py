@@ -1,0 +1,1 @@
+"""Verifying a Mesos cluster through its leading master, and draining agents."""

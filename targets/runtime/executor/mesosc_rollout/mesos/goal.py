@@ -1,0 +1,169 @@
+"""What the leading master has to report before a step counts as complete."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from ..plan import Group
+from ..run import Run
+from ..steps import schedule
+from ..wording import listed
+from .roster import Roster
+
+FAILOVER_SECONDS = 15
+"""How long to wait for a leader if none is required. Its list of agents is the baseline for the next step."""
+
+
+@dataclass(frozen=True)
+class Goal:
+    before: Roster | None
+    """The latest view, from before the step."""
+    patience: float = FAILOVER_SECONDS
+    stable: int = 0
+    """How long the same master and the same schedulers have to lead."""
+    requires_leader: bool = False
+    agents: Mapping[str, str] = field(default_factory=dict)
+    """The hosts of the required agents, by ID."""
+    agent_count: int = 0
+    """What is required instead if the list of agents is hidden."""
+    frameworks: tuple[Group, ...] = ()
+
+    def problems(self, roster: Roster) -> list[str]:
+        problems = [
+            f"The masters don't list {group.service} as an active framework."
+            for group in self.frameworks
+            if not _is_active(group, roster, self.before)
+        ]
+        return [*problems, *_missing_agents(self, roster)]
+
+    def leaders(self, roster: Roster) -> list[object]:
+        names = [group.registers_as for group in self.frameworks]
+        return [roster.leader, {each for each in roster.frameworks if any(map(each.has_name, names))}]
+
+
+def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
+    """`index` is the step that has just finished, if any. Everything that was healthy before it has to recover."""
+    ends_healthy = index is not None and run.step(index).ends_healthy
+    changed = run.plan.group(run.step(index).group if index is not None and ends_healthy else "")
+    required = _Requirements(run, changed, run.roster.get(), is_last)
+    frameworks, masters = required.frameworks(), run.plan.masters
+    if not frameworks and not required.leader():
+        return Goal(required.before)
+    agents, count = required.agents()
+    is_settling = required.affects_all or bool(changed.registers_as)
+    deadlines = [group.deadline for group in frameworks if group.deadline and changed is not masters]
+    return Goal(
+        required.before,
+        patience=min([patience, *deadlines]),
+        stable=max(group.stable_seconds for group in (masters, *frameworks)) if is_settling else 0,
+        requires_leader=True,
+        agents=agents,
+        agent_count=count,
+        frameworks=frameworks,
+    )
+
+
+@dataclass(frozen=True)
+class _Requirements:
+    """Decides which services the leading master has to list after a step for the group `changed`."""
+
+    run: Run
+    changed: Group
+    before: Roster | None
+    is_last: bool
+
+    @property
+    def affects_all(self) -> bool:
+        """Agents and frameworks depend on ZooKeeper and on the masters."""
+        return bool(self.changed.voters)
+
+    def leader(self) -> bool:
+        masters = self.run.plan.masters
+        had_leader = self.affects_all and self.before is not None and self._can_register(masters)
+        return self.changed is masters or had_leader or self._is_final(masters)
+
+    def frameworks(self) -> tuple[Group, ...]:
+        candidates = [group for group in self.run.plan.groups if group.registers_as and self._can_register(group)]
+        return tuple(group for group in candidates if self._requires_framework(group))
+
+    def agents(self) -> tuple[dict[str, str], int]:
+        """The hosts of the required agents by ID, and the number to require if the list is hidden."""
+        run = self.run
+        groups = [group for group in run.plan.groups if group.registers]
+        agents: dict[str, str] = {}
+        count = 0
+        if self.affects_all and all(map(self._can_register, groups)):
+            agents, count = _agents_before(self.before, _healthy_agents(run, groups, run.rollout.reached))
+        if self.is_last:
+            # An earlier run may have locked agents out. Their own health check only shows that they have found a master.
+            finished = [each for each in schedule.finished_groups(run) if each.registers and self._can_register(each)]
+            agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected)))
+        return agents, count
+
+    def _requires_framework(self, group: Group) -> bool:
+        was_active = self.before is not None and _is_active(group, self.before, None)
+        return group is self.changed or (self.affects_all and was_active) or self._is_final(group)
+
+    def _is_final(self, group: Group) -> bool:
+        """Whether the run ends here, and is responsible for the group."""
+        return self.is_last and group in schedule.finished_groups(self.run) and _may_run(self.run, group)
+
+    def _can_register(self, group: Group) -> bool:
+        """A change that may disconnect a group excuses it until the voters and the group itself have their final settings."""
+        plan, pending = self.run.plan, schedule.pending_groups(self.run)
+        has_pending_step = group.name in pending or any(plan.group(name).voters for name in pending)
+        # A full restart is a repair, such as of expired certificates, which the other services may need too.
+        is_repair = plan.masters.service in self.run.options.names("full_restart")
+        is_excused = (plan.may_disconnect or is_repair) and has_pending_step
+        return not is_excused and group.service not in self.run.options.names("unchecked")
+
+
+def _may_run(run: Run, group: Group) -> bool:
+    """If all members are down, their own health checks report that sooner."""
+    reports = [run.report(host, group.service) for host in group.members if host in run.rollout.selected]
+    return any(each is None or each.is_serving is not False for each in reports)
+
+
+def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
+    """If `acls` hide the framework, the number of hidden ones is the only evidence."""
+
+    def is_listed(view: Roster) -> bool:
+        return any(each.has_name(group.registers_as) for each in view.frameworks)
+
+    required = 1 if before is None else max(1, before.hidden_frameworks + is_listed(before))
+    return is_listed(roster) or roster.hidden_frameworks >= required
+
+
+def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) -> dict[str, str]:
+    """The hosts of the cluster file's agents, by ID."""
+    agents = {}
+    for group in groups:
+        reports = {host: run.report(host, group.service) for host in group.members if host in hosts}
+        for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
+            reports.update({host: done.report for host, done in run.done(index).all().items()})
+        agents.update(
+            {each.identity: host for host, each in reports.items() if each and each.is_serving and each.identity}
+        )
+    return agents
+
+
+def _agents_before(before: Roster | None, healthy: Mapping[str, str]) -> tuple[dict[str, str], int]:
+    """The agents that were registered before a step, and their number. Without a settled leader, the healthy ones count."""
+    if before is None:
+        return dict(healthy), len(healthy)
+    agents = {
+        identity: healthy.get(identity, each.hostname) for identity, each in before.agents.items() if each.is_present
+    }
+    unknown = {identity: host for identity, host in healthy.items() if identity in before.recovering}
+    return {**agents, **unknown}, before.active_agents
+
+
+def _missing_agents(goal: Goal, roster: Roster) -> list[str]:
+    advice = "To continue without them, add the agents' service to mesosc_unchecked."
+    if roster.agents_hidden or (goal.before is not None and goal.before.agents_hidden):
+        missing = goal.agent_count - roster.active_agents
+        return [f"{missing} of {goal.agent_count} agents haven't registered. {advice}"] if missing > 0 else []
+    present = {identity for identity, agent in roster.agents.items() if agent.is_present}
+    hosts = [host for identity, host in goal.agents.items() if identity not in present]
+    return [f"The leading master doesn't list the agents on {listed(hosts)}. {advice}"] if hosts else []

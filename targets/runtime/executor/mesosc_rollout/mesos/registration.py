@@ -1,0 +1,104 @@
+"""Checks that the leading master lists started agents. An agent reports success as soon as it finds a master, even if that refuses it."""
+
+from __future__ import annotations
+
+from ..errors import RolloutError
+from ..plan import Step
+from ..run import Done, Run
+from ..steps import schedule
+from ..store import Table
+from ..task import Call, Result, Task
+from ..wording import listed
+from .roster import NoRoster, Roster
+
+REGISTRATION_SECONDS = 10
+"""The minimum time that a healthy agent gets to register."""
+
+
+def registrar_for(run: Run, step: Step) -> str:
+    """The master to query about the agents of this step; empty if there is none."""
+    is_start = run.plan.group(step.group).registers and step.starts_service and not step.kind.undoes
+    if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
+        return ""
+    masters = run.plan.masters
+    reports = {host: run.report(host, masters.service) for host in masters.members}
+    healthy = [host for host, report in reports.items() if report and report.is_serving]
+    # If all of them are unreachable, the query fails before an agent restarts.
+    return next(iter([*healthy, *masters.members]), "")
+
+
+def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
+    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    if not registrar or not schedule.last_batch(run, index, next_turn):
+        return []
+    return [Call("await_registered" if next_turn else "check_registered", registrar)]
+
+
+def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
+    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    return [*calls_after_batch(run, index, turn), Call("read_clock", registrar)] if registrar else []
+
+
+def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster:
+    """Waits for a leader. `consequence` is the sentence that follows the reason for a failure."""
+    roster: Roster | NoRoster = NoRoster("silent", "")
+    for _ in task.run.polls(task.run.options.timeout):
+        roster = task.host.roster("agents", *lists)
+        if isinstance(roster, Roster) and not roster.agents_hidden:
+            return roster
+        if isinstance(roster, Roster) or roster.is_lasting:
+            break
+    reason = roster.agents_hidden if isinstance(roster, Roster) else roster.message
+    raise RolloutError(f"{reason} {consequence} {_override(task.run.step(index))}")
+
+
+def read_clock(task: Task) -> Result:
+    """Registrations from before the restart don't count."""
+    _clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
+    return {}
+
+
+def await_registered(task: Task, index: int | None = None) -> Result:
+    run, index = task.run, task.step if index is None else index
+    step, since = run.step(index), _clock(run).get() or 0
+    finished = run.done(index).all()
+    done = {host: finished[host] for host in schedule.last_batch(run, index)}
+    absent, leader, deadline = list(done), "", _deadline(run, step, list(done.values()))
+    for _ in run.polls(2 * run.options.timeout + run.plan.group(step.group).backoff):
+        roster = list_agents(task, index, "It is unknown whether the agents have registered.")
+        absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
+        if not absent:
+            return {}
+        # A new leader hasn't begun to count their absence.
+        if leader not in ("", roster.leader):
+            deadline = max(deadline, roster.time + _allowance(run, step))
+        if roster.time >= deadline:
+            break
+        leader = roster.leader
+    problem = f"The leading master doesn't list the agents on {listed(absent)}. The other agents were not changed."
+    raise RolloutError(f"{problem} {_override(step)}", absent)
+
+
+def _is_registered(done: Done, roster: Roster, since: int) -> bool:
+    agent = roster.agents.get(done.report.identity) if done.report else None
+    return agent is not None and agent.is_present and agent.registered >= since
+
+
+def _allowance(run: Run, step: Step) -> int:
+    """An agent that can't reach the masters appears unresponsive to them. A new agent has no tasks to lose."""
+    group = run.plan.group(step.group)
+    limit = group.silent_deadline if step.kind.restarts_in_place else 0
+    return min(limit or run.options.timeout, run.options.timeout) + group.backoff
+
+
+def _deadline(run: Run, step: Step, batch: list[Done]) -> float:
+    last = max(batch, key=lambda each: each.time)
+    return max(min(each.began for each in batch) + _allowance(run, step), last.time + REGISTRATION_SECONDS)
+
+
+def _clock(run: Run) -> Table[int]:
+    return Table(run.store, "clock")
+
+
+def _override(step: Step) -> str:
+    return f"To continue without the masters, add -e mesosc_unchecked={step.service}"

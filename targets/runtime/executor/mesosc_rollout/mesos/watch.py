@@ -1,0 +1,165 @@
+"""Waits at a checkpoint until Mesos is healthy: a master leads, and the agents and frameworks are registered with it.
+
+A standby is healthy whether or not it could lead, so only the leader's view validates new settings. The masters poll that view in
+parallel, while the hosts that the step has changed watch their own processes. The first finding ends the wait for all of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+
+from ..hosts.report import Report
+from ..run import Run
+from ..steps import schedule
+from ..store import Table
+from ..task import Task
+from .goal import FAILOVER_SECONDS, Goal
+from .roster import NoRoster, Roster
+
+STALL_SECONDS = 30
+"""An elected master that takes this long to read the registry has probably lost its request; see `Watch._has_stalled`."""
+
+
+@dataclass(frozen=True)
+class Verdict:
+    problems: list[str] = field(default_factory=list)
+    is_known: bool = True
+    """False if this master couldn't determine the result. Another master still may."""
+    has_exit: bool = False
+    """A service that the step has changed has exited."""
+
+
+def watchers(run: Run) -> list[str]:
+    """The masters that may answer."""
+    masters = run.plan.masters
+    if masters.service in run.options.names("unchecked"):
+        return []
+    joining = schedule.joining_hosts(run, masters.name) if run.plan.is_known else frozenset()
+    return [host for host in masters.members if host in run.rollout.reached and host not in joining]
+
+
+def stalled_master(run: Run, index: int) -> Table[str]:
+    """The one master whose exit doesn't fail a checkpoint. Unlike the watch, it is still needed after the goal is reached."""
+    return Table(run.store, f"stalled{index}")
+
+
+class Watch:
+    """`changed` has the report of each service that the step has restarted, by host and service."""
+
+    def __init__(self, run: Run, index: int, goal: Goal, changed: Mapping[tuple[str, str], Report]) -> None:
+        self.run, self.goal, self.changed = run, goal, changed
+        self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
+        self.start: Table[float] = Table(run.store, f"watch{index}")
+        self.unready_since: Table[float | None] = Table(run.store, f"unready{index}")
+        self.stalled = stalled_master(run, index)
+
+    @property
+    def problems(self) -> list[str]:
+        """An exit counts most, and an unknown result least."""
+        silence = Verdict(["No master could be queried."] if self.goal.requires_leader else [], is_known=False)
+        verdicts = self.verdicts.all().values()
+        return max(
+            verdicts, key=lambda each: (each.has_exit, each.is_known, not each.problems), default=silence
+        ).problems
+
+    @property
+    def is_known(self) -> bool:
+        return any(each.is_known for each in self.verdicts.all().values())
+
+    def wait(self, task: Task, polling: list[str]) -> None:
+        """`polling` are the masters that run at the same time as this host, or have run before it."""
+        if task.host.name in polling:
+            self._wait(task, lambda: False, self._poller(task))
+        elif polling:
+            self._wait(task, lambda: set(polling) <= set(self.verdicts.names()), lambda _: None)
+
+    def _wait(self, task: Task, is_abandoned: Callable[[], bool], poll: Callable[[bool], Verdict | None]) -> None:
+        """All hosts share one deadline, however few forks there are."""
+        now = self.run.controller.now
+        if self.start.get() is None:
+            self.start.put(now())
+        deadline = (self.start.get() or 0) + self.goal.patience
+        for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
+            if self.is_known or is_abandoned():
+                return
+            verdict = self._find_exit(task) or poll(now() >= deadline)
+            if verdict is not None:
+                self.verdicts.put(verdict, task.host.name)
+                return
+
+    def _find_exit(self, task: Task) -> Verdict | None:
+        for (host, service), then in self.changed.items():
+            if host != task.host.name or host == self.stalled.get():
+                continue
+            report = task.host.probe(service)
+            if not report.has_exited_since(then):
+                self._track_readiness(host, report)
+            elif self._has_stalled(host, report):
+                self.stalled.put(host)
+            else:
+                return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
+        return None
+
+    def _track_readiness(self, host: str, report: Report) -> None:
+        if report.is_serving:
+            self.unready_since.put(None, host)
+        elif report.status == "starting" and self.unready_since.get(host) is None:
+            self.unready_since.put(report.time, host)
+
+    def _has_stalled(self, host: str, report: Report) -> bool:
+        """Whether a master has exited because of a race in Mesos, so that the next leader can validate the settings.
+
+        When the old leader's session expires, the masters reconnect to each other. That can drop the new leader's first request,
+        which it never repeats, so it aborts after `registry_fetch_timeout`. TLS handshakes make this likely (seen with 1.11.0).
+        """
+        masters, since = self.run.plan.masters, self.unready_since.get(host)
+        has_successor = len(masters.members) > 1 and all(
+            (each, masters.service) in self.changed for each in masters.members
+        )
+        is_first = self.stalled.get() is None
+        return is_first and has_successor and since is not None and report.time - since >= STALL_SECONDS
+
+    def _poller(self, task: Task) -> Callable[[bool], Verdict | None]:
+        def poll(is_overdue: bool) -> Verdict | None:
+            first = task.host.roster("agents", "frameworks")
+            if isinstance(first, NoRoster):
+                return self._without_roster(first, is_overdue)
+            problems = self.goal.problems(first) or self._stays(task, first)
+            return Verdict(problems) if is_overdue or not problems else None
+
+        return poll
+
+    def _stays(self, task: Task, first: Roster) -> list[str]:
+        """The problems after the stable period."""
+        self.run.controller.sleep(self.goal.stable)
+        roster = task.host.roster("agents", "frameworks") if self.goal.stable else first
+        if isinstance(roster, NoRoster):
+            return [roster.message]
+        problems = self.goal.problems(roster)
+        if not problems and self.goal.leaders(roster) != self.goal.leaders(first):
+            return ["The leader of the masters or of a framework keeps changing."]
+        if not problems:
+            self.run.roster.put(roster)
+        return problems
+
+    def _without_roster(self, absence: NoRoster, is_overdue: bool) -> Verdict | None:
+        goal = self.goal
+        is_futile = absence.is_lasting or (absence.cause == "silent" and not goal.requires_leader)
+        if not is_overdue and not is_futile:
+            return None
+        problem = f"No master leads. {absence.message}" if absence.cause == "leaderless" else absence.message
+        return Verdict([problem] if goal.requires_leader else [], is_known=absence.cause == "leaderless")
+
+
+def with_framework_leaders(run: Run, health: Mapping[tuple[str, str], Report]) -> dict[tuple[str, str], Report]:
+    """All instances of a framework give the same answers, so only the masters know which one leads."""
+    roster, marked = run.roster.get(), dict(health)
+    for group in [group for group in run.plan.groups if group.registers_as]:
+        active = [each for each in (roster.frameworks if roster else ()) if each.has_name(group.registers_as)]
+        for host in group.members:
+            report = health.get((host, group.service))
+            if report is not None and report.status in ("working", "leading"):
+                leads = any(each.runs_on(host, run.plan.address(host)) for each in active)
+                marked[host, group.service] = replace(report, status="leading" if leads else "working")
+    return marked

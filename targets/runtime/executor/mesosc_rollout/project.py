@@ -1,0 +1,46 @@
+"""The files that `mesosc compile` wrote."""
+
+from __future__ import annotations
+
+import json
+from functools import cached_property
+from pathlib import Path
+
+from .errors import RolloutError
+from .plan import Plan
+from .state.records import Record
+
+
+class Project:
+    def __init__(self, directory: str) -> None:
+        self.directory = Path(directory)
+        self._records: dict[Path, dict[str, Record]] = {}
+
+    @cached_property
+    def plan(self) -> Plan:
+        file = self.directory / "plan.json"
+        try:
+            return Plan.parse(json.loads(file.read_bytes()))
+        except (OSError, ValueError, KeyError, TypeError) as error:
+            raise RolloutError(f"{file} is damaged ({error}). Compile the cluster file again.") from error
+
+    def record(self, host: str, service: str, files: str = "") -> Record | None:
+        """The record that goes with the files of a phase, such as `round1/`; by default, with the final files."""
+        return self._records_in(host, f"{files}records").get(service)
+
+    def bundles(self, host: str) -> dict[str, Record]:
+        return {name: each for name, each in self._records_in(host, "records").items() if each.kind == "bundle"}
+
+    def former_record(self, host: str, service: str) -> Record | None:
+        """The record that the plan starts from, if it differs from the final one."""
+        return self._records_in(host, "former").get(service)
+
+    def _records_in(self, host: str, name: str) -> dict[str, Record]:
+        file = self.directory / host / ".services" / name
+        if file not in self._records:
+            try:
+                lines = file.read_bytes().splitlines() if file.exists() else []
+                self._records[file] = {each.name: each for each in (Record.parse(line.decode()) for line in lines)}
+            except ValueError as error:
+                raise RolloutError(f"{file} is damaged ({error}). Compile the cluster file again.") from error
+        return self._records[file]

@@ -1,0 +1,1 @@
+"""Restoring an ensemble from a backup."""

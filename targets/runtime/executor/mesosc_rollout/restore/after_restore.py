@@ -1,0 +1,59 @@
+"""What a restore means for an ordinary rollout, which refuses to run during one, and resyncs the members that missed it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..hosts.report import Report
+from ..run import Run
+from ..survey.ownership import Ownership
+from .restores import data_id_for
+
+
+def require_finished(run: Run, facts: Mapping[str, Facts], found: Ownership) -> None:
+    """Once a restore has finished elsewhere, a rollout can repair a server that was started, or remove any server."""
+    restores = {(host, service): each for host in facts for service, each in facts[host].restores.items()}
+    finished = max((each.epoch for each in restores.values() if each.phase == "finished"), default=0)
+    unfinished = [key for key, each in restores.items() if each.has_reached("stopped") and each.epoch > finished]
+    members = [(host, group.service) for group in run.plan.groups for host in group.members if host in facts]
+    held = [(host, service) for host, service in members if service in facts[host].held]
+    for host, service in [*unfinished, *held]:
+        if (host, service) not in found.foreign:
+            raise RolloutError(
+                f"A restore of {service} is unfinished on {host}, so a rollout could mix old and restored data. "
+                "Run the same `mesosc restore` command again to finish it."
+            )
+
+
+def mark_late_members(run: Run) -> None:
+    """Their old settings are discarded with their data. So they count as drift, not as a membership or a version to change from."""
+    for group in [group for group in run.plan.groups if group.voters]:
+        service, gathered = group.service, run.facts.all()
+        members = {host: gathered[host] for host in group.members if host in gathered}
+        reports = {host: facts.reports[service] for host, facts in members.items() if service in facts.reports}
+        for host in _late_members(reports, group.voters):
+            facts, record = members[host], run.project.former_record(host, service) or run.project.record(host, service)
+            marked = replace(
+                facts,
+                missed_restore=facts.missed_restore | {service},
+                files={**facts.files, service: "changed"},
+                records={**facts.records, **({service: record.with_drift()} if record else {})},
+                pending={name: each for name, each in facts.pending.items() if name != service},
+            )
+            run.facts.put(marked, host)
+
+
+def _late_members(reports: Mapping[str, Report], voters: tuple[str, ...]) -> list[str]:
+    """The members whose data is from before a restore that a majority has. It may serve again, but its old logs remain."""
+    matches = [re.fullmatch(r"restore-(\d+)", each.data_id) for each in reports.values()]
+    epoch = max((int(match[1]) for match in matches if match), default=0)
+    restored = [host for host, each in reports.items() if each.data_id == data_id_for(epoch)]
+    if 2 * sum(host in voters for host in restored) <= len(voters):
+        return []
+    others = {host: each for host, each in reports.items() if host not in restored}
+    # Imported data has no ID, and neither has that of an interrupted first start.
+    return [host for host, each in others.items() if each.data_id or 0 < (each.epoch or 0) < epoch]

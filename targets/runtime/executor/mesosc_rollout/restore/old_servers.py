@@ -1,0 +1,174 @@
+"""Finds the servers that may have an ensemble's data from before a restore, in the hosts' records and in the state file."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..run import Run
+from ..state import state_file
+from ..state.records import Record
+from ..survey.ownership import Ownership
+from ..wording import listed
+from .restore_plan import RestorePlan
+
+UNKNOWN = "unknown"
+"""In `mesosc_gone`: the servers that no record lists."""
+
+
+class OldServers:
+    """`facts` has the hosts that were reached. Hosts that aren't nodes are named by their address."""
+
+    def __init__(self, run: Run, plan: RestorePlan, facts: Mapping[str, Facts], ownership: Ownership) -> None:
+        self.run, self.plan, self.facts, self.ownership = run, plan, facts, ownership
+        self._nodes = {address: name for name, address in run.plan.nodes.items()}
+        self._state = state_file.read(state_file.path_for(run.project.directory))
+        self._retired = {record.address for record in self._state if "ended" in record.fields and _is_server(record)}
+        self._is_clone = plan.origin != (run.plan.cluster, plan.ensemble)
+        known = self._known_records()
+        roles = {plan.ensemble, *self._former_names(known)}
+        self.records = [(host, record) for host, record in known if _role(record) in roles]
+
+    def to_retire(self) -> dict[str, tuple[str, ...]]:
+        """By host: the services that are still there, and are no longer servers of the ensemble."""
+        found: dict[str, tuple[str, ...]] = {}
+        for host, service in dict.fromkeys((host, record.name) for host, record in self.records):
+            facts = self.facts.get(host)
+            if facts is None or self.plan.services.get(host) == service or (host, service) in self.ownership.foreign:
+                continue
+            if host not in self.ownership.aliases and service in {*facts.owners, *facts.leaving}:
+                found[host] = (*found.get(host, ()), service)
+        return found
+
+    def out_of_reach(self) -> list[str]:
+        """The present and former servers that this run can't stop, unless the operator has declared them gone."""
+        named = [host for _, record in self.records for host in self._voters(record)]
+        foreign = {host for host, record in self.records if (host, record.name) in self.ownership.foreign}
+        hosts = dict.fromkeys([*self.plan.services, *(host for host, _ in self.records)])
+        hosts.update(dict.fromkeys(host for host in named if host not in self._retired))
+        return [host for host in hosts if (host not in self.facts or host in foreign) and not self._is("gone", host)]
+
+    def require_known(self) -> None:
+        """Without any record, the servers that wrote the backup could be running anywhere. A clone has no such servers."""
+        if not (self.records or self._retired or self._is_clone or self._is("gone", UNKNOWN)):
+            raise RolloutError(
+                f"Neither the hosts nor the state file list the old servers of {self.plan.ensemble}, so the restore can't "
+                f"stop them. Put {state_file.path_for(self.run.project.directory)} back, if you have it. If no old server "
+                f"at any other address can ever start again, add {self._flag('gone', [UNKNOWN])}"
+            )
+
+    def require_no_quorum(self) -> None:
+        """The new epoch only protects the data where a restored server takes part in the election."""
+        hosts = self.out_of_reach()
+        for owner, record in self.records:
+            voters = self._voters(record) or [owner]
+            absent = [host for host in voters if host in hosts]
+            # With groups or an oracle, a quorum needn't be a majority.
+            is_majority = not any(name.startswith(("group.", "oraclePath")) for name in _options(record))
+            if 2 * len(absent) > len(voters) or (absent and not is_majority):
+                raise RolloutError(
+                    f"{listed(absent)} can't be stopped, and could serve the old data of {self.plan.ensemble} without any "
+                    "restored server. Make those hosts reachable. If they can never start with their data again, because "
+                    f"they were destroyed or wiped, add {self._flag('gone', absent)}"
+                )
+
+    def require_harmless_returns(self) -> None:
+        """A server that misses the restore starts by itself when it is back, before any rollout can resync or remove it."""
+        for host in self.out_of_reach():
+            risk = self._risk_of_return(host)
+            if risk:
+                removal = ", or remove the node from the cluster file for now" if host in self.plan.services else ""
+                raise RolloutError(
+                    f"{host} can't be reached. When it is back, it could {risk}. Repair the connection{removal}. "
+                    f"If it can never start with its data again, add {self._flag('gone', [host])}"
+                )
+
+    def _risk_of_return(self, host: str) -> str:
+        node, service = next(iter(self.plan.services.items()))
+        planned = self.run.project.record(node, service)
+        old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
+        has_other_voters = planned and any(_voter_entries(record) != _voter_entries(planned) for record in old)
+        if host not in self.plan.services:
+            is_dynamic = planned and _options(planned).get("reconfigEnabled") == "true"
+            return "impose the old voters on the restored servers" if has_other_voters and is_dynamic else ""
+        if has_other_voters:
+            return "lead with the old voters, and commit writes that no majority of the new ones has"
+        if self._is_clone:
+            return "keep part of its data, because a leader can mistake an unrelated history for its own"
+        others = [each for each in self.out_of_reach() if each != host]
+        return f"lead, and update {listed(others)} from its old logs" if others else ""
+
+    def require_declared_down(self) -> None:
+        hosts = [host for host in self.out_of_reach() if not self._is("down", host)]
+        if hosts:
+            raise RolloutError(
+                f"{listed(hosts)} can't be reached, and may still have the old data of {self.plan.ensemble}. "
+                f"Repair the connection. To restore the ensemble without that, add {self._flag('down', hosts)}"
+            )
+
+    def _flag(self, variable: str, hosts: list[str]) -> str:
+        return f"-e mesosc_{variable}={','.join([*self.run.options.names(variable), *hosts])}"
+
+    def _is(self, variable: str, host: str) -> bool:
+        return not {host, self.run.plan.address(host)}.isdisjoint(self.run.options.names(variable))
+
+    def _known_records(self) -> list[tuple[str, Record]]:
+        """A host's own record replaces the one in the state file."""
+        found: list[tuple[str, Record | None]] = []
+        for host, service in self.ownership.own:
+            facts = self.facts[host]
+            planned = self.run.project.record(host, service) if facts.files.get(service) == "same" else None
+            found += [(host, facts.records.get(service, planned)), (host, facts.pending.get(service))]
+        for record in self._state:
+            host = self._nodes.get(record.address, record.address)
+            if (host, record.name) not in self.ownership.own and "ended" not in record.fields:
+                found.append((host, record))
+        return [(host, record) for host, record in found if record and _is_server(record)]
+
+    def _former_names(self, known: list[tuple[str, Record]]) -> set[str]:
+        """The ensemble may have been renamed. Raises RolloutError if a server's data belongs to one that still exists."""
+        project = self.run.project
+        planned = [project.record(host, group.service) for group in self.run.plan.groups for host in group.members]
+        others = {_role(record) for record in planned if record} - {self.plan.ensemble}
+        own = [(host, record) for host, record in known if self.plan.services.get(host) == record.name]
+        for host, record in own:
+            if _role(record) in others and (host, record.name) in self.ownership.own:
+                raise RolloutError(
+                    f"{host} is still a server of ensemble {_role(record)}, which would lose it without a membership "
+                    f"change. Restore {self.plan.ensemble} without {host}, and add it with a rollout."
+                )
+        return {_role(record) for _, record in own} - others
+
+    def _voters(self, record: Record) -> list[str]:
+        """The hosts of the voters in a server's configuration. Servers can talk to each other at other addresses than SSH."""
+        hosts = {_own_entry(each): host for host, each in self.records}
+        voters = _voter_entries(record)
+        return [hosts.get((name, address), self._nodes.get(address, address)) for name, address in voters]
+
+
+def _is_server(record: Record) -> bool:
+    return record.service.get("program") == "zookeeper"
+
+
+def _role(record: Record) -> str:
+    return str(record.service.get("role", ""))
+
+
+def _options(record: Record) -> Mapping[str, object]:
+    options = record.service.get("options")
+    return options if isinstance(options, dict) else {}
+
+
+def _voter_entries(record: Record) -> list[tuple[str, str]]:
+    entries = [(name, value) for name, value in _options(record).items() if name.startswith("server.")]
+    return sorted((name, _address(value)) for name, value in entries if ":observer" not in str(value))
+
+
+def _own_entry(record: Record) -> tuple[str, str]:
+    name = f"server.{record.service.get('id')}"
+    return name, _address(_options(record).get(name))
+
+
+def _address(entry: object) -> str:
+    return str(entry.get("host") if isinstance(entry, dict) else entry)

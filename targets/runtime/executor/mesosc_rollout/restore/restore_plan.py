@@ -1,0 +1,99 @@
+"""The types of restore.json, which src/operations/restore/project.ts writes, and the archive that it names."""
+
+from __future__ import annotations
+
+import json
+import tarfile
+from dataclasses import dataclass
+from hashlib import sha256
+from pathlib import Path
+from typing import TypedDict
+
+from ..errors import RolloutError
+from ..run import Run
+
+RUN_AGAIN = "Run `mesosc restore` again."
+
+
+class RestoreStepJson(TypedDict):
+    action: str
+    text: str
+
+
+class ClientJson(TypedDict):
+    service: str
+    nodes: list[str]
+    effect: str
+
+
+@dataclass(frozen=True)
+class Archive:
+    digest: str
+    """Of its member SHA256SUMS. The hosts verify the data against it."""
+    snapshot_bytes: int
+    log_bytes: int
+
+
+@dataclass(frozen=True)
+class RestorePlan:
+    ensemble: str
+    origin: tuple[str, str]
+    """The cluster and the ensemble that the backup is from."""
+    time: str
+    """When the backup was taken."""
+    epoch: int
+    """Of the backup's last transaction."""
+    path: str
+    sha256: str
+    services: dict[str, str]
+    """By server."""
+    voters: tuple[str, ...]
+    quorum: int
+    steps: tuple[RestoreStepJson, ...]
+    clients: tuple[ClientJson, ...]
+    other_clients: str
+    declared_clients: tuple[str, ...] = ()
+
+    def read_archive(self) -> Archive:
+        """The file may have been replaced since `mesosc restore` verified it."""
+        try:
+            if _sha256(Path(self.path)) != self.sha256:
+                raise RolloutError(f"The archive {self.path} has changed since it was verified. {RUN_AGAIN}")
+            with tarfile.open(self.path, "r:") as archive:
+                sizes = {member.name: member.size for member in archive}
+                sums = archive.extractfile("SHA256SUMS")
+                digest = sha256(sums.read() if sums else b"").hexdigest()
+        except (OSError, KeyError, tarfile.TarError) as error:
+            raise RolloutError(f"The archive {self.path} can't be read ({error}). {RUN_AGAIN}") from error
+        snapshots, logs = (sum(sizes[name] for name in sizes if name.startswith(part)) for part in ("data/", "log/"))
+        return Archive(digest, snapshots, logs)
+
+
+def read_restore_plan(run: Run) -> RestorePlan:
+    try:
+        plan = json.loads(run.controller.read("restore.json"))
+        return RestorePlan(
+            ensemble=plan["ensemble"],
+            origin=(plan["backup"]["cluster"], plan["backup"]["ensemble"]),
+            time=plan["backup"]["time"],
+            epoch=int(plan["backup"].get("zxid", "0"), 16) >> 32,
+            path=plan["archive"]["path"],
+            sha256=plan["archive"]["sha256"],
+            services={server["node"]: server["service"] for server in plan["servers"]},
+            voters=tuple(server["node"] for server in plan["servers"] if server["isVoter"]),
+            quorum=plan["quorum"],
+            steps=tuple(plan["steps"]),
+            clients=tuple(plan["clients"]),
+            other_clients=plan["otherClients"],
+            declared_clients=tuple(f"{each['name']}: {each['action']}" for each in plan.get("declaredClients", ())),
+        )
+    except (ValueError, KeyError, TypeError) as error:
+        raise RolloutError(f"{run.project.directory}/restore.json is damaged ({error}). {RUN_AGAIN}") from error
+
+
+def _sha256(path: Path) -> str:
+    digest = sha256()
+    with path.open("rb") as file:
+        while block := file.read(1 << 20):
+            digest.update(block)
+    return digest.hexdigest()

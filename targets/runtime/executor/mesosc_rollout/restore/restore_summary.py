@@ -1,0 +1,80 @@
+"""The report at the end of a restore."""
+
+from __future__ import annotations
+
+from .. import finish_tasks
+from ..run import Run
+from ..steps.bundles import around, describe_done, describe_planned
+from ..summary import elapsed_seconds, failure_lines, health_lines, warning_lines
+from ..task import Result, Task
+from ..wording import listed
+from .restore_survey import Restore, remaining_steps, restores
+from .restore_tasks import final_reports, finished
+
+
+def report(task: Task) -> Result:
+    run, result, restore = task.run, finish_tasks.report(task), restores(task.run).get()
+    if restore is None:
+        return {"failed": True, "msg": failure_lines(run)}
+    would_change = run.is_check_mode and bool(remaining_steps(restore) or run.rollout.bundles)
+    return {"failed": result["failed"], "changed": would_change, "msg": [*_outcome(run, restore), *warning_lines(run)]}
+
+
+def _outcome(run: Run, restore: Restore) -> list[str]:
+    plan, steps = restore.plan, remaining_steps(restore)
+    if run.has_failed:
+        title = f"The restore has failed after {elapsed_seconds(run)} s."
+        return [title, *failure_lines(run), *_changes(run), _advice(run, restore)]
+    if not restore.before("finished"):
+        title = (
+            f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
+            f"To restore it once more, and lose the writes since, add {restore.again}"
+        )
+    elif run.is_check_mode:
+        title = f"Would restore ensemble {plan.ensemble} to {plan.time}."
+    else:
+        title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
+    if run.is_check_mode:
+        todo = around(steps, run.rollout.bundles, describe_planned)
+        return [title, *(f"Would do: {text}" for text in todo), *run.rollout.refusal]
+    reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
+    before = {key: each for key, each in (run.health.get() or {}).items() if plan.services.get(key[0]) == key[1]}
+    run.health.put({**before, **reports})
+    return [title, *_changes(run), *health_lines(run), *_next_steps(restore)]
+
+
+def _changes(run: Run) -> list[str]:
+    retired = finished(run, "retire").names()
+    lines = [f"Removed the former servers on {listed(retired)}. Their data is still there."] if retired else []
+    for action in ("swap", "finish"):
+        lines += [f"{host}: {line}" for host, own in finished(run, action).all().items() for line in own]
+    return [*lines, *describe_done(run.finished_bundles())]
+
+
+def _advice(run: Run, restore: Restore) -> str:
+    if restore.is_new and len(finished(run, "stage").names()) < len(restore.servers):
+        return "No server was stopped, and no data was changed. Correct the problem, and run the same command again."
+    advice = (
+        "Correct the problem, and run the same command again to resume. Until then, the ensemble may be unavailable."
+    )
+    if finished(run, "swap").names():
+        advice += f" If you change the cluster file or the installed version, begin anew with {restore.again}"
+    return advice
+
+
+def _next_steps(restore: Restore) -> list[str]:
+    plan, lines = restore.plan, []
+    if restore.left_out:
+        lines.append(
+            f"Not restored: {listed(restore.left_out)}. When such a host is back, compile the cluster file and run "
+            "rollout.yml, which resyncs it from the others."
+        )
+    if not restore.before("finished"):
+        return [*lines, "If you haven't restarted the clients since that restore, restart them now."]
+    if plan.clients:
+        services = ",".join(dict.fromkeys(client["service"] for client in plan.clients))
+        lines.append(
+            f"Now restart the clients: compile the cluster file, and run rollout.yml with -e mesosc_restart={services}"
+        )
+        lines += [f"  {client['service']} on {listed(client['nodes'])}: {client['effect']}" for client in plan.clients]
+    return [*lines, *(f"Client {each}." for each in plan.declared_clients), plan.other_clients]

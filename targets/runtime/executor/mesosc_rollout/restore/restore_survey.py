@@ -1,0 +1,287 @@
+"""Decides whether a restore begins or resumes, and which hosts take part. It owes the guarantees in tasks/commands.sh."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..hosts.report import Report
+from ..plan import Step
+from ..run import Rollout, Run
+from ..state.records import differences
+from ..steps.bundles import bundle_changes
+from ..steps.firewall import FirewallSurvey, is_firewall
+from ..store import Table
+from ..survey import preflight, start_tasks
+from ..survey.preflight import Preflight
+from ..task import Result, Task
+from ..wording import listed
+from .old_servers import OldServers
+from .restore_plan import Archive, RestorePlan, read_restore_plan
+from .restores import RestoreProgress, data_id_for
+
+YEAR_2020 = 1_577_836_800
+NO_DATA = ("lost", "none")
+EPOCH_MARGIN = 100
+"""For the elections that the hosts of this run haven't seen."""
+
+
+@dataclass(frozen=True)
+class Restore:
+    """The result of the survey."""
+
+    plan: RestorePlan
+    archive: Archive
+    epoch: int
+    is_new: bool
+    servers: Mapping[str, RestoreProgress | None]
+    """The servers that take part, with their progress in this restore before this run."""
+    former: Mapping[str, tuple[str, ...]]
+    """The services to retire, by host."""
+    left_out: tuple[str, ...]
+    """The servers that don't have the restored data after this run."""
+
+    @property
+    def again(self) -> str:
+        """The flag names the restore to supersede, so a command that is repeated doesn't discard data twice."""
+        return f"-e mesosc_restore_again={self.epoch}"
+
+    def services_on(self, host: str) -> set[str]:
+        return {*self.former.get(host, ()), *filter(None, [self.plan.services.get(host)])}
+
+    def before(self, phase: str) -> list[str]:
+        return [host for host, each in self.servers.items() if each is None or not each.has_reached(phase)]
+
+    def hosts(self, action: str) -> list[str]:
+        """The hosts of a step. A host repeats all steps until its first start, which replaces a copy that was lost."""
+        if action == "retire":
+            return list(self.former)
+        return self.before("finished" if action in ("start", "finish") else "started")
+
+
+def restores(run: Run) -> Table[Restore]:
+    return Table(run.store, "restore")
+
+
+def gather(task: Task, *, has_seen_others: bool = False) -> Result:
+    """Also probes the servers, because the facts have no report for a host without records."""
+    run, host = task.run, task.host
+    result = start_tasks.gather(task, has_seen_others=has_seen_others)
+    facts, service = run.facts.get(host.name), read_restore_plan(run).services.get(host.name)
+    if facts is None or facts.unreachable:
+        return result
+    if service is not None and not facts.problem:
+        run.facts.put(replace(facts, reports={**facts.reports, service: host.probe(service)}), host.name)
+    elif service is None and facts.problem:
+        # An agent with a full disk must not prevent a restore.
+        run.facts.put(replace(facts, unreachable=facts.problem), host.name)
+    return result
+
+
+def survey(task: Task) -> Result:
+    run = task.run
+    try:
+        restore, rollout = RestoreSurvey(run).result()
+    except RolloutError as error:
+        raise RolloutError(f"{error}\nNothing was changed.") from error
+    run.survey.put(rollout)
+    restores(run).put(restore)
+    return {"msg": [f"To do: {text}" for text in remaining_steps(restore)] or ["No changes."]}
+
+
+def remaining_steps(restore: Restore) -> list[str]:
+    lines = []
+    for step in restore.plan.steps:
+        hosts = restore.hosts(step["action"])
+        if hosts:
+            lines.append(step["text"] + ("" if hosts == list(restore.plan.services) else f" (on {listed(hosts)})"))
+    return lines
+
+
+class RestoreSurvey:
+    """The methods raise RolloutError to refuse the restore."""
+
+    def __init__(self, run: Run) -> None:
+        self.run, self.plan = run, read_restore_plan(run)
+        self.facts, self.ownership = start_tasks.inspect_hosts(run)
+        self.old = OldServers(run, self.plan, self.facts, self.ownership)
+        reached = {host: service for host, service in self.plan.services.items() if host in self.facts}
+        self.reports = {host: self.facts[host].reports[service] for host, service in reached.items()}
+        found = {host: self.facts[host].restores.get(service) for host, service in reached.items()}
+        self.progress = {host: each for host, each in found.items() if each}
+
+    def result(self) -> tuple[Restore, Rollout]:
+        self.require_request()
+        archive = self.plan.read_archive()
+        resumed = self.resumed_epoch(archive)
+        epoch = resumed or self.new_epoch()
+        own = {host: each for host, each in self.progress.items() if each.epoch == epoch}
+        has_started = any(each.has_reached("started") for each in own.values())
+        servers = {host: own.get(host) for host in self.reports if not self.is_late(host, epoch, has_started)}
+        joined = [host for host, report in self.reports.items() if report.data_id == data_id_for(epoch)]
+        left_out = tuple(host for host in self.plan.services if host not in servers and host not in joined)
+        restore = Restore(self.plan, archive, epoch, not resumed, servers, self.old.to_retire(), left_out)
+        if len(restore.before("finished")) == len(servers):
+            self.require_quorum(restore)
+            self.require_same_files(restore)
+        if not has_started:
+            self.old.require_known()
+            self.old.require_no_quorum()
+            self.old.require_harmless_returns()
+            self.old.require_declared_down()
+        self.require_usable_hosts(restore)
+        if not restore.before("finished"):
+            self.require_healthy(restore)
+        return restore, self._checked(self._rollout(restore))
+
+    def require_request(self) -> None:
+        run = self.run
+        if not set(run.plan.nodes) <= set(run.names("ansible_play_hosts_all")):
+            raise RolloutError("A restore has to find all old servers, so it can't run with --limit.")
+        if not run.is_check_mode and str(run.controller.variable("mesosc_confirm_restore")) != self.plan.sha256[:12]:
+            raise RolloutError("This restore was not confirmed. Run `mesosc restore`, which shows its steps first.")
+
+    def resumed_epoch(self, archive: Archive) -> int | None:
+        """A restore that has stopped no server begins anew, because its epoch may be outdated."""
+        begun = [each for each in self.progress.values() if each.has_reached("stopped")]
+        latest = max(begun, key=lambda each: each.epoch, default=None)
+        if latest is None or latest.backup != archive.digest:
+            return None
+        return None if str(self.run.controller.variable("mesosc_restore_again")) == str(latest.epoch) else latest.epoch
+
+    def new_epoch(self) -> int:
+        """The clock covers the servers that can't be asked."""
+        restored = [each.epoch for facts in self.facts.values() for each in facts.restores.values()]
+        highest = max([self.plan.epoch, *restored, *(each.epoch or 0 for each in self.reports.values())])
+        return max(int(self.run.controller.now()) - YEAR_2020, highest + EPOCH_MARGIN)
+
+    def is_late(self, host: str, epoch: int, has_started: bool) -> bool:
+        """Whether the server may have acknowledged writes of the restored ensemble, which the backup would erase."""
+        progress, report = self.progress.get(host), self.reports[host]
+        if self.plan.services[host] in self.facts[host].held:
+            return False
+        if progress and progress.epoch == epoch and progress.has_reached("stopped"):
+            return progress.has_reached("started") and report.data in NO_DATA
+        return has_started or (report.epoch or 0) > epoch
+
+    def require_quorum(self, restore: Restore) -> None:
+        voters = [host for host in self.plan.voters if host in restore.servers]
+        if len(voters) >= self.plan.quorum:
+            return
+        unreachable = [host for host in self.plan.voters if host not in self.facts]
+        late = [host for host in self.plan.voters if host in self.facts and host not in voters]
+        lines = [f"The restore needs {self.plan.quorum} of the {len(self.plan.voters)} voters of {self.plan.ensemble}."]
+        if unreachable:
+            lines.append(
+                f"{listed(unreachable)} can't be reached. Repair the connection, or give the ensemble other hosts in the "
+                "cluster file."
+            )
+        if late:
+            lines.append(
+                f"{listed(late)} doesn't have the restored data, and the other servers may have accepted writes. "
+                f"To begin the restore anew, and lose those writes, add {restore.again}"
+            )
+        raise RolloutError(" ".join(lines))
+
+    def require_same_files(self, restore: Restore) -> None:
+        """A server gets its files together with the data, and only once."""
+        hosts = [host for host in restore.servers if not self._gets_planned_files(restore, host)]
+        if hosts:
+            raise RolloutError(
+                f"The cluster file has changed since this restore deployed it to {listed(hosts)}. Undo that change. "
+                f"To begin the restore anew with this file, and lose any writes since, add {restore.again}"
+            )
+
+    def require_healthy(self, restore: Restore) -> None:
+        """For a restore that has already finished."""
+        if any(each.is_serving for each in self.reports.values()):
+            return
+        unknown = [report.describe(host) for host, report in self.reports.items() if report.is_serving is None]
+        if unknown:
+            raise RolloutError(
+                f"This backup was already restored, but the health of {self.plan.ensemble} is unknown: "
+                f"{'; '.join(unknown)}. Check the servers with `mesosc status`. If they are unhealthy, stop them, and "
+                "run the restore again."
+            )
+        raise RolloutError(
+            f"This backup was already restored, but no server of {self.plan.ensemble} is healthy now. If the servers "
+            f"are starting, wait. To restore it once more, and lose the writes since, add {restore.again}"
+        )
+
+    def require_usable_hosts(self, restore: Restore) -> None:
+        for host in restore.before("finished"):
+            service, report, facts = self.plan.services[host], self.reports[host], self.facts[host]
+            problem = host_problem(host, service, report)
+            is_known = service in facts.owners or host in self.run.plan.imported
+            if problem is None and not is_known and report.is_serving is not False and not report.is_empty:
+                problem = (
+                    f"{service} on {host} may be serving data, and mesosc didn't deploy it. Check the node's address. "
+                    f"To replace that data, stop {service} on this host first."
+                )
+            if problem is None and report.data in NO_DATA and host not in restore.before("started"):
+                problem = f"{host} has lost the restored data. To begin the restore anew, add {restore.again}"
+            if problem is not None:
+                raise RolloutError(problem)
+        for host in [*restore.servers, *restore.former]:
+            for obstacle in self.facts[host].obstacles:
+                if obstacle.partition(" ")[0] in restore.services_on(host):
+                    raise RolloutError(f"{host}: {obstacle}")
+
+    def _gets_planned_files(self, restore: Restore, host: str) -> bool:
+        service = self.plan.services[host]
+        deployed, planned = self.facts[host].records.get(service), self.run.project.record(host, service)
+        return host in restore.before("swapped") or not (deployed and planned and differences(deployed, planned))
+
+    def _rollout(self, restore: Restore) -> Rollout:
+        """The restore's effect on the deployed files, as steps. Preflight, --diff and the state file depend only on these."""
+        run = self.run
+        changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]
+        # This step is only recorded at the end. Without a service name, it would hold back the removal of those hosts' bundles.
+        steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
+        for group in run.plan.groups:
+            hosts = tuple(
+                host for host in changing if host in group.members and self.plan.services[host] == group.service
+            )
+            steps.append(Step("replace", service=group.service, group=group.name, hosts=hosts, may_install=True))
+        # Old and new servers never run together, so no step needs more than each host's own rules.
+        firewalls = FirewallSurvey(run.project, self.facts, self.ownership, ())
+        changes = firewalls.staged(bundle_changes(run.project, self.facts, self.ownership))
+        bundles = [
+            each
+            for each in changes
+            if (each.service in restore.services_on(each.host) and each.host not in restore.left_out)
+            or (each.is_early and each.host in restore.servers)
+        ]
+        # No play takes this step. It keeps the records and the hosts that only a rollout may remove.
+        others = {each.host for each in changes if each not in bundles}
+        others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
+        steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
+        warnings = start_tasks.departed_warnings(self.facts, self.ownership)
+        if pending := dict.fromkeys(each.host for each in changes if is_firewall(each.bundle) and each not in bundles):
+            warnings.append(f"A restore closes no ports. Run rollout.yml to update the firewall on {listed(pending)}.")
+        rollout = start_tasks.rollout_of(run, self.facts, self.ownership, steps, warnings, bundles)
+        return replace(rollout, left_out=tuple((host, self.plan.services[host]) for host in restore.left_out))
+
+    def _checked(self, rollout: Rollout) -> Rollout:
+        preflight.compare_clocks(self.run)
+        refusal = Preflight(self.run, rollout).refusal()
+        if refusal and not self.run.is_check_mode:
+            raise RolloutError("\n".join(refusal))
+        return replace(rollout, refusal=tuple(refusal))
+
+
+def host_problem(host: str, service: str, report: Report) -> str | None:
+    """Why a server can't take a step of a restore."""
+    if report.status in ("unreachable", "busy"):
+        return f"{report.describe(host)}."
+    if report.intruder:
+        return f"On {host}, {report.intruder}, which is not part of the service {service}. Stop that process."
+    if report.data == "unmounted":
+        return f"{service} on {host} keeps its data on {report.data_detail}, which is not mounted. Mount it."
+    return None
+
+
+def _services(facts: Facts) -> set[str]:
+    return {*facts.owners, *facts.leaving, *(service for service, files in facts.files.items() if files != "off")}

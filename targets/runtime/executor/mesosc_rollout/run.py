@@ -1,0 +1,230 @@
+"""The state of one run of the playbook, which all its tasks share."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Protocol
+
+from .errors import RolloutError
+from .hosts.facts import Facts
+from .hosts.findings import Results
+from .hosts.lock import Holder
+from .hosts.report import Report
+from .mesos.roster import Roster
+from .options import Options
+from .plan import Plan, Step
+from .project import Project
+from .steps.backups import BackupOrder
+from .steps.bundles import BundleChange
+from .store import Store, Table
+from .survey.ownership import Ownership
+from .wording import START_AT_THE_TOP
+
+ROLLBACK = -1
+"""The index of the step that rolls back a failed one."""
+
+
+class Controller(Protocol):
+    """What the executor requires of the host that runs Ansible."""
+
+    def variable(self, name: str) -> object:
+        """None if it isn't set. Raises ValueError if it can't be evaluated."""
+        ...
+
+    def read(self, path: str) -> bytes:
+        """A file of the project, which may be encrypted with ansible-vault."""
+        ...
+
+    def now(self) -> float: ...
+
+    def sleep(self, seconds: float) -> None: ...
+
+    def show(self, text: str) -> None:
+        """Reports progress while a task is running."""
+        ...
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """The result of the survey."""
+
+    ownership: Ownership
+    steps: tuple[Step, ...]
+    reached: frozenset[str]
+    selected: tuple[str, ...]
+    """The nodes that --limit leaves in the run."""
+    unrecorded: frozenset[str]
+    """The hosts that haven't stored the address of each node."""
+    warnings: tuple[str, ...]
+    refusal: tuple[str, ...] = ()
+    """The preflight findings that stop the rollout. --check reports them at its end, after the differences."""
+    bundles: tuple[BundleChange, ...] = ()
+    left_out: tuple[tuple[str, str], ...] = ()
+    """The hosts and services that miss this restore."""
+    backups: BackupOrder = field(default_factory=BackupOrder)
+
+
+@dataclass(frozen=True)
+class Done:
+    """A host has taken a step."""
+
+    time: float
+    turn: str
+    """A turn is named after the first host of its batch."""
+    report: Report | None = None
+    """The state of the service afterwards, if the step started it."""
+    can_roll_back: bool = False
+    began: float = 0
+    """When the service was stopped."""
+
+
+@dataclass(frozen=True)
+class Failure:
+    time: float
+    message: str
+    step: int | None = None
+    unhealthy: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Probe:
+    """A probe by the gate."""
+
+    turn: str
+    host: str
+    report: Report
+
+
+class Run:
+    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder) -> None:
+        self.project, self.store, self.controller, self.holder = project, store, controller, holder
+        self.options = Options(controller.variable)
+        self.began: Table[float] = Table(store, "began")
+        self.facts: Table[Facts] = Table(store, "facts")
+        self.preflight: Table[Results] = Table(store, "preflight")
+        self.survey: Table[Rollout] = Table(store, "survey")
+        self.health: Table[Mapping[tuple[str, str], Report]] = Table(store, "health")
+        """The reports from before the current step, by host and service."""
+        self.roster: Table[Roster] = Table(store, "roster")
+        """The leading master's view at the latest checkpoint."""
+        self.warnings: Table[str] = Table(store, "warnings")
+        self.failures: Table[Failure] = Table(store, "failures")
+        self.released: Table[bool] = Table(store, "released")
+        self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
+        """The index of the step, and the service."""
+        self.updated_bundles: Table[bool] = Table(store, "bundles")
+
+    @property
+    def plan(self) -> Plan:
+        return self.project.plan
+
+    @cached_property
+    def rollout(self) -> Rollout:
+        rollout = self.survey.get()
+        if rollout is None:
+            raise RolloutError(START_AT_THE_TOP)
+        return rollout
+
+    @property
+    def is_check_mode(self) -> bool:
+        return self.controller.variable("ansible_check_mode") is True
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.failures.names())
+
+    def names(self, variable: str) -> tuple[str, ...]:
+        """A list that Ansible provides."""
+        value = self.controller.variable(variable)
+        return tuple(map(str, value)) if isinstance(value, (list, tuple)) else ()
+
+    def polls(self, seconds: float) -> Iterator[float]:
+        """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
+        began, interval = self.controller.now(), 0.5
+        while True:
+            elapsed = self.controller.now() - began
+            yield elapsed
+            if elapsed >= seconds:
+                return
+            self.controller.sleep(interval)
+            interval = min(1.3 * interval, 5)
+
+    def step(self, index: int) -> Step:
+        return self._rollback() if index == ROLLBACK else self.rollout.steps[index]
+
+    def done(self, index: int) -> Table[Done]:
+        return Table(self.store, f"done{index}")
+
+    def probes(self, index: int) -> Table[Sequence[Probe]]:
+        """In the order in which they ran, one after the other."""
+        return Table(self.store, f"probes{index}")
+
+    def remaining(self, index: int) -> list[str]:
+        done = set(self.done(index).names())
+        return [host for host in self.step(index).hosts if host not in done]
+
+    def remaining_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key not in done]
+
+    @cached_property
+    def unopened_hosts(self) -> list[str]:
+        """The hosts whose firewall may still drop connections that the steps need."""
+        return [change.host for change in self.remaining_bundles() if change.blocks_steps]
+
+    def finished_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key in done]
+
+    def report(self, host: str, service: str) -> Report | None:
+        return self._health.get((host, service))
+
+    def is_halted(self, index: int) -> bool:
+        """After a failure, only the rollback runs."""
+        if index == ROLLBACK:
+            return any(failure.step == ROLLBACK for failure in self.failures.all().values())
+        return self.has_failed
+
+    def fail(self, host: str, error: RolloutError, step: int | None) -> None:
+        failure = Failure(self.controller.now(), str(error), step, error.unhealthy)
+        self.failures.put(failure, f"{host} {step} {len(self.failures.names())}")
+
+    @cached_property
+    def _health(self) -> Mapping[tuple[str, str], Report]:
+        return self.health.get() or {}
+
+    def failed_step(self) -> int | None:
+        """The step after which a service was unhealthy."""
+        steps = [each.step for each in self.failures.all().values() if each.unhealthy and each.step != ROLLBACK]
+        return next(iter(steps), None)
+
+    def _rollback(self) -> Step:
+        """Restores the hosts that the failed step has changed, the unhealthy ones first.
+
+        Only a rolling restart can be undone safely. Healthy agents are left alone: one failure is weak evidence about the others.
+        """
+        index = self.failed_step()
+        step = None if index is None else self.step(index)
+        if index is None or step is None or not _is_reversible(step):
+            return Step("rollback")
+        group = self.plan.group(step.group)
+        unhealthy = {host for each in self.failures.all().values() if each.step == index for host in each.unhealthy}
+        changed = {host: done.time for host, done in self.done(index).all().items() if done.can_roll_back}
+        hosts = [host for host in changed if host in unhealthy or not group.is_batched]
+        return replace(
+            step,
+            action="rollback",
+            text=f"{step.service}: roll back",
+            hosts=tuple(sorted(hosts, key=lambda host: (host not in unhealthy, -changed[host]))),
+            # The instances of a framework may all be down, and have no quorum to lose.
+            needs_count=step.needs_count if group.voters else 0,
+            resync=(),
+            may_install=False,
+            clients="",
+        )
+
+
+def _is_reversible(step: Step) -> bool:
+    return step.kind.restarts_in_place and step.wait == "each" and not step.changes_membership and not step.installs

@@ -1,0 +1,1 @@
+"""The deployed state: the records on the hosts, and the state file."""

@@ -1,0 +1,77 @@
+"""What a run reports about the declared clients, and the history that `mesosc plan` needs to protect clients."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..plan import ClientChange, Step
+from ..run import Run
+from .records import Record
+from .state_file import State
+
+
+def blocker(run: Run, steps: Sequence[Step]) -> str:
+    """The changes that have to precede the rollout."""
+    changes = [each for each in run.plan.client_changes if each["confirm"] == "start"]
+    return _request(run, [each for each in changes if steps[each["blocks"] - 1].hosts])
+
+
+def awaited(run: Run, index: int | None = None) -> str:
+    """The changes that have to precede a step. Without `index`, those that have to precede closing the firewall's ports."""
+    changes = [each for each in run.plan.client_changes if each["confirm"] == "later"]
+    return _request(run, [each for each in changes if index is None or each["blocks"] == index + 1])
+
+
+def _request(run: Run, due: Sequence[ClientChange]) -> str:
+    """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
+    confirmed = run.options.names("clients_updated")
+    lines = [f"Client {each['text']}." for each in due if each["client"] not in confirmed and "all" not in confirmed]
+    names = ",".join(dict.fromkeys([*confirmed, *(each["client"] for each in due)]))
+    return " ".join([*lines, f"When that is done, add -e mesosc_clients_updated={names}"]) if lines else ""
+
+
+def planned_lines(run: Run) -> list[str]:
+    return [f"Client {each['text']}." for each in run.plan.client_changes]
+
+
+def pause_lines(run: Run, completed: int) -> list[str]:
+    """The changes for which this run has stopped, after that many steps."""
+    changes = [each for each in run.plan.client_changes if 0 < each["stop"] <= completed]
+    due = [each for each in changes if run.step(each["stop"] - 1).hosts]
+    optional = [f"Client {each['text']}." for each in due if not each["confirm"]]
+    request = _request(run, [each for each in due if each["confirm"]])
+    return [*optional, request] if request else optional
+
+
+def final_lines(run: Run) -> list[str]:
+    """The changes that the rollout didn't wait for."""
+    return [f"Client {each['text']}." for each in run.plan.client_changes if not each["stop"] and not each["confirm"]]
+
+
+def with_history(record: Record, state: State) -> Record:
+    """A server keeps its place in the order of joining. Clients keep their old settings until the rollout is complete."""
+    for earlier in state.find(record.address, record.name):
+        if earlier.instance == record.instance and "ended" not in earlier.fields:
+            return record.with_service(clients=earlier.service.get("clients"), joined=earlier.service.get("joined"))
+    return record
+
+
+def mark_joined(state: State, address: str, service: str) -> None:
+    """Numbers a new ZooKeeper server, which shows when the last server of an earlier list leaves."""
+    for record in state.find(address, service):
+        if "id" in record.service and "joined" not in record.service:
+            numbers = [each.service.get("joined") for each in state]
+            latest = max((each for each in numbers if isinstance(each, int)), default=0)
+            state.put(record.with_service(joined=latest + 1))
+
+
+def mark_updated(state: State, run: Run) -> None:
+    """For a complete rollout. A change to a declaration alone restarts no service, so no step records it."""
+    hosts = {address: name for name, address in run.plan.nodes.items()}
+    for record in state:
+        planned = run.project.record(hosts[record.address], record.name) if record.address in hosts else None
+        if planned is None:
+            continue
+        # An unreachable host may still have other passwords and certificates.
+        source = planned if hosts[record.address] in run.rollout.reached else record
+        state.put(record.with_service(clients=planned.service.get("clients"), access=source.service.get("access")))

@@ -1,0 +1,115 @@
+"""Takes the backups that `backups.py` has ordered, and names them in the summary."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, timezone
+
+from ..errors import RolloutError
+from ..hosts.connection import Command
+from ..hosts.facts import Backup, parse_backups
+from ..run import Done, Run
+from ..store import Table
+from ..task import Result, Task
+from ..wording import listed
+from . import schedule
+from .backups import RISKS
+
+BACKUP_SECONDS = 3600
+
+
+def back_up(task: Task) -> Result:
+    """The step `backup` on one host. It stops no service, so the gate isn't involved."""
+    run, host = task.run, task.host
+    service, began = run.step(task.step).service, run.controller.now()
+    reply = host.run_locked(with_backup(task, Command(host.script(service), ("back_up",))))
+    backups = record(task, reply.lines)
+    if reply.status != 0 or not backups:
+        lines = [f"The backup of {service} on {host.name} has failed:", *reply.lines[-20:], skip_advice(host.name)]
+        raise RolloutError("\n".join(lines))
+    if host.name in run.rollout.backups.stale:
+        warning = f"No member of {service} was known to be healthy, so its backup may lack recent writes."
+        run.warnings.put(warning, f"stale backup {task.step}")
+    run.done(task.step).put(Done(run.controller.now(), host.name), host.name)
+    return {"changed": True, "msg": [f"Saved {backups[0].location} in {run.controller.now() - began:.1f} s"]}
+
+
+def with_backup(task: Task, command: Command) -> Command:
+    """Adds the script and its arguments, if the service has a backup to take on this host."""
+    run, host, order = task.run, task.host.name, task.run.rollout.backups
+    service = run.step(task.step).service
+    reason, facts = order.reasons.get((host, service)), run.facts.get(host)
+    if reason is None or facts is None:
+        return command
+    deployed = facts.records.get(service) or run.project.former_record(host, service)
+    variables = {
+        "backup_id": order.id,
+        "backup_reason": reason,
+        "backup_origin": order.origin,
+        "backup_version": str(deployed.service.get("release", "")) if deployed else "",
+        "allows_stale": "yes" if host in order.stale else "",
+    }
+    return replace(
+        command,
+        variables={**command.variables, **variables},
+        seconds=command.seconds + BACKUP_SECONDS,
+        input=run.controller.read(f"{host}/etc/mesosc/{service}-backup.sh"),
+    )
+
+
+def record(task: Task, lines: Sequence[str]) -> list[Backup]:
+    """Notes the backups in a command's output."""
+    backups = parse_backups(task.host.name, lines)
+    for backup in backups:
+        _taken(task.run).put(backup, f"{backup.host} {backup.service}")
+    return backups
+
+
+def skip_advice(host: str) -> str:
+    return f"To continue without the backup on this host, add -e mesosc_skip_backup={host}"
+
+
+def close(task: Task) -> None:
+    """After a successful run. Once the change is complete, the next one takes its own backup."""
+    run, host = task.run, task.host
+    own = {group.service for group in run.plan.groups if host.name in group.members}
+    services = own & {each.service for each in _open(run) if each.host == host.name}
+    is_complete = not schedule.pending_groups(run) and not any(
+        step.unreachable for step in run.rollout.steps if step.starts_service and run.plan.group(step.group).risk
+    )
+    if services and is_complete:
+        host.checked(host.call("", "close_backups", *sorted(services)), "Recording the end of the change failed")
+
+
+def describe(run: Run) -> list[str]:
+    """The backups of this change, oldest first. After a failure, also how to restore them."""
+    by_id: dict[tuple[str, str], list[Backup]] = {}
+    for backup in _open(run):
+        by_id.setdefault((backup.id, backup.service), []).append(backup)
+    lines = []
+    for first, *others in by_id.values():
+        time = datetime.fromtimestamp(first.time, timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
+        also = f" (also on {listed(each.host for each in others)})" if others else ""
+        risk = RISKS.get(first.reason, "change")
+        lines.append(f"Backup of {first.service} from {time}, before the {risk}: {first.location}{also}")
+        if run.has_failed and first.service != run.plan.masters.service and not _failed_while_taking(run, first):
+            command = f"mesosc restore {shlex.quote(first.location)}"
+            lines.append(f"  If the change has damaged the data, revert the cluster file, and run: {command}")
+    return lines
+
+
+def _failed_while_taking(run: Run, backup: Backup) -> bool:
+    """Then nothing has changed since that backup."""
+    steps = [run.step(each.step) for each in run.failures.all().values() if each.step is not None]
+    return backup in _taken(run).all().values() and any(not step.kind.disrupts for step in steps)
+
+
+def _open(run: Run) -> list[Backup]:
+    earlier = [backup for facts in run.facts.all().values() for backup in facts.backups]
+    return sorted({*earlier, *_taken(run).all().values()}, key=lambda each: (each.time, each.service, each.host))
+
+
+def _taken(run: Run) -> Table[Backup]:
+    return Table(run.store, "backups")

@@ -1,0 +1,205 @@
+"""Decides which hosts take a backup before a risky change, and when a rerun keeps the backup of an earlier run.
+
+A configuration doesn't show whether it was backed up, so the hosts list their backups until the rollout is complete.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from hashlib import sha256
+
+from ..errors import RolloutError
+from ..hosts.facts import Backup, Facts
+from ..hosts.report import Report
+from ..options import Options
+from ..plan import Group, Step
+from ..project import Project
+from ..state.records import SECRET, Record, differences
+from ..wording import listed
+
+RISKS = {"upgrade": "upgrade", "data-move": "data move", "membership": "membership change"}
+
+
+@dataclass(frozen=True)
+class BackupOrder:
+    """The arguments for the backups of one run."""
+
+    id: str = ""
+    origin: str = ""
+    reasons: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    """By host and service: the keys of RISKS for the backups to take. A master takes its own while a step has stopped it."""
+    stale: frozenset[str] = frozenset()
+    """The hosts that save their data although no member of their ensemble is known to be healthy."""
+
+
+@dataclass(frozen=True)
+class BackupSurvey:
+    """`facts` has the hosts that were reached, and `steps` are those of `Survey`."""
+
+    project: Project
+    facts: Mapping[str, Facts]
+    steps: Sequence[Step]
+    options: Options
+    selected: Sequence[str]
+    now: float
+
+    def result(self) -> tuple[list[Step], BackupOrder]:
+        """The steps, with hosts for the backups. Raises RolloutError if no host can take a required backup."""
+        plan = self.project.plan
+        steps = [self._with_hosts(step) if step.kind.done_when == "backed_up" else step for step in self.steps]
+        reasons = self._masters_backups()
+        stale: set[str] = set()
+        for step in [step for step in steps if step.kind.done_when == "backed_up" and step.hosts]:
+            group = plan.group(step.group)
+            reasons.update({(host, step.service): self._risk_to(group) for host in step.hosts})
+            stale.update(() if self._serving(group) else step.hosts)
+        if not reasons:
+            return steps, BackupOrder()
+        if self._begun:
+            return steps, BackupOrder(self._begun.id, self._begun.origin, reasons, frozenset(stale))
+        origin = ",".join(sorted(self._state))
+        return steps, BackupOrder(f"{plan.change}.{round(self.now)}", origin, reasons, frozenset(stale))
+
+    def _with_hosts(self, step: Step) -> Step:
+        group = self.project.plan.group(step.group)
+        risk = self._risk_to(group)
+        if not risk or self._is_kept(group):
+            return step
+        step = replace(step, hosts=tuple(self._hosts_for(step, group)))
+        if self.project.plan.is_known:
+            return step
+        return replace(step, text=f"{step.service}: back up {listed(step.hosts)} before the {RISKS[risk]}")
+
+    def _masters_backups(self) -> dict[tuple[str, str], str]:
+        masters = self.project.plan.masters
+        hosts = [
+            host for host in masters.backup_nodes if self._is_deployed(host, masters) and not self._is_skipped(host)
+        ]
+        risk = self._risk_of(masters) if hosts else ""
+        return {(host, masters.service): risk for host in hosts if risk}
+
+    def _risk_to(self, ensemble: Group) -> str:
+        return next(filter(None, (self._risk_of(self.project.plan.group(name)) for name in ensemble.protects)), "")
+
+    def _risk_of(self, group: Group) -> str:
+        """A plan that was carried out earlier can still have steps, which only correct drift."""
+        steps = [step for step in self.steps if step.group == group.name]
+        changes = {name for step in steps for host in step.hosts for name in self._changes(host, group)}
+        if not changes or self.project.plan.is_known:
+            return group.risk if changes else ""
+        if changes & {"release", "packaging"}:
+            return "upgrade"
+        if changes.intersection(group.data_settings):
+            return "data-move"
+        has_data = any(self._is_deployed(host, group) for host in group.members)
+        return "membership" if has_data and any(step.hosts and step.changes_membership for step in steps) else ""
+
+    def _changes(self, host: str, group: Group) -> list[str]:
+        facts, planned = self.facts[host], self.project.record(host, group.service)
+        if planned is None or facts.files.get(group.service) == "new":
+            return ["all settings"]
+        if facts.files.get(group.service) == "changed" and group.service not in facts.records:
+            # The deployed version is unknown, so the change may be an upgrade.
+            return ["release"]
+        records = (facts.records.get(group.service), facts.pending.get(group.service))
+        return [name for record in records if record for name in differences(record, planned)]
+
+    def _is_kept(self, ensemble: Group) -> bool:
+        """Until the change has begun, a new backup is better than an earlier one, because it has the later writes."""
+        backups = [each for each in self._backups if each.service == ensemble.service and each.host in ensemble.members]
+        if self._begun:
+            return any(each.id == self._begun.id for each in backups)
+        members = [host for host in ensemble.members if self._is_deployed(host, ensemble)]
+        may_serve = self._serving(ensemble) or any(self._report(host, ensemble).is_serving is None for host in members)
+        return not may_serve and any(each.change == self.project.plan.change for each in backups)
+
+    @cached_property
+    def _backups(self) -> list[Backup]:
+        """Oldest first."""
+        return sorted((each for facts in self.facts.values() for each in facts.backups), key=lambda each: each.time)
+
+    @cached_property
+    def _begun(self) -> Backup | None:
+        """The newest backup, if it preceded this change, and a service has changed since."""
+        newest = self._backups[-1] if self._backups else None
+        if newest is None or newest.change != self.project.plan.change:
+            return None
+        return None if self._state <= set(newest.origin.split(",")) else newest
+
+    @cached_property
+    def _state(self) -> set[str]:
+        """Digests of the voters that still have to leave, and of each configuration that a service has or was about to get.
+
+        An unreachable host adds no digest, so it doesn't look like a change.
+        """
+        plan = self.project.plan
+        stops = [step for step in self.steps if step.kind.shrinks and step.changes_membership]
+        state = {_digest(*sorted({plan.address(host) for step in stops for host in (*step.hosts, *step.unreachable)}))}
+        for group in [group for group in plan.groups if not group.is_batched]:
+            for host in [host for host in group.members if host in self.facts]:
+                records = (self._deployed(host, group), self.facts[host].pending.get(group.service))
+                state.update(_digest(plan.address(host), _settings(record)) for record in records if record)
+        return state
+
+    def _deployed(self, host: str, group: Group) -> Record | None:
+        facts = self.facts[host]
+        is_final = facts.files.get(group.service) == "same"
+        return facts.records.get(group.service) or (self.project.record(host, group.service) if is_final else None)
+
+    def _hosts_for(self, step: Step, group: Group) -> list[str]:
+        """The healthy members, because the others may lack recent writes. If there are none, every member with data."""
+        if "all" in self.options.names("skip_backup"):
+            return []
+        resynced = {host for each in self.steps if each.group == group.name for host in each.resync}
+        members = [host for host in step.nodes if self._is_deployed(host, group) and host not in resynced]
+        serving = self._serving(group)
+        able = [
+            host for host in members if (host in serving if serving else self._report(host, group).data == "present")
+        ]
+        hosts = [host for host in able if not self._is_skipped(host)]
+        if not hosts:
+            raise RolloutError(
+                f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
+                "a server must be reachable, healthy, and not in mesosc_skip_backup. "
+                "To continue without a backup, add -e mesosc_skip_backup=all"
+            )
+        # If --limit excludes them all, the rollout pauses before this step.
+        return [host for host in hosts if host in self.selected] or hosts
+
+    def _serving(self, group: Group) -> list[str]:
+        """A server that is taken over has no report yet. If it isn't healthy, its backup fails."""
+        members = [host for host in group.members if self._is_deployed(host, group)]
+        return [host for host in members if self._is_taken_over(host, group) or self._report(host, group).is_serving]
+
+    def _is_deployed(self, host: str, group: Group) -> bool:
+        return host in self.facts and (
+            self.facts[host].files.get(group.service) != "new" or self._is_taken_over(host, group)
+        )
+
+    def _is_taken_over(self, host: str, group: Group) -> bool:
+        """Whether the member has run without mesosc, or as the service of another packaging. A reinstalled host has neither."""
+        facts, planned = self.facts[host], self.project.record(host, group.service)
+        if planned is None or facts.files.get(group.service) != "new" or host not in group.before:
+            return False
+        former = self.project.former_record(host, group.service)
+        is_renamed = any(each.service["program"] == planned.service["program"] for each in facts.records.values())
+        return is_renamed or (former is not None and "files" not in former.service)
+
+    def _is_skipped(self, host: str) -> bool:
+        return not {"all", host}.isdisjoint(self.options.names("skip_backup"))
+
+    def _report(self, host: str, group: Group) -> Report:
+        return self.facts[host].reports.get(group.service, Report("unknown"))
+
+
+def _settings(record: Record) -> str:
+    """Leaves out the digests of files and secrets, which depend on the checkout."""
+    settings = {name: value for name, value in record.service.items() if name not in ("files", "role")}
+    return SECRET.sub("", json.dumps(settings, sort_keys=True))
+
+
+def _digest(*words: str) -> str:
+    return sha256(" ".join(words).encode()).hexdigest()[:8]

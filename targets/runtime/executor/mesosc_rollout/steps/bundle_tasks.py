@@ -1,0 +1,102 @@
+"""Delivers and removes bundles of node-level files. No service is stopped, so the gate isn't involved."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ..errors import RolloutError
+from ..hosts.connection import Command
+from ..hosts.host import COMMAND_SECONDS
+from ..run import Run
+from ..state import clients
+from ..task import Result, Task
+from .bundles import BundleChange
+from .firewall import is_firewall
+
+HOOK_SECONDS = 300
+"""A delivery and its rollback run up to five hooks, and tasks/bundles.sh allows a minute for each."""
+SILENCE_SECONDS = 15
+"""How long members take to notice that their packets are dropped. ZooKeeper's usual `syncLimit` is 10 seconds."""
+
+
+def hosts(run: Run, *, is_early: bool = False) -> list[str]:
+    """Usually none."""
+    if run.survey.get() is None or run.has_failed or run.is_check_mode:
+        return []
+    changes = [each for each in run.remaining_bundles() if each.is_early == is_early]
+    return list(dict.fromkeys(each.host for each in changes if _is_due(run, each)))
+
+
+def update(task: Task, *, is_early: bool = False) -> Result:
+    run, host = task.run, task.host
+    messages: list[str] = []
+    own = [each for each in run.rollout.bundles if each.host == host.name and each.is_early == is_early]
+    for change in [each for each in own if _is_due(run, each)]:
+        messages += _apply(task, change)
+        if is_firewall(change.bundle) and not is_early and change.action != "remove":
+            _require_healthy(task, change)
+        run.updated_bundles.put(True, change.key)
+    return {"changed": True, "msg": messages} if messages else {"changed": True}
+
+
+def _apply(task: Task, change: BundleChange) -> Sequence[str]:
+    host, owner = task.host, task.run.rollout.ownership.owner
+    if change.action in ("remove", "close"):
+        name = "remove_bundle" if change.action == "remove" else "close_ports"
+        reply = host.call(change.bundle, name, change.bundle, wait=HOOK_SECONDS)
+    elif change.rules:
+        words = ("open_ports", change.bundle, owner if change.delivers else "")
+        command = Command(host.script(change.bundle), words, {}, COMMAND_SECONDS + HOOK_SECONDS)
+        reply = host.run_locked(replace(command, input=change.rules.encode()))
+    else:
+        reply = host.call(change.bundle, "deliver", owner, wait=HOOK_SECONDS)
+    if reply.status != 0:
+        raise RolloutError("\n".join([f"Failed to {change.action} {change.name} on {host.name}.", *reply.lines[-20:]]))
+    return reply.lines
+
+
+def _require_healthy(task: Task, change: BundleChange) -> None:
+    """Closing ports follows the last health check, and cuts off any member that connects from an undeclared address."""
+    run, host = task.run, task.host
+    groups = [each for each in run.plan.groups if each.voters and host.name in each.members]
+    services = [each.service for each in groups if (was := run.report(host.name, each.service)) and was.is_serving]
+    if services:
+        run.controller.sleep(SILENCE_SECONDS)
+    for service in services:
+        report = host.probe(service, 2 * SILENCE_SECONDS)
+        if not report.is_serving:
+            _apply(task, replace(change, action="open" if change.rules else "remove"))
+            raise RolloutError(
+                f"{service} is not healthy after {change.name} has closed its ports: {report.describe(host.name)}. "
+                "The ports of this host are open again.\n"
+                "If a node connects from a different address than its own, add that to its `source_addresses`."
+            )
+
+
+def _is_due(run: Run, change: BundleChange) -> bool:
+    """The files describe the state after the steps: those of their service on the host, or else all steps."""
+    if change.is_early:
+        services = {step.service for step in run.rollout.steps if step.hosts}
+        return _is_tagged(run, change) or not services.isdisjoint(run.names("ansible_run_tags"))
+    if change.action == "close" and run.unopened_hosts:
+        return False
+    if not change.service and clients.awaited(run):
+        return False
+    for index, step in enumerate(run.rollout.steps):
+        is_own = change.host in step.hosts and step.service in (change.service, "")
+        if is_own and run.done(index).get(change.host) is None:
+            return False
+        if not change.service and run.remaining(index):
+            return False
+    return _is_tagged(run, change)
+
+
+def _is_tagged(run: Run, change: BundleChange) -> bool:
+    """Ignores the tags of a playbook that imports this one."""
+    tags = set(run.names("ansible_run_tags"))
+    if "all" in tags or tags & {change.name, change.service}:
+        return True
+    services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}
+    bundles = {str(each.service["name"]) for host in run.plan.nodes for each in run.project.bundles(host).values()}
+    return not tags & {*services, *bundles, *(each.name for each in run.rollout.bundles)}

@@ -1,0 +1,103 @@
+"""Determines which bundles of node-level files a run has to deliver or remove."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..project import Project
+from ..state.records import BUNDLE, Record
+from ..survey.ownership import Ownership, describe_conflict
+from ..wording import listed
+
+PAST = {
+    "install": "Installed",
+    "update": "Updated",
+    "repair": "Repaired",
+    "remove": "Removed",
+    "open": "Opened ports in",
+    "close": "Closed ports in",
+}
+
+
+@dataclass(frozen=True)
+class BundleChange:
+    host: str
+    bundle: str
+    """With the prefix `BUNDLE`."""
+    action: str
+    """A key of PAST."""
+    service: str
+    """The service that the files work with; empty if there is none."""
+    is_early: bool = False
+    """Whether it precedes the steps; see firewall.py."""
+    blocks_steps: bool = False
+    """Whether the steps need it."""
+    rules: str = ""
+    """A firewall's temporary rules."""
+
+    @property
+    def delivers(self) -> bool:
+        return self.action in ("install", "update", "repair")
+
+    @property
+    def name(self) -> str:
+        return self.bundle[len(BUNDLE) :]
+
+    @property
+    def key(self) -> str:
+        return f"{self.host} {self.bundle} {self.action}"
+
+
+def bundle_changes(project: Project, facts: Mapping[str, Facts], ownership: Ownership) -> list[BundleChange]:
+    """The hosts alone decide, so no state file is needed. Raises RolloutError for a bundle of another cluster."""
+    changes = []
+    for host in [host for host in facts if host not in ownership.aliases]:
+        planned, found = project.bundles(host), facts[host].bundles
+        # A new bundle may need the paths of a removed one.
+        for bundle, deployed in found.items():
+            if bundle not in planned and (host, bundle) not in ownership.foreign_bundles:
+                changes.append(BundleChange(host, bundle, "remove", _service_of(deployed.record)))
+        for bundle, record in planned.items():
+            if bundle not in found:
+                changes.append(BundleChange(host, bundle, "install", _service_of(record)))
+            elif (host, bundle) in ownership.foreign_bundles:
+                raise RolloutError(describe_conflict(project.plan, host, bundle[len(BUNDLE) :], found[bundle].owner))
+            elif found[bundle].state != "same" or found[bundle].owner != ownership.owner:
+                action = "repair" if found[bundle].state == "drifted" else "update"
+                changes.append(BundleChange(host, bundle, action, _service_of(record)))
+    return changes
+
+
+def describe_planned(changes: Iterable[BundleChange]) -> list[str]:
+    """`zookeeper-backup: update on z1 and z2, without a restart`"""
+    verbs = {"open": "open ports", "close": "close ports"}
+    return [
+        f"{name}: {verbs.get(action, action)} on {hosts}, without a restart"
+        for name, action, hosts in _grouped(changes)
+    ]
+
+
+def around(
+    steps: Iterable[str], changes: Sequence[BundleChange], describe: Callable[[Iterable[BundleChange]], list[str]]
+) -> list[str]:
+    """The lines of the steps and of the changes, in the order of the run."""
+    early, late = [each for each in changes if each.is_early], [each for each in changes if not each.is_early]
+    return [*describe(early), *steps, *describe(late)]
+
+
+def describe_done(changes: Iterable[BundleChange]) -> list[str]:
+    return [f"{PAST[action]} {name} on {hosts}." for name, action, hosts in _grouped(changes)]
+
+
+def _grouped(changes: Iterable[BundleChange]) -> list[tuple[str, str, str]]:
+    hosts: dict[tuple[str, str], list[str]] = {}
+    for change in changes:
+        hosts.setdefault((change.name, change.action), []).append(change.host)
+    return [(name, action, listed(each)) for (name, action), each in hosts.items()]
+
+
+def _service_of(record: Record | None) -> str:
+    return str(record.service.get("service", "")) if record else ""

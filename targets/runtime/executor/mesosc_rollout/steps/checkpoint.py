@@ -1,0 +1,295 @@
+"""The health check after each step. A step is complete when the cluster is healthy, not when a process responds."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from ..errors import RolloutError
+from ..gate import is_known_relapse, relapse
+from ..hosts.report import Report
+from ..mesos import registration
+from ..mesos.goal import goal_after
+from ..mesos.watch import Watch, stalled_master, watchers, with_framework_leaders
+from ..plan import Group, Step
+from ..run import Run
+from ..state import deployed
+from ..store import Table
+from ..task import Call, Result, Task
+from ..wording import listed
+from . import schedule
+from .step_tasks import forget_copied_data
+
+SETTLE_SECONDS = 15
+"""How long to wait for a service that was unhealthy at the start of the run. It may have been in an election."""
+
+RECOVERY_SECONDS = 90
+"""How long to wait for a member that the next step needs. A newly elected master has a minute to read its registry."""
+
+
+@dataclass(frozen=True)
+class Check:
+    service: str
+    patience: float = 0
+    stable: int = 0
+    is_required: bool = False
+    after_change: Report | None = None
+    """The service's report at the end of its own turn, if the step has restarted it."""
+    may_forward: bool = False
+    """Its group has more steps, so a standby and its leader may still have different credentials or protocols."""
+
+
+class Checkpoint:
+    """`index` is the step that follows."""
+
+    def __init__(self, run: Run, index: int) -> None:
+        self.run, self.index = run, index
+        self.results: Table[dict[str, Report]] = Table(run.store, f"checkpoint{index}")
+
+    @cached_property
+    def finished(self) -> int | None:
+        """The step before the checkpoint, if it has changed any host."""
+        index = self.index - 1
+        return index if index >= 0 and self.run.done(index).names() and self.run.step(index).kind.disrupts else None
+
+    @cached_property
+    def last_change(self) -> float | None:
+        changes = [index for index in range(self.index) if self.run.step(index).kind.disrupts]
+        times = [done.time for index in changes for done in self.run.done(index).all().values()]
+        return max(times, default=None)
+
+    @cached_property
+    def checks(self) -> dict[tuple[str, str], Check]:
+        """By host and service."""
+        run = self.run
+        if run.survey.get() is None or run.is_check_mode or run.has_failed:
+            return {}
+        found = {**(self._final_checks() if self._is_last else self._checks_for_order()), **self._checks_for_step()}
+        return {key: check for key, check in found.items() if key[0] in run.rollout.reached}
+
+    @cached_property
+    def watch(self) -> Watch | None:
+        """None if the masters needn't be asked."""
+        run = self.run
+        if run.survey.get() is None or run.is_check_mode or run.has_failed or not watchers(run):
+            return None
+        goal = goal_after(run, self.finished, self._patience_for_mesos(), is_last=self._is_last)
+        roster = run.roster.get()
+        is_current = roster is not None and roster.time > (self.last_change or 0) and not goal.problems(roster)
+        # The next checkpoint compares with this view. Agents are checked by their own steps.
+        is_baseline = not self._is_last and bool(schedule.hosts_for(run, self.index)) and self._affects_others()
+        if is_current or not (goal.requires_leader or is_baseline):
+            return None
+        changed = {key: check.after_change for key, check in self.checks.items() if check.after_change}
+        return Watch(run, self.index, goal, changed if goal.stable else {})
+
+    @cached_property
+    def watchers(self) -> list[str]:
+        return watchers(self.run) if self.watch else []
+
+    def hosts(self) -> list[str]:
+        """The hosts of the play, with at least one that --limit includes. Masters come first, because the others wait for them."""
+        if not self.checks and not self.watch and (self.finished is None or self.run.has_failed):
+            return []
+        selected, checked = self.run.rollout.selected, {host for host, _ in self.checks}
+        first = [host for host in self.watchers if host in selected]
+        return [*first, *(host for host in selected if host in checked and host not in first)] or [selected[0]]
+
+    def calls(self) -> list[Call]:
+        """The calls that follow the probes of the play's hosts."""
+        run, in_play = self.run, set(self.run.names("ansible_play_hosts_all"))
+        hosts = [host for host, _ in self.checks if host not in in_play]
+        if self.watchers and in_play.isdisjoint(self.watchers):
+            # The probes only count after the wait.
+            hosts = [*self.watchers, *(host for host, _ in self.checks)]
+        return [
+            *(Call("check", host) for host in dict.fromkeys(hosts)),
+            *(registration.calls_after_batch(run, self.finished) if self.finished is not None else ()),
+            Call("evaluate", run.names("ansible_play_hosts_all")[0]),
+        ]
+
+    @property
+    def _is_last(self) -> bool:
+        return self.index == len(self.run.rollout.steps)
+
+    def _affects_others(self) -> bool:
+        step = self.run.step(self.index)
+        group = self.run.plan.group(step.group)
+        return step.kind.disrupts and bool(group.voters or group.registers_as)
+
+    def _patience_for_mesos(self) -> float:
+        return self.run.options.timeout if self.finished is None else self._patience()
+
+    def _patience(self) -> float:
+        """All hosts share one deadline, however few forks there are."""
+        return max(SETTLE_SECONDS, self.run.options.timeout - (self.run.controller.now() - (self.last_change or 0)))
+
+    def _was_healthy(self, host: str, group: Group) -> bool:
+        report = self.run.report(host, group.service)
+        return report is not None and report.is_serving is True
+
+    def _checks_for_step(self) -> dict[tuple[str, str], Check]:
+        """Restarted services must stay healthy, and services that were healthy before the step must recover."""
+        run = self.run
+        if self.finished is None or not run.step(self.finished).ends_healthy:
+            return {}
+        step, done = run.step(self.finished), run.done(self.finished).all()
+        own, patience = run.plan.group(step.group), self._patience()
+        joining, pending = schedule.joining_hosts(run, own.name), schedule.pending_groups(run)
+        # A service with a step to come may only work again after that step. Agents are checked once, at the end.
+        later = run.plan.groups[run.plan.groups.index(own) + 1 :] if own in run.plan.groups else ()
+        affected = [
+            group for group in (own, *(each for each in later if each.name not in pending)) if not group.is_batched
+        ]
+        found = {
+            (host, group.service): Check(group.service, patience, is_required=True, may_forward=group.name in pending)
+            for group in affected
+            for host in group.members
+            if self._was_healthy(host, group) and not (group is own and host in joining)
+        }
+        changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
+        for host in changed if step.starts_service else ():
+            wait = min(patience, 2 * SETTLE_SECONDS)
+            found[host, own.service] = Check(
+                own.service, wait, own.stable_seconds, True, done[host].report, own.name in pending
+            )
+        return found
+
+    def _checks_for_order(self) -> dict[tuple[str, str], Check]:
+        """Finds the leader of the next step's group, unless the gathered facts still show it."""
+        run, step = self.run, self.run.step(self.index)
+        group = run.plan.group(step.group)
+        if group.is_batched or not step.service or not step.kind.disrupts or not schedule.hosts_for(run, self.index):
+            return {}
+        joining = schedule.joining_hosts(run, group.name)
+        found = {}
+        for host in [host for host in dict.fromkeys([*group.members, *step.hosts]) if host not in joining]:
+            report = run.report(host, step.service)
+            is_settled = report is not None and report.status not in ("starting", "restarting", "unknown")
+            if self.last_change is not None or not is_settled:
+                found[host, step.service] = Check(step.service, self._patience_before(step, host))
+        return found
+
+    def _patience_before(self, step: Step, host: str) -> float:
+        """An earlier step can disturb this step's group: a restart of ZooKeeper makes the masters elect a new leader."""
+        if not step.settles:
+            return 0
+        if self.last_change is None or not step.needs_count or host not in step.needs_of:
+            return SETTLE_SECONDS
+        group = self.run.plan.group(step.group)
+        healthy = [each for each in step.needs_of if self._was_healthy(each, group)]
+        return RECOVERY_SECONDS if host in healthy or len(healthy) <= step.needs_count else SETTLE_SECONDS
+
+    def _final_checks(self) -> dict[tuple[str, str], Check]:
+        """A run only succeeds if every service that it is responsible for is healthy."""
+        run, selected = self.run, set(self.run.rollout.selected)
+        patience, found = self._patience(), {}
+        for group in schedule.finished_groups(run):
+            reports = {host: run.report(host, group.service) for host in group.members if host in selected}
+            is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
+            for host, report in reports.items():
+                if report is None or is_split or _problem(host, Check(group.service), report):
+                    found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
+                elif self.last_change is not None and report.time < self.last_change:
+                    found[host, group.service] = Check(group.service, patience, is_required=True)
+        return found
+
+
+def check(task: Task) -> Result:
+    checkpoint, host = Checkpoint(task.run, task.step), task.host
+    own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
+    has_failed = False
+    if checkpoint.watch is not None:
+        in_play = task.run.names("ansible_play_hosts_all")
+        polling = [each for each in checkpoint.watchers if each in in_play or each == host.name]
+        checkpoint.watch.wait(task, polling)
+        has_failed = bool(checkpoint.watch.problems)
+    # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
+    stable_until = (checkpoint.last_change or 0) + max((each.stable for each in own), default=0)
+    task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
+    reports = {
+        each.service: host.probe(
+            each.service, 0 if has_failed else each.patience, proves=each.is_required and not each.may_forward
+        )
+        for each in own
+    }
+    checkpoint.results.put(reports, host.name)
+    return {}
+
+
+def check_registered(task: Task) -> Result:
+    return registration.await_registered(task, task.step - 1)
+
+
+def evaluate(task: Task) -> Result:
+    run, checkpoint = task.run, Checkpoint(task.run, task.step)
+    results, checks = checkpoint.results.all(), checkpoint.checks
+    # A host whose task Ansible itself has failed has no result.
+    reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
+    run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
+    forget_copied_data(run)
+    stalled = stalled_master(run, task.step).get()
+    if stalled is not None:
+        key = (stalled, run.plan.masters.service)
+        checks = {**checks, key: replace(checks[key], after_change=None)}
+    problems: dict[str, list[str]] = {}
+    unhealthy = []
+    for (host, service), each in checks.items():
+        problem = _problem(host, each, reports[host, service]) if each.is_required else None
+        if problem is not None:
+            problems.setdefault(service, []).append(problem)
+            report = reports[host, service]
+            if is_known_relapse(host, each.after_change, report) or report.status == "forwarding":
+                unhealthy.append(host)
+    findings = checkpoint.watch.problems if checkpoint.watch else []
+    if findings and checkpoint.watch and checkpoint.watch.is_known:
+        unhealthy = unhealthy or [host for host, _ in checkpoint.watch.changed]
+    if problems or findings:
+        raise _failure(checkpoint, findings, problems, unhealthy)
+    _require_one_leader(run, reports)
+    if checkpoint.finished is not None:
+        deployed.save(run)
+    if stalled is None:
+        return {}
+    return {"msg": [f"The master on {stalled} timed out reading the registry, and exited. Another master took over."]}
+
+
+def _problem(host: str, expected: Check, report: Report) -> str | None:
+    if report.data == "unmounted":
+        return f"{host} doesn't have {report.data_detail} mounted"
+    if report.data == "lost":
+        return f"{host} has lost its data in {report.data_detail} (to resync it, add -e mesosc_resync={host})"
+    if report.status == "forwarding" and not expected.may_forward:
+        return report.describe(host)
+    return relapse(host, expected.after_change, report)
+
+
+def _failure(
+    checkpoint: Checkpoint, findings: list[str], problems: dict[str, list[str]], unhealthy: list[str]
+) -> RolloutError:
+    """`findings` are those of the masters, and `problems` those of the hosts, by service."""
+    lines = [*findings, *(f"{service}: {'; '.join(found[:5])}." for service, found in problems.items())]
+    if checkpoint.finished is not None:
+        text = checkpoint.run.step(checkpoint.finished).text
+        return RolloutError("\n".join([f"The cluster is not healthy after this step: {text}", *lines]), unhealthy)
+    services = ",".join(problems) or "SERVICE"
+    advice = (
+        f"Repair or start the service. -e mesosc_restart={services} restarts it on one host at a time, "
+        f"and -e mesosc_full_restart={services} on all hosts at once, if none of them is healthy. "
+        "If a member's data is damaged, see `mesosc explain resync`."
+    )
+    return RolloutError("\n".join(["Some services have the planned files, but are not healthy.", *lines, advice]))
+
+
+def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> None:
+    """A member that serves on its own passes every health check."""
+    for group in [
+        group for group in run.plan.groups if group.voters and group.name not in schedule.pending_groups(run)
+    ]:
+        own = {host: reports[host, group.service] for host in group.members if (host, group.service) in reports}
+        leaders = [host for host, report in own.items() if report.is_leader]
+        if len(leaders) > 1:
+            raise RolloutError(
+                f"{group.service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+                "If both remain leaders, each has its own data."
+            )

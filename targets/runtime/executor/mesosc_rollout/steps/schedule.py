@@ -1,0 +1,103 @@
+"""Decides when a step can run, and in which order its hosts take it."""
+
+from __future__ import annotations
+
+from ..hosts.report import Report
+from ..plan import Group
+from ..run import ROLLBACK, Run
+from ..state import clients
+from ..survey.preflight import Preflight
+from ..wording import listed
+
+MAX_DRAINS = 5
+"""How many agents are drained at the same time by default, if that is at most a tenth of their group."""
+
+
+def hosts_for(run: Run, index: int) -> list[str]:
+    """Hosts that are known to be down go first, then resyncs, and the leader goes last. Empty if the step can't run."""
+    if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
+        return []
+    step = run.step(index)
+    if index == ROLLBACK:
+        return list(step.hosts)
+    if not step.hosts or waits_for(run, index):
+        return []
+    reports = {host: run.report(host, step.service) or Report("unknown") for host in step.hosts}
+    rank, verdicts = {False: 0, None: 1, True: 2}, Preflight(run, run.rollout)
+    # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.
+    ranks = {
+        host: 0.5 if verdicts.blockers(step, host) else rank[each.is_serving] + each.is_leader
+        for host, each in reports.items()
+    }
+    ranks.update({host: min(ranks[host], 0.25) for host in step.resync if host in ranks})
+    return sorted(ranks, key=ranks.__getitem__)
+
+
+def batch_sizes(run: Run, index: int) -> list[int | str]:
+    """For Ansible's `serial`."""
+    if run.survey.get() is None:
+        return [1]
+    step = run.step(index)
+    if step.wait == "together" or step.source:
+        return ["100%"]
+    group = run.plan.group(step.group)
+    if step.drains:
+        return [1, run.options.drain_batch or min(MAX_DRAINS, max(1, len(group.members) // 10))]
+    if not group.is_batched:
+        return [1]
+    # If the canary fails, the others are left alone.
+    return ["100%"] if index == ROLLBACK else [1, "10%"]
+
+
+def waits_for(run: Run, index: int) -> str:
+    """Why a step is left for a later run; empty if it isn't."""
+    if run.unopened_hosts:
+        hosts = listed(run.unopened_hosts)
+        return (
+            f"--limit or --tags left out {hosts}, where ports have to open first. Run the playbook again without them."
+        )
+    for earlier, step in enumerate(run.rollout.steps[:index]):
+        remaining = run.remaining(earlier)
+        if remaining:
+            return f"--limit or --tags left out {listed(remaining)}. Run the playbook again without them."
+        if step.clients and step.hosts:
+            return f"Now {step.clients}. Reconfigure them, and run this playbook again to resume."
+    return clients.awaited(run, index)
+
+
+def pending_groups(run: Run) -> set[str]:
+    """The groups with a step that some host hasn't taken."""
+    return {step.group for index, step in enumerate(run.rollout.steps) if run.remaining(index)}
+
+
+def finished_groups(run: Run) -> list[Group]:
+    """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
+    services, pending = {group.service for group in run.plan.groups}, pending_groups(run)
+    checked = ((services & set(run.names("ansible_run_tags"))) or services) - set(run.options.names("unchecked"))
+    return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
+
+
+def undrained_agents(run: Run, host: str) -> list[str]:
+    """The services on the host whose drain is still to come."""
+    drains = [(index, step) for index, step in enumerate(run.rollout.steps) if step.drains]
+    return [step.service for index, step in drains if host in run.remaining(index)]
+
+
+def joining_hosts(run: Run, group: str) -> frozenset[str]:
+    """The members whose first start is still to come."""
+    steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]
+    starts = [(index, step) for index, step in steps if step.kind.grows]
+    # Hosts that start together join together.
+    joining = {host for index, step in starts for host in run.remaining(index) if step.wait != "together"}
+    joining.update(
+        host for index, step in starts if step.wait == "together" and run.remaining(index) for host in step.hosts
+    )
+    # After a copy, its source starts together with the new members.
+    return frozenset(joining - {step.source for _, step in steps})
+
+
+def last_batch(run: Run, index: int, before: str = "") -> list[str]:
+    """The hosts that finished a step in its latest turn, other than the turn `before`."""
+    done = {host: each for host, each in run.done(index).all().items() if each.turn != before}
+    latest = max(done.values(), key=lambda each: each.time, default=None)
+    return [host for host, each in done.items() if latest and each.turn == latest.turn]

@@ -1,0 +1,212 @@
+"""The disruptive actions. Each of them requires a permit from the gate."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Callable
+from hashlib import sha256
+
+from .. import gate
+from ..errors import RolloutError
+from ..hosts.connection import Command, Reply
+from ..hosts.host import ANY_SERVICE
+from ..hosts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
+from ..kinds import TaskName
+from ..mesos import drain, registration
+from ..run import Done, Run
+from ..store import Table
+from ..survey import preflight
+from ..task import Result, Task
+from . import backup_tasks, schedule
+from .turn import Batch
+
+STOP_SECONDS = 600
+"""The deadline for stopping a service and replacing its files."""
+MOVE_SECONDS = 3600
+"""The deadline for copying its data."""
+
+ROLLED_BACK, BROKEN = 1, 3
+"""The exit statuses of `change` for a service that didn't become healthy."""
+
+
+def step_name(run: Run, index: int) -> str:
+    """The name of a play whose step is only known after the survey; empty if there is nothing to do."""
+    return run.step(index).text if run.survey.get() is not None and run.step(index).hosts else ""
+
+
+def title(run: Run, index: int) -> str:
+    """The last line that Ansible shows before the task `act` runs."""
+    if run.survey.get() is None or run.is_halted(index):
+        return "the rollout has stopped"
+    batch = Batch(run, index)
+    step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
+    text = f"next: {step.describe(step.kind.verb, hosts)}"
+    probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
+    known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
+    leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")
+    if leader:
+        text += f" (leader: {leader})"
+    if step.starts_service and step.ends_healthy:
+        text += f", and wait up to {run.options.timeout} s until {batch.group.until or 'it is running'}"
+    return text
+
+
+def act(task: Task) -> Result:
+    """Takes the step on one host."""
+    run, batch = task.run, Batch(task.run, task.step)
+    if batch.step.kind.task == "back_up":
+        return backup_tasks.back_up(task)
+    install(task, probes_host=not batch.is_probed_together)
+    began = run.controller.now()
+    permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
+    done, lines = TASKS[batch.step.kind.task](task, batch, permit)
+    run.done(task.step).put(done, task.host.name)
+    for number, warning in enumerate(words_after("Warning:", lines)):
+        run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
+    outcome = done.report.describe(task.host.name) if done.report else f"{task.host.name} is done"
+    if batch.step.starts_service and batch.step.wait == "each" and not batch.step.kind.undoes:
+        run.controller.sleep(run.options.pause)
+    return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
+
+
+def install(task: Task, *, probes_host: bool = False) -> Result:
+    batch, host = Batch(task.run, task.step), task.host
+    installed: Table[bool] = Table(task.run.store, f"installed{task.step}")
+    line = task.host_options.install_command(batch.step.service) if batch.step.installs_on(host.name) else ""
+    preflight.require_ready(task)
+    if not line or installed.get(host.name):
+        return {}
+    host.install(_pass_gate(task, batch, probes_host=probes_host), line)
+    installed.put(True, host.name)
+    preflight.check_again(task)
+    preflight.require_ready(task)
+    return {"changed": True}
+
+
+def stop_for_resync(task: Task) -> Result:
+    """A running member may hold writes that only the leader has too. The probes that follow its stop show that a majority has them."""
+    run, batch, host = task.run, Batch(task.run, task.step), task.host
+    preflight.require_ready(task)
+    permit = _pass_gate(task, batch, probes_host=False)
+    if permit.status in NOT_RUNNING:
+        return {}
+    run.stopped_for_resync.put((task.step, batch.step.service), host.name)
+    _pause(task, batch, permit)
+    return {"changed": True}
+
+
+def hand_over(task: Task) -> Result:
+    """Stops the only member, and reads its data for the new ones."""
+    batch, host = Batch(task.run, task.step), task.host
+    command = Command(host.script(batch.step.service), ("hand_over",), seconds=MOVE_SECONDS, has_secret_output=True)
+    reply = host.disrupt(_pass_gate(task, batch, probes_host=False), command)
+    if reply.status != 0 or "end" not in reply.lines:
+        messages = [line for line in reply.lines if not line.startswith("data ")]
+        raise RolloutError("\n".join([f"The data of {batch.step.service} on {host.name} can't be read:", *messages]))
+    _copied_data(task.run).put(base64.b64decode("".join(words_after("data", reply.lines))))
+    return {"changed": True}
+
+
+def forget_copied_data(run: Run) -> None:
+    """A run that is killed later would leave the data on the controller."""
+    if _copied_data(run).names():
+        _copied_data(run).put(b"")
+
+
+def _pass_gate(task: Task, batch: Batch, *, probes_host: bool) -> gate.Permit:
+    host = task.host
+    return gate.permit(batch.facts(host.name, batch.probe(host) if probes_host else None), host.name)
+
+
+Outcome = tuple[Done, list[str]]
+
+
+def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    """Puts the new files in place, or those from before the step, and restarts the service."""
+    run, host, step = task.run, task.host, batch.step
+    owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.kind.undoes
+    new_id = sha256(f"{owner} {step.group}".encode()).hexdigest()[:12]
+    variables = {
+        "probed": permit.status,
+        "tries": str(timeout),
+        "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
+        "fresh": str(step.is_fresh(host.name)),
+        "resync": str(host.name in step.resync),
+        "identifies": str(bool(registration.registrar_for(run, step))),
+        "data_id": permit.data_id or new_id,
+        "undrained": " ".join(schedule.undrained_agents(run, host.name)),
+    }
+    if step.drains:
+        variables.update(_retirement(task, batch, permit))
+    elif permit.status in HEALTHY:
+        variables.update(deadline=str(batch.group.deadline), silent_deadline=str(batch.group.silent_deadline))
+    words = ("revert",) if is_rollback else ("change", owner)
+    # A service that fails is rolled back, and gets the same time again.
+    seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
+    seconds += run.options.drain_timeout if step.drains else 0
+    began = run.controller.now()
+    command = Command(host.script(step.service, step.files), words, variables, seconds)
+    # Servers have taken their backups in an earlier step.
+    saves_log = step.group == run.plan.registrar and not is_rollback and not step.is_fresh(host.name)
+    reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if saves_log else command)
+    now = run.controller.now()
+    backup_tasks.record(task, reply.lines)
+    report = parse_report(step.service, reply.lines, now)
+    messages = [line for line in reply.lines if line and not line.startswith(("report ", "backup "))]
+    if any(line.endswith(f"The backup of {step.service} has failed.") for line in messages):
+        messages.append(backup_tasks.skip_advice(host.name))
+    if reply.status != 0 or report is None:
+        unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
+        raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
+    return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
+
+
+def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    command = Command(task.host.script(batch.step.service), ("pause",), seconds=STOP_SECONDS)
+    return _finish(task, batch, task.host.disrupt(permit, command))
+
+
+def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    step, host = batch.step, task.host
+    services = (step.service,) if step.service else step.leftovers[host.name]
+    # Leftover services can be agents too. The host determines that from its stored facts.
+    variables = _retirement(task, batch, permit) if step.drains or not step.service else {}
+    seconds = STOP_SECONDS + (task.run.options.drain_timeout if variables else 0)
+    command = Command(ANY_SERVICE, ("stop", task.run.rollout.ownership.owner, *services), variables, seconds)
+    return _finish(task, batch, host.disrupt(permit, command))
+
+
+def _retirement(task: Task, batch: Batch, permit: gate.Permit) -> dict[str, str]:
+    """The variables with which a host ends an agent and its remaining tasks."""
+    run, host = task.run, task.host.name
+    if batch.step.drains and permit.status in (*NOT_RUNNING, "restarting"):
+        warning = f"{batch.step.service} on {host} wasn't running, so it couldn't end its tasks. Check for leftover processes."
+        run.warnings.put(warning, host)
+    return {
+        "drain_seconds": str(run.options.drain_timeout),
+        "drained": str(bool(drain.drained(run).get(host))),
+        **batch.identity_variables(host),
+    }
+
+
+def _take_over(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    data = _copied_data(task.run).get() or b""
+    command = Command(task.host.script(batch.step.service), ("take_over",), seconds=MOVE_SECONDS, input=data)
+    return _finish(task, batch, task.host.disrupt(permit, command))
+
+
+def _finish(task: Task, batch: Batch, reply: Reply) -> Outcome:
+    lines = task.host.checked(reply, "The step failed")
+    return Done(task.run.controller.now(), batch.turn), [line for line in lines if line]
+
+
+def _copied_data(run: Run) -> Table[bytes]:
+    return Table(run.store, "copied-data")
+
+
+TASKS: dict[TaskName, Callable[[Task, Batch, gate.Permit], Outcome]] = {
+    "change": _change,
+    "take_over": _take_over,
+    "pause": _pause,
+    "stop": _stop,
+}

@@ -1,0 +1,114 @@
+"""The reports at the start and the end of a run."""
+
+from __future__ import annotations
+
+from .run import ROLLBACK, Run
+from .state import clients, deployed
+from .steps import backup_tasks, schedule
+from .steps.bundles import around, describe_done, describe_planned
+from .survey.preflight import Preflight
+from .wording import listed
+
+
+def health_lines(run: Run) -> list[str]:
+    """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
+    lines, health = [], run.health.get() or {}
+    for group in run.plan.groups:
+        reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
+        notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
+        count = sum(each.is_serving is True for each in reports.values())
+        if reports:
+            lines.append("; ".join([f"{group.service}: {count} of {len(group.members)} healthy", *notable[:5]]))
+    return lines
+
+
+def failure_lines(run: Run) -> list[str]:
+    failures = sorted(run.failures.all().values(), key=lambda each: each.time)
+    # The hosts of a batch can fail for one reason.
+    return [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+
+
+def warning_lines(run: Run) -> list[str]:
+    warnings = [
+        *run.rollout.warnings,
+        *Preflight(run, run.rollout).warnings(with_blockers=not run.has_failed and not run.rollout.refusal),
+        *run.warnings.all().values(),
+        *deployed.write_error(run).all().values(),
+        *_lock_warnings(run),
+    ]
+    return [f"Warning: {warning}" for warning in warnings]
+
+
+def elapsed_seconds(run: Run) -> int:
+    return round(run.controller.now() - min(run.began.all().values()))
+
+
+def summary(run: Run) -> list[str]:
+    messages = failure_lines(run)
+    if run.survey.get() is None:
+        return [*messages, *backup_tasks.describe(run)]
+    seconds, notes = elapsed_seconds(run), warning_lines(run)
+    if run.has_failed:
+        return [
+            f"The rollout has failed after {seconds} s.",
+            *messages,
+            *_completed(run),
+            *_not_rolled_back(run),
+            *_not_resynced(run),
+            *backup_tasks.describe(run),
+            *notes,
+        ]
+    if run.is_check_mode:
+        steps = [step.text for step in run.rollout.steps if step.hosts]
+        todo = [f"Would do: {text}" for text in around(steps, run.rollout.bundles, describe_planned)]
+        return [*(todo or ["No changes."]), *clients.planned_lines(run), *run.rollout.refusal, *notes]
+    notes = [*backup_tasks.describe(run), *notes]
+    pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
+    if pending or run.remaining_bundles():
+        reason = _pause_reason(run, pending)
+        todo = clients.pause_lines(run, pending[0]) if pending else []
+        todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
+        todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
+        return [f"The rollout has paused after {seconds} s.", *_completed(run), *filter(None, [reason]), *todo, *notes]
+    title = f"The rollout has finished in {seconds} s." if _completed(run) else "No changes."
+    return [title, *_completed(run), *health_lines(run), *clients.final_lines(run), *notes]
+
+
+def _pause_reason(run: Run, pending: list[int]) -> str:
+    if not pending and (request := clients.awaited(run)):
+        return request
+    if not pending:
+        return "--limit or --tags left out some node-level files. Run the playbook again without them."
+    return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
+
+
+def _completed(run: Run) -> list[str]:
+    lines = []
+    for index in [*range(len(run.rollout.steps)), ROLLBACK]:
+        step, done = run.step(index), run.done(index).all()
+        if done:
+            hosts = listed(sorted(done, key=lambda host: done[host].time))
+            verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
+            lines.append(f"{step.describe(verb, hosts)}.")
+        if resynced := [host for host in step.resync if host in done]:
+            lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
+    return around(lines, run.finished_bundles(), describe_done)
+
+
+def _not_rolled_back(run: Run) -> list[str]:
+    hosts = run.remaining(ROLLBACK)
+    return [f"Not rolled back: {listed(hosts)}."] if hosts else []
+
+
+def _not_resynced(run: Run) -> list[str]:
+    return [
+        f"{service} on {host} was stopped for its resync, which didn't finish. "
+        "To start it with its previous data instead, run the playbook without mesosc_resync."
+        for host, (index, service) in run.stopped_for_resync.all().items()
+        if host in run.remaining(index)
+    ]
+
+
+def _lock_warnings(run: Run) -> list[str]:
+    locked = [] if run.is_check_mode else sorted(host for host in run.rollout.reached if not run.released.get(host))
+    return [f"The lock on {listed(locked)} couldn't be released. The next run takes it over."] if locked else []

@@ -1,0 +1,102 @@
+"""Decides which hosts and services belong to this cluster."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+
+from ..hosts.facts import Facts
+from ..plan import Plan
+
+
+@dataclass(frozen=True)
+class Ownership:
+    owner: str
+    """The cluster's name and ID. Two clusters can have one name, so the first rollout gives each an ID."""
+    aliases: frozenset[str]
+    """Former addresses that lead to one of the nodes."""
+    own: tuple[tuple[str, str], ...]
+    """The hosts and services that were rolled out for this cluster."""
+    foreign: tuple[tuple[str, str], ...]
+    departed: tuple[str, ...]
+    """The addresses of hosts that are not in the cluster file, and may still have its services."""
+    removed: frozenset[str]
+    """The addresses of hosts that the plan removes, and that an earlier run has already cleaned up. They aren't contacted."""
+    foreign_bundles: frozenset[tuple[str, str]] = frozenset()
+
+
+def ownership(
+    plan: Plan, facts: Mapping[str, Facts], adopt: Collection[str], new_id: str, recorded: Collection[str]
+) -> Ownership:
+    """`facts` has the hosts that were reached, and `recorded` the addresses in the state file."""
+    machines = {each.machine for host, each in facts.items() if host in plan.nodes}
+    aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
+    owner = _stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
+    listed = _listed_addresses(plan, facts, owner)
+    # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
+    is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
+    removed = {*plan.left.values()} - {*listed, *recorded, *facts} if is_known else set()
+
+    def is_own(host: str, stored: str) -> bool:
+        is_adopted = "all" in adopt or host in adopt
+        return is_adopted or stored == owner or (stored == "" and plan.address(host) in listed)
+
+    services = [(host, *each) for host in facts if host not in aliases for each in facts[host].owners.items()]
+    bundles = [(host, name, each.owner) for host in facts for name, each in facts[host].bundles.items()]
+    return Ownership(
+        owner=owner,
+        aliases=frozenset(aliases),
+        own=tuple((host, service) for host, service, stored in services if is_own(host, stored)),
+        foreign=tuple((host, service) for host, service, stored in services if not is_own(host, stored)),
+        departed=tuple(sorted({*listed, *plan.left.values()} - {*plan.nodes.values(), *removed})),
+        removed=frozenset(removed),
+        foreign_bundles=frozenset((host, name) for host, name, stored in bundles if not is_own(host, stored)),
+    )
+
+
+def conflicts(plan: Plan, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
+    """A message for each service that this cluster requires, and that belongs to another one."""
+    messages = []
+    for host, service in found.foreign:
+        if service in facts[host].files:
+            messages.append(describe_conflict(plan, host, service, facts[host].owners[service]))
+    return messages
+
+
+def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
+    name = owner.partition(" ")[0]
+    other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
+    return (
+        f"{subject} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
+        f"of the two cluster files. If it belongs to {plan.cluster} now, add -e mesosc_adopt={host}"
+    )
+
+
+def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
+    """The nodes' services count first. If all nodes are new, the cluster is on the hosts that the plan removes."""
+    nodes = [facts[host] for host in plan.nodes if host in facts]
+    removed = [facts[address] for address in plan.left.values() if address in facts]
+    for owners in (
+        [owner for each in nodes for owner in each.owners.values()],
+        [owner for each in removed for owner in each.owners.values()],
+        [owner for each in nodes for owner in each.intended],
+        [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
+    ):
+        counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
+        if counts:
+            return counts.most_common(1)[0][0]
+    return ""
+
+
+def _listed_addresses(plan: Plan, facts: Mapping[str, Facts], owner: str) -> set[str]:
+    listed = {
+        address for each in facts.values() for lists in (each.hosts, each.intended) for address in lists.get(owner, ())
+    }
+    # Early versions of mesosc stored no owner. Their lists are of one cluster if they overlap.
+    nodes = set(plan.nodes.values())
+    unnamed = {each.hosts[""] for each in facts.values() if "" in each.hosts}
+    for addresses in sorted(unnamed, key=lambda each: (-len(each & nodes), sorted(each))):
+        if not listed or listed & addresses:
+            listed |= addresses
+    return listed

@@ -1,0 +1,220 @@
+"""Determines which hosts still have to take which step. plan.json defines the steps and their order."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..hosts.report import Report
+from ..options import Options
+from ..plan import Group, Step
+from ..project import Project
+from ..wording import COMPILE_AGAIN, listed
+from .ownership import Ownership
+from .progress import progress_of
+
+
+class Survey:
+    """`facts` has the hosts that were reached. The methods raise RolloutError if the plan doesn't match the hosts."""
+
+    def __init__(self, project: Project, facts: Mapping[str, Facts], ownership: Ownership, options: Options) -> None:
+        self.plan, self.options, self.ownership = project.plan, options, ownership
+        self.facts = {host: each for host, each in facts.items() if host not in ownership.aliases}
+        self.progress = progress_of(project, self.facts)
+        members = {(host, group.service) for group in self.plan.groups for host in group.members}
+        self.unwanted = [each for each in ownership.own if each not in members]
+
+    def steps(self) -> list[Step]:
+        """One for each step of rollout.yml: those of the plan, spare ones for each group, and one for leftovers."""
+        steps = [self._remaining(step) for step in self.plan.steps]
+        for group in self.plan.groups:
+            steps = self._with_repairs(steps, group)
+            busy = {host for step in steps if step.service == group.service for host in step.hosts}
+            unplanned = self._unplanned(group, busy)
+            spare = max(len(each) for each in group.in_advance.values()) - len(unplanned)
+            steps += unplanned + [Step("stop")] * spare
+        steps = [self._as_requested(step, steps[:index]) for index, step in enumerate(steps)]
+        return [*steps, self._leftovers(self._services(steps))]
+
+    def _services(self, steps: Sequence[Step]) -> set[str]:
+        return {step.service for step in steps} | {group.service for group in self.plan.groups}
+
+    def _remaining(self, step: Step) -> Step:
+        """A step of the plan, with the hosts that haven't taken it."""
+        if step.kind.done_when == "backed_up":
+            # `BackupSurvey` decides that from the other steps.
+            return step
+        hosts = [self.plan.left.get(node, node) for node in step.nodes]
+        reached = [host for host in hosts if host in self.facts]
+        settled = self.ownership.aliases | self.ownership.removed
+        unreachable = [host for host in hosts if host not in self.facts and host not in settled]
+        todo = {"deployed": self._to_change, "removed": self._to_stop}[step.kind.done_when](step, reached)
+        return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
+
+    def _to_stop(self, step: Step, hosts: Sequence[str]) -> list[str]:
+        present = [host for host in hosts if step.service in self.facts[host].leaving]
+        own = [host for host in present if (host, step.service) not in self.ownership.foreign]
+        # A server that moves to another ensemble may have started there already.
+        return [host for host in own if self._phase(host, step.service) == 0]
+
+    def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
+        service = step.service
+        phase = [*self.plan.group(step.group).files, ""].index(step.files) + 1
+        phases = sorted(self._phase(host, service) for host in hosts)
+        # A host that was down meanwhile skips the phases that all others have left. A membership change waits for it.
+        if not step.changes_membership and len(phases) > 1 and phases[1] > phase:
+            return []
+        # The source of a copy only gets its new files after the copy.
+        if step.source and self._phase(step.source, service) >= phase:
+            return []
+        # Equal settings can come with different files.
+        is_last_restart = step.kind.restarts_in_place and step.files == ""
+        return [
+            host
+            for host in hosts
+            if self._phase(host, service) < phase or (is_last_restart and self.facts[host].files.get(service) != "same")
+        ]
+
+    def _phase(self, host: str, service: str) -> int:
+        return self.progress[host, service].phase if (host, service) in self.progress else 0
+
+    def _to_restart(self, group: Group) -> list[str]:
+        """The members whose files have drifted, or whose restart the operator has requested."""
+        service, reached = group.service, [host for host in group.members if host in self.facts]
+        if service in (*self.options.names("restart"), *self.options.names("full_restart")):
+            return reached
+        resync = self._to_resync(group)
+        return [host for host in reached if self.facts[host].files.get(service) != "same" or host in resync]
+
+    def _to_resync(self, group: Group) -> list[str]:
+        late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
+        return [host for host in group.members if host in late or host in self._requested_resyncs(group)]
+
+    def _requested_resyncs(self, group: Group) -> list[str]:
+        """`NODE:SERVICE` always applies. `NODE` spares healthy services, so it does no harm if it stays set."""
+        requested = self.options.names("resync") if group.voters else ()
+        reached = [host for host in group.members if host in self.facts]
+        return [
+            host
+            for host in reached
+            if f"{host}:{group.service}" in requested
+            or (host in requested and not self._report(host, group).is_serving)
+        ]
+
+    def _report(self, host: str, group: Group) -> Report:
+        facts = self.facts.get(host, Facts())
+        return facts.reports.get(group.service, Report("unknown"))
+
+    def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
+        """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""
+        own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
+        first = steps[own[0]] if own else None
+        if first is None or not first.kind.restarts_in_place:
+            return steps
+        is_full = group.service in self.options.names("full_restart") and not first.changes_membership
+        if first.files != "" or first.changes_membership:
+            # Only a member that has taken this step can take it again.
+            requested = self._to_restart(group) if is_full else self._to_resync(group)
+            added = [host for host in requested if host in first.nodes and host not in first.hosts]
+        else:
+            busy = {host for index in own for host in steps[index].hosts}
+            idle = [host for host in self._to_restart(group) if host not in busy]
+            resync = self._to_resync(group)
+            added = [host for host in idle if is_full or host in resync or not self._report(host, group).is_serving]
+        return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
+
+    def _unplanned(self, group: Group, busy: set[str]) -> list[Step]:
+        """Steps for what the plan doesn't cover: drift, requested restarts, and everything if there was no state file."""
+        service = group.service
+        todo = [host for host in self._to_restart(group) if host not in busy]
+        leaving = [host for host, name in self.unwanted if name == service and host not in busy]
+        if not todo and not leaving:
+            return []
+        if leaving and self.plan.is_known:
+            raise RolloutError(
+                f"{service} is still on {listed(leaving)}, which the plan doesn't cover. {COMPILE_AGAIN}"
+            )
+        new = [] if self.plan.is_known else [host for host in todo if self.facts[host].files.get(service) == "new"]
+        joining = [host for host in new if host in group.voters or not group.voters]
+        unreachable = [host for host in group.voters if host not in self.facts]
+        if unreachable and (joining or leaving):
+            raise RolloutError(
+                f"The members of {service} change, and {listed(unreachable)} can't be reached. Without a state file, it is "
+                "unknown which members have the data. Repair the connection, or remove the node from the cluster file."
+            )
+        steps = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
+        watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
+        changes = {host: self.progress[host, service].changes for host in todo}
+        is_watched = any(watched[host].intersection(changes[host]) for host in todo)
+        if steps is None or is_watched or (group.voters and any(changes.values()) and self._has_vacated_hosts()):
+            raise RolloutError(f"The steps for {service} depend on the deployed state. {COMPILE_AGAIN}")
+        parts = {
+            "staying": [host for host in group.members if host not in new],
+            "joining": joining,
+            "first": joining[:1],
+            "rest": joining[1:],
+            "observers": [host for host in new if host not in joining],
+            "leaving": leaving,
+        }
+        installs = any(self._may_lack_package(host, service) for host in todo)
+        return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
+
+    def _may_lack_package(self, host: str, service: str) -> bool:
+        """Drift, or a requested restart, is no reason to run the operator's install command."""
+        facts = self.facts[host]
+        is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
+        return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
+
+    def _has_vacated_hosts(self) -> bool:
+        """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""
+        occupied = {host for host, _ in self.ownership.own}
+        return any(host in self.facts and host not in occupied for host in self.ownership.departed)
+
+    def _as_requested(self, step: Step, earlier: Sequence[Step]) -> Step:
+        """Applies `mesosc_resync` and `mesosc_full_restart`."""
+        if not step.kind.restarts_in_place:
+            return step
+        group = self.plan.group(step.group)
+        restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
+        step = replace(step, resync=tuple(host for host in self._to_resync(group) if host not in restarted))
+        if step.service in self.options.names("full_restart") and not step.changes_membership:
+            text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
+            step = replace(step, wait="together", is_full_restart=True, text=text)
+        return _with_resync_text(step)
+
+    def _leftovers(self, covered: set[str]) -> Step:
+        """Removes the services that neither the cluster file nor the plan has."""
+        services = [each for each in self.unwanted if each[1] not in covered]
+        hosts = dict.fromkeys(host for host, _ in services)
+        leftovers = {host: tuple(name for where, name in services if where == host) for host in hosts}
+        text = f"stop {', '.join(sorted({name for _, name in services}))}"
+        return Step("stop", text=text, hosts=tuple(hosts), leftovers=leftovers)
+
+
+def _with_resync_text(step: Step) -> Step:
+    hosts = [host for host in step.hosts if host in step.resync]
+    if not hosts:
+        return step
+    start = f"{step.service}:" if len(hosts) == len(step.hosts) and step.wait == "each" else f"{step.text};"
+    return replace(
+        step, text=f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
+    )
+
+
+def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
+    """Replaces the placeholders in a step that was planned in advance."""
+    hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
+    needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]
+    text = step.text_for_one if len(hosts) == 1 else step.text
+    return replace(
+        step,
+        text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.source else hosts), text),
+        hosts=tuple(hosts),
+        needs_of=tuple(needed),
+        # Only voters were counted when the step was planned.
+        needs_count=step.needs_count if group.voters else min(step.needs_count, max(0, len(needed) - 1)),
+        source=parts[step.source][0] if step.source else "",
+    )

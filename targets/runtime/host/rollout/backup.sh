@@ -1,0 +1,67 @@
+# Takes the backup that precedes a risky change. The backup script arrives on standard input, because the host may not have it yet.
+#
+#   backup_reason=upgrade   the risk, as in the archive's name
+#   backup_id=…             the host keeps an archive that has this ID, and takes no other
+#   backup_version=…        the deployed version
+#   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/steps/backups.py
+#
+# Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
+
+back_up() {
+  local problem backup_script work=$service.change
+  read_backup_script
+  open_records
+  holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
+  take_backup
+}
+
+read_backup_script() {
+  [ -z "${backup_id-}" ] || backup_script=$(cat)
+}
+
+# Prints `backup SERVICE` and the new line of SERVICE.backups.
+take_backup() {
+  local output entry earlier
+  earlier=$(print "$service.backups" | cut -d ' ' -f 4-)
+  output=$(MESOSC_BACKUP_KEEP=$earlier MESOSC_BACKUP_DIRECTORIES=$(data_directories) as_deployed run_backup_script) || return
+  entry="$backup_id $backup_reason $backup_origin ${output##*$'\n'}"
+  grep -qsF -e "$backup_id " "$service.backups" || { store "$service.backups" with_line "$service.backups" "$entry" && sync; } || return
+  echo "backup $service $entry"
+}
+
+# The service still has its deployed settings, which can differ from those in the script.
+run_backup_script() {
+  MESOSC_BACKUP_VERSION=${backup_version-} MESOSC_BACKUP_ADDRESS=${address-} MESOSC_BACKUP_PORT=${port-} MESOSC_BACKUP_TLS=${tls-} \
+    MESOSC_BACKUP_KEY_STORE=${key_store-} MESOSC_BACKUP_PASSWORD=${password-} MESOSC_BACKUP_PASSWORD_FILE=${password_file-} \
+    bash <(printf '%s\n' "$backup_script") take ${allows_stale:+--allow-stale} "$backup_reason" "$backup_id" </dev/null
+}
+
+with_line() {
+  print "$1" && printf '%s\n' "$2"
+}
+
+# For a service whose data can only be copied while it is stopped. `change` prints the result later.
+back_up_stopped() {
+  [ -n "${backup_id-}" ] || return 0
+  stop_and_wait && await_free_port || return
+  take_backup >"$work/backup" || { echo "The backup of $service has failed."; return 1; }
+}
+
+# An archive that was deleted doesn't count. One on a file system that doesn't respond does.
+list_backups() {
+  local file id reason origin archive
+  for file in *.backups; do
+    [ -e "$file" ] || continue
+    while read -r id reason origin archive; do
+      timeout -s KILL 10 test -f "$archive"
+      [ $? = 1 ] || echo "backup ${file%.backups} $id $reason $origin $archive"
+    done <"$file"
+  done
+}
+
+# The archives stay.
+close_backups() {
+  local service
+  holds_lock || return 0
+  for service; do rm -f "$records/$service.backups" || return; done
+}

@@ -1,0 +1,179 @@
+# Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
+
+with_facts() (
+  if [ -e "$1" ]; then
+    local planned_key_store=${key_store-} planned_certificate=${certificate-}
+    unset tls_endpoint
+    # shellcheck disable=SC1090
+    . "$1"
+    [ -n "${tls_endpoint+set}" ] || [ -z "${login-}" ] || [ -n "${tls-}" ] || infer_tls_endpoint "$planned_key_store" "$planned_certificate"
+  fi
+  "${@:2}"
+)
+
+# In the facts of mesosc 0.5 and older, only the record shows that a service accepts TLS in addition to plaintext.
+# Those facts also lack its key and certificate, which are $1 and $2.
+infer_tls_endpoint() {
+  if [[ ${record-} =~ \"(LIBPROCESS_)?SSL_ENABLED\":\"(true|1)\" ]]; then
+    tls_endpoint=$address:$port key_store=$1 certificate=$2
+  elif [[ ${record-} == *'"ssl_keystore_path":'* ]]; then
+    tls_endpoint=$(recorded_value https_address "$address"):$(recorded_value https_port 8443)
+  fi
+}
+
+# The string in $record with the key $1, or else $2.
+recorded_value() {
+  local pattern="\"$1\":\"([^\"]*)\""
+  if [[ ${record-} =~ $pattern ]]; then echo "${BASH_REMATCH[1]}"; else echo "${2-}"; fi
+}
+
+# Runs a command with the facts of the last rollout, because that is how the service runs now.
+as_deployed() {
+  if is_imported; then as_imported "$@"; else with_facts "$records/$service.facts" "$@"; fi
+}
+
+# Takes the lock unless $holder is empty, and prints a line for each finding. mesosc_rollout/hosts/facts.py reads them.
+#   problem TEXT                    the facts can't be gathered
+#   locked TIME HOLDER AGE          another run has the lock, and renewed it this many seconds ago
+#   released HOLDER                 that run has ended, but may have left its lock on another host
+#   same SERVICE                    its files are in sync with the cluster file
+#   changed SERVICE                 its files differ or have drifted, or a change was interrupted
+#   new SERVICE                     it wasn't rolled out here
+#   off SERVICE                     it must not run here
+#   left SERVICE                    it is still here, and leaves the cluster
+#   obstacle TEXT                   why a predecessor can't be stopped (predecessor.sh)
+#   outdated SERVICE                its files are in sync, but its stored facts or its owner are not
+#   deployed JSON                   its deployed configuration, if that differs from the cluster file
+#   pending JSON                    the configuration of an interrupted change
+#   record SERVICE OWNER            it was rolled out here; early versions of mesosc stored no owner
+#   bundle BUNDLE STATE OWNER       a bundle on this host: `same` as in the cluster file, `changed`, or `drifted` (bundles.sh)
+#   bundle-record JSON              its deployed settings
+#   temporary-rules BUNDLE JSON     the rules that an unfinished rollout has added to a firewall (firewall.sh)
+#   ended SERVICE                   a rollout has removed it
+#   restore SERVICE BACKUP EPOCH PHASE   its last restore (restore.sh)
+#   held SERVICE                    a restore blocks its start
+#   backup SERVICE ID REASON ORIGIN ARCHIVE   a backup from before a change that isn't complete (backup.sh)
+#   report SERVICE …                see probe.sh
+#   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
+#   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
+#   here INODE BOOT                 the same at all addresses of this host, and different on all others
+#   preflight …                     with `with_preflight=True`, the output of the preflight script on standard input
+#   end                             the facts are complete
+#
+# There are five arguments for each service and bundle: its name, the digest of its archive (or `off` or `left`), the files that it changes
+# itself, the files that would override those in the archive (see `overriding_files`), and a digest of its configuration.
+gather() {
+  local same=" " wanted=" " busy="" planned_bundles="" service
+  # The change of a killed run continues, and usually finishes soon.
+  if [ -n "${holder-}" ] && take_lock; then ! is_busy 60 || busy=yes; fi
+  # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
+  [ "${with_preflight-}" != True ] || exec 7< <(preflight) </dev/null
+  while [ $# -ge 5 ]; do
+    service=$1
+    case $1:$2 in
+      bundle@*) planned_bundles+="$1 $2 $5"$'\n' ;;
+      *:off) echo "off $1" ;;
+      *:left) if [ -e "$records/$1.program" ] || has_predecessor || [ "$(process)" != stopped ]; then echo "left $1"; fi ;;
+      *) wanted="$wanted$1 " && compare_with_project "$@" ;;
+    esac
+    shift 5
+  done
+  [ -z "$busy" ] || echo "problem an earlier run is still changing a service. Try again when it has finished."
+  list_obstacles
+  if [ -e "$records" ]; then
+    cd "$records" || exit
+    list_services
+    list_bundles
+    list_restores
+    list_backups
+    list_hosts
+  fi
+  [ "${with_preflight-}" != True ] || cat <&7
+  echo end
+}
+
+# The script has its own shell, because its functions and variables have names that these scripts use too.
+preflight() {
+  bash -s
+}
+
+compare_with_project() {
+  if [ ! -e "$records/$1.tar" ]; then echo "new $1"
+  elif [ -e "$records/$1.change/former.tar" ] || [ "$(sha256sum <"$records/$1.tar")" != "$2  -" ]; then echo "changed $1"
+  elif [ -n "$(rewritten=$3 winning=$4 drifted_files "$records/$1.tar" "$(<"$records/$1.files")")" ]; then echo "changed $1"
+  # A step stopped it, and the run ended before the next one.
+  elif [ -e "$records/$1.paused" ] && ! is_running; then echo "changed $1"
+  else
+    echo "same $1"
+    if [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then same="$same$1 "; else echo "outdated $1"; fi
+  fi
+}
+
+list_services() {
+  local file owner
+  for file in *.program; do
+    [ -e "$file" ] || continue
+    service=${file%.program} owner=
+    [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
+    echo "record $service $owner"
+    [[ $same == *" $service "* ]] || as_deployed print_record deployed
+    [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
+    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
+  done
+  for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended}"; done
+}
+
+print_record() {
+  echo "$1 ${record-}"
+}
+
+list_hosts() {
+  local list boot
+  for list in machines machines-*; do [ ! -e "$list" ] || sed 's/^/machine /' "$list"; done
+  for list in intended-*; do [ ! -e "$list" ] || sed 's/^/intended /' "$list"; done
+  [ ! -e released ] || sed 's/^/released /' released
+  read -r boot </proc/sys/kernel/random/boot_id
+  echo "here $(stat -c %d:%i .) $boot"
+}
+
+# Lists the drift from the archive $1, whose paths are in $2: files that differ, files that override them, and unmanaged files that
+# would be read as options.
+drifted_files() {
+  local line path known=$'\n'$2$'\n'
+  while IFS= read -r line; do
+    case $line in *': Mod time differs' | '') continue ;; esac
+    path=${line#tar: }
+    path=${path%%: *}
+    case " ${rewritten-} " in *" /$path "*) continue ;; esac
+    # Existing directories keep their mode and owner.
+    case $known in *$'\n'"${path%/}/"$'\n'*) [ ! -d "/$path" ] || continue ;; esac
+    case $known in *$'\n'"$path"$'\n'* | *$'\n'"$path/"$'\n'*) echo "$path" ;; esac
+  done <<<"$(LC_ALL=C tar --compare -f "$1" -C / 2>&1)"
+  unmanaged_options "$2"
+  overriding_files
+}
+
+# Lists the unmanaged files in the archive's directories, where every file is read as an option. $1 has the archive's paths.
+unmanaged_options() {
+  local directory path known=$'\n'$1$'\n'
+  while IFS= read -r directory; do
+    case $directory in */) ;; *) continue ;; esac
+    for path in "/$directory"*; do
+      [ -f "$path" ] || continue
+      case $known in *$'\n'"${path#/}"$'\n'*) ;; *) echo "${path#/}" ;; esac
+    done
+  done <<<"$1"
+}
+
+# Lists the unmanaged files that override generated ones. $winning has one glob per line, optionally followed by a tab and a regular
+# expression. With an expression, only files that match it are listed.
+overriding_files() {
+  local pattern expression path
+  while IFS=$'\t' read -r pattern expression; do
+    # Without separators, the pattern expands but isn't split.
+    local IFS=
+    for path in $pattern; do
+      if [ -f "$path" ] && grep -qsE -e "$expression" "$path"; then echo "${path#/}"; fi
+    done
+  done <<<"${winning-}"
+}

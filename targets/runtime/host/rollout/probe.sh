@@ -1,0 +1,152 @@
+# Reports on a service for the gate and for the health checks between steps. mesosc_rollout/hosts/report.py reads the lines.
+#
+#   patience=30   wait this many seconds until it is healthy
+#   proves=True   a standby also has to reach its leader
+#   rejoin=True   also check that it could reach its peers after a restart
+probe() {
+  service=$1
+  if is_busy 5; then report_fact status busy && report_host; else report awaited_state; fi
+}
+
+report_fact() {
+  echo "report $service $*"
+}
+
+# $1 is the function that prints the state. The checks are independent, so they run at the same time.
+report() {
+  local now id
+  report_data &
+  if id=$(stored_identity); then report_fact identity "$id"; fi
+  if [ "${rejoin-}" = True ] && has_health_check; then report_blockers & fi
+  as_deployed report_expiry &
+  now=$("$1")
+  report_process "$now" &
+  if is_healthy "$now"; then as_deployed report_contents; fi
+  wait
+  report_host
+}
+
+report_process() {
+  local process
+  process=$(daemon_process)
+  report_fact status "$1"
+  [[ $process != "running "?* ]] || report_fact pid "${process#* }"
+  [[ $process == running* ]] || as_deployed report_intruder
+}
+
+report_host() {
+  ! holds_lock || report_fact lock held
+  report_fact clock "$(host_clock)"
+  report_fact end
+}
+
+# After an interrupted change, the service runs with the deployed files or with the new ones.
+current_state() {
+  local deployed pending work=$records/$service.change
+  deployed=$(as_deployed state)
+  if ! is_healthy "$deployed" && [ -e "$work/former.tar" ] && pending=$(with_facts "$work/facts" state) && is_healthy "$pending"; then
+    echo "$pending"
+  else
+    echo "$deployed"
+  fi
+}
+
+awaited_state() {
+  local now deadline=$((SECONDS + ${patience:-0}))
+  while now=$(current_state) && [ $SECONDS -lt $deadline ] && is_settling "$now"; do sleep 0.5; done
+  echo "$now"
+}
+
+# A member that needs no votes is about to become the leader.
+is_settling() {
+  case $1 in
+    starting | restarting | unknown) return 0 ;;
+    forwarding) [ "${proves-}" = True ] ;;
+    working) [ -n "${sole_page-}" ] && as_deployed is_sole ;;
+    *) return 1 ;;
+  esac
+}
+
+# A service that its package has started under another name is stopped by the change.
+report_intruder() {
+  local other
+  is_port_taken && ! is_running || return 0
+  for other in ${switched_off-}; do ! service=$other is_running || return 0; done
+  report_fact intruder "$(describe_port_holder)"
+}
+
+report_identity() {
+  [ -z "${identity_pages-}" ] || ! has_health_check || report_fact identity "$(identity)"
+}
+
+report_contents() {
+  local answer line
+  has_health_check && [ -n "${position-}${empty-}" ] || return 0
+  answer=$(ask "$request")
+  ! matches "${empty-}" || report_fact empty
+  if [ -n "${position-}" ] && line=$(grep -E -m 1 -e "$position" <<<"$answer"); then report_fact position "${line##* }"; fi
+}
+
+report_data() {
+  local now id work=$records/$service.change
+  if [ -z "${data-}" ]; then report_fact data unused; return; fi
+  now=$(data_directories)
+  report_fact data "$(data_state "$now")"
+  if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi
+  report_restore
+}
+
+# $peers has a line for each other voter: its node, host and port. $peer_host is the address that they use for this voter.
+report_blockers() {
+  local node host port
+  report_own_blocker
+  while read -r node host port; do
+    [ -z "$node" ] || report_peer_blocker "$node" "$host" "$port" </dev/null &
+  done <<<"${peers-}"
+  wait
+}
+
+report_own_blocker() {
+  local own host
+  [ -n "${peer_host-}" ] || return 0
+  if ! own=$(address_of "$peer_host"); then report_fact blocker "its host name $peer_host doesn't resolve"; return; fi
+  is_loopback "$own" || return 0
+  while read -r _ host _; do
+    if is_loopback "$(address_of "$host")"; then continue; fi
+    report_fact blocker "its host name $peer_host resolves to $own there (see /etc/hosts), so its peers couldn't connect to it"
+    return
+  done <<<"$peers"
+}
+
+report_peer_blocker() {
+  if [ "$(connection "$2" "$3")" != accepted ]; then report_fact peer "$1" "$2:$3 doesn't accept connections"; return; fi
+  uses_peer_tls || as_deployed uses_peer_tls || return 0
+  ! has_expired "$2" "$3" || report_fact peer "$1" "the certificate at $2:$3 has expired"
+}
+
+# A master passes the health check with an expired certificate, but its peers reject that certificate.
+report_expiry() {
+  if [ -n "${verified_tls-}" ] && has_health_check && has_expired "$address" "$port"; then report_fact expired; fi
+}
+
+# Whether the certificate at the host $1 and the port $2 is known to have expired.
+has_expired() {
+  local certificate host=$1
+  case $host in \[*) ;; *:*) host="[$host]" ;; esac
+  certificate=$(timeout "$probe_seconds" openssl s_client -connect "$host:$2" </dev/null 2>/dev/null | openssl x509 2>/dev/null) || return
+  ! openssl x509 -noout -checkend 0 <<<"$certificate" >/dev/null
+}
+
+uses_peer_tls() {
+  [ -n "${peer_tls-}" ]
+}
+
+address_of() {
+  local found
+  if [[ $1 =~ ^[0-9.]+$|: ]]; then echo "$1"; return; fi
+  found=$(timeout 20 getent ahostsv4 "$1" || timeout 20 getent ahosts "$1") && echo "${found%% *}"
+}
+
+is_loopback() {
+  [[ $1 == 127.* || $1 == ::1 ]]
+}
