@@ -81,8 +81,8 @@ const lazyModules = {
 const onlyCommand = (command) => ({
   name: `only ${command}`,
   setup({ onResolve }) {
-    onResolve({ filter: /^\.\/(commands\/|read-ahead-worker\.ts$)/ }, ({ path, kind }) =>
-      kind === "dynamic-import" && path !== `./commands/${command}.ts` ? { path, external: true } : undefined,
+    onResolve({ filter: /^\.\/(commands\/|hosts\/read-ahead-worker\.ts$)/ }, ({ path, kind }) =>
+      kind === "dynamic-import" && basename(path) !== `${command}.ts` ? { path, external: true } : undefined,
     );
   },
 });
@@ -197,8 +197,8 @@ function copySchemas() {
     "operations/plan/plan",
     "operations/ports/ports",
     "operations/preflight/preflight",
-    "operations/restore/restore",
-    "operations/live/status",
+    "operations/backup/restore/restore",
+    "operations/status/status",
   ].map((path) => `${path}.schema.generated`);
   for (const path of [...generated, "compiler/settings/settings.schema"])
     copyFileSync(join(root, `src/${path}.json`), join(dist, `schemas/${basename(path).split(".")[0]}.json`));

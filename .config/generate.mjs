@@ -29,10 +29,14 @@ const declared = filesIn("src").flatMap((path) => {
 
 /** A map from each file's name to a function that imports its export. */
 function loaders(list, type, folder, prefix = "") {
-  const entries = filesIn(folder).map(
-    (path) =>
-      `["${nameOf(path)}", async () => (await import("${importPath(list, path)}")).${camel(prefix + nameOf(path))}]`,
-  );
+  // An entry that has helpers shares a directory of the same name with them.
+  const isEntry = (path) => [folder, `${folder}/${nameOf(path)}`].includes(dirname(path));
+  const entries = filesIn(folder)
+    .filter(isEntry)
+    .map(
+      (path) =>
+        `["${nameOf(path)}", async () => (await import("${importPath(list, path)}")).${camel(prefix + nameOf(path))}]`,
+    );
   return `ReadonlyMap<string, () => Promise<${type}>> = new Map([${entries.join(",")}])`;
 }
 
@@ -105,7 +109,7 @@ const outputs = {
     "src/compiler/diagnostics/formats/json.ts",
     "DiagnosticsJson",
   ],
-  "src/operations/plan/plan.schema.generated.json": ["plan", "src/operations/plan/plan-json.ts", "PlanJson"],
+  "src/operations/plan/plan.schema.generated.json": ["plan", "src/operations/plan/output/plan-json.ts", "PlanJson"],
   "src/operations/preflight/preflight.schema.generated.json": [
     "preflight",
     "src/operations/preflight/preflight-json.ts",
@@ -116,14 +120,18 @@ const outputs = {
     "src/operations/backup/backups-json.ts",
     "BackupsJson",
   ],
-  "src/operations/restore/restore.schema.generated.json": [
+  "src/operations/backup/restore/restore.schema.generated.json": [
     "restore",
-    "src/operations/restore/restore-json.ts",
+    "src/operations/backup/restore/restore-json.ts",
     "RestoreJson",
   ],
   "src/operations/certs/certs.schema.generated.json": ["certs", "src/operations/certs/certs-json.ts", "CertsJson"],
   "src/operations/ports/ports.schema.generated.json": ["ports", "src/operations/ports/ports-json.ts", "PortsJson"],
-  "src/operations/live/status.schema.generated.json": ["status", "src/operations/live/status-json.ts", "StatusJson"],
+  "src/operations/status/status.schema.generated.json": [
+    "status",
+    "src/operations/status/status-json.ts",
+    "StatusJson",
+  ],
 };
 
 /** The JSON Schemas of the files under targets/, with their types and titles. */

@@ -1,7 +1,7 @@
 // Prerenders the playground with its first example, so that it has content before any script runs.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { starterEnsemble } from "../src/surfaces/cli/starter-file.ts";
+import { starterEnsemble } from "../src/surfaces/cli/commands/init/starter-file.ts";
 import { linkedBuiltinTargets } from "../src/compiler/workspace/workspace.ts";
 import { compile } from "./client/compile.ts";
 import type { State } from "./client/state.ts";

@@ -6,7 +6,7 @@ import { drawCluster } from "../../src/surfaces/graph/draw-cluster.ts";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import { memoryDisk } from "../../src/compiler/workspace/memory-disk.ts";
 import { planChange } from "../../src/operations/plan/plan.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { analyzeOnDisk } from "../../src/compiler/workspace/workspace.ts";

@@ -1,6 +1,6 @@
 // Detects whether a change only adds attributes or resources.
 import { expect, test } from "vitest";
-import { isAddition, isEquivalent } from "../../src/compiler/checks/additions.ts";
+import { isAddition, isEquivalent } from "../../src/compiler/checks/changes/additions.ts";
 import type { Parts } from "../../src/compiler/record/record.ts";
 
 /** `cpus:4;mem:1024` */

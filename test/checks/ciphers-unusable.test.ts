@@ -1,6 +1,6 @@
 // Cipher lists that don't work with the service's own key or TLS versions.
 import { expect, test } from "vitest";
-import { exampleKeyStore } from "../../src/compiler/checks/example-certificate.ts";
+import { exampleKeyStore } from "../../src/compiler/checks/tls/example-certificate.ts";
 import { messageOf } from "../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf } from "../helpers/analyze.ts";
 

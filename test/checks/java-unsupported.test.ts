@@ -1,6 +1,6 @@
 // Compares the Java versions that a daemon supports with the Java version of its host.
 import { expect, test } from "vitest";
-import { supportedJava } from "../../src/compiler/model/java-runtime.ts";
+import { supportedJava } from "../../src/compiler/model/java/java-runtime.ts";
 import { sectionsOf } from "../../src/compiler/link/values/language-settings.ts";
 import { help, messages } from "../helpers/findings.ts";
 import { targets } from "../helpers/init.ts";

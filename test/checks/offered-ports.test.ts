@@ -1,6 +1,6 @@
 // Reading the ports from an agent's resources.
 import { expect, test } from "vitest";
-import { without } from "../../src/compiler/model/offered-ports.ts";
+import { without } from "../../src/compiler/model/network/offered-ports.ts";
 
 test.each([
   [[5], "1..4, 6..9"],

@@ -1,6 +1,6 @@
 // Changes that conflict with stored state, and how the plan reports them.
 import { expect, test } from "vitest";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { messages, completeCluster } from "../helpers/findings.ts";
 import { planBetween } from "../helpers/plan.ts";
 

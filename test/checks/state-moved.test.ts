@@ -1,6 +1,6 @@
 // Changes after which a service can't find its state.
 import { expect, test } from "vitest";
-import { playbookPlan } from "../../src/operations/plan/playbook-plan.ts";
+import { playbookPlan } from "../../src/operations/deploy/playbook-plan.ts";
 import { messages, testMarks } from "../helpers/findings.ts";
 import { planBetween } from "../helpers/plan.ts";
 

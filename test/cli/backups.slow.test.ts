@@ -5,7 +5,7 @@ import { Ajv } from "ajv";
 import { expect, test } from "vitest";
 import backupsSchema from "../../src/operations/backup/backups.schema.generated.json" with { type: "json" };
 import { isOverdue, parseListing } from "../../src/operations/backup/listing.ts";
-import statusSchema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
+import statusSchema from "../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { temporaryFolder } from "../helpers/folder.ts";
 import { mesosc } from "./in-memory.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
-import { progressLine } from "../../src/surfaces/cli/write-output.ts";
+import { progressLine } from "../../src/surfaces/cli/output/write-output.ts";
 import type { Stream } from "../../src/surfaces/cli/shell.ts";
 
 function steps(terminal: Stream["terminal"], count: number, milliseconds: number): string {

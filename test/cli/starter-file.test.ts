@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { starterFile } from "../../src/surfaces/cli/starter-file.ts";
+import { starterFile } from "../../src/surfaces/cli/commands/init/starter-file.ts";
 import { UsageError } from "../../src/surfaces/cli/shell.ts";
 
 const line = (text: string, start: string) => text.split("\n").find((each) => each.startsWith(start));

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Ajv, type ValidateFunction } from "ajv";
 import { describe, expect, test } from "vitest";
-import statusSchema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
+import statusSchema from "../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import planSchema from "../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
 import schema from "../../src/compiler/diagnostics/diagnostics.schema.generated.json" with { type: "json" };
 import { printJson } from "../../src/compiler/diagnostics/formats/json.ts";

@@ -1,6 +1,6 @@
 // Daemons get their secrets in files instead of on the command line or in the environment.
 import { expect, test } from "vitest";
-import { exampleKeyStore } from "../../src/compiler/checks/example-certificate.ts";
+import { exampleKeyStore } from "../../src/compiler/checks/tls/example-certificate.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import { reveal } from "../../src/support/secret.ts";
 import { analysisOf } from "../helpers/analyze.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";
-import { starterEnsemble, starterFile } from "../../src/surfaces/cli/starter-file.ts";
+import { starterEnsemble, starterFile } from "../../src/surfaces/cli/commands/init/starter-file.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import * as corpus from "./corpus.ts";
 import { examples } from "./examples.ts";

@@ -4,7 +4,7 @@ import type { Comparison } from "../../src/compiler/catalog/option.ts";
 import type { ContractRow } from "../../src/compiler/checks/check.ts";
 import { checks } from "../../src/compiler/checks/checks.ts";
 import type { Condition } from "../../src/compiler/catalog/condition.ts";
-import type { Contracts } from "../../src/compiler/targets/contracts.ts";
+import type { Contracts } from "../../src/compiler/targets/facts/contracts.ts";
 import type { VersionRange } from "../../src/compiler/catalog/version.ts";
 import type { RoleKind } from "../../src/compiler/catalog/data-types.ts";
 import type { DaemonTarget } from "../../src/compiler/targets/target.ts";

@@ -1,8 +1,8 @@
 // Compiles a cluster and imports the files of its nodes.
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import { importCluster, type Imported } from "../../src/operations/import/import-cluster.ts";
-import type { NodeSource } from "../../src/operations/import/imported-node.ts";
+import type { NodeSource } from "../../src/operations/import/nodes/imported-node.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { targets } from "./init.ts";
 

@@ -1,5 +1,5 @@
 // Generates the tables of docs/reference/java-versions.md.
-import { formatJavaRange } from "../../src/compiler/model/java-runtime.ts";
+import { formatJavaRange } from "../../src/compiler/model/java/java-runtime.ts";
 import type { JavaFacts, Platform, DaemonTarget } from "../../src/compiler/targets/target.ts";
 import { groupBy } from "../../src/support/group-by.ts";
 

@@ -1,6 +1,6 @@
 // Plans the change from one cluster file to another.
 import { planChange, type Plan } from "../../src/operations/plan/plan.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import { analysisOf } from "./analyze.ts";
 

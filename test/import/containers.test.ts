@@ -1,7 +1,7 @@
 // Tests that every container setting, from `docker run` or Compose, is either imported or reported.
 import { describe, expect, test } from "vitest";
-import { interpolate } from "../../src/operations/arguments/init/compose/variables.ts";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { interpolate } from "../../src/operations/hosts/containers/compose/variables.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
 import { targets } from "../helpers/init.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fastGlob from "fast-glob";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { storeOf, type FileStore } from "../../src/operations/arguments/node-files.ts";
+import { storeOf, type FileStore } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
 import { reveal } from "../../src/support/secret.ts";
 import { isFull, seed } from "../helpers/fuzz.ts";

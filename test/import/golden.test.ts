@@ -5,7 +5,7 @@ import fastGlob from "fast-glob";
 import { describe, expect, test } from "vitest";
 import { inVersionRange } from "../../src/compiler/catalog/version.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
-import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
+import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { readGoldenCase, type Part } from "../helpers/golden-case.ts";

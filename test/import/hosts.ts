@@ -1,5 +1,5 @@
 // Builds the files of hand-configured hosts, and imports them.
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster, type Imported } from "../../src/operations/import/import-cluster.ts";
 import { targets } from "../helpers/init.ts";
 

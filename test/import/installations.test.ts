@@ -1,8 +1,8 @@
 // Import chooses a packaging only if it fits exactly, and otherwise describes the installation that runs.
 import { describe, expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
-import { readNode, type NodeSource } from "../../src/operations/import/imported-node.ts";
+import { readNode, type NodeSource } from "../../src/operations/import/nodes/imported-node.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { importAgain } from "../helpers/import-again.ts";
 import { targets } from "../helpers/init.ts";

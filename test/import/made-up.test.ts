@@ -1,6 +1,6 @@
 // Tests that import accounts for every word that it reads, by inserting made-up words into each file of each packaging.
 import { expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { inVersionRange } from "../../src/compiler/catalog/version.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import type { NodeTree } from "../../src/compiler/generate/tree.ts";

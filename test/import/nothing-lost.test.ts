@@ -1,6 +1,6 @@
 // Tests that all of a daemon's configuration is either in the cluster file or reported with a reason.
 import { expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
 import { reveal } from "../../src/support/secret.ts";
 import { targets } from "../helpers/init.ts";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster, type Imported } from "../../src/operations/import/import-cluster.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";

@@ -1,6 +1,6 @@
 // Tests that import tolerates what editors add: byte-order marks, Windows line endings, extra whitespace and wrapped lines.
 import { expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
 import { targets } from "../helpers/init.ts";
 

@@ -1,6 +1,6 @@
 // Tests how a ZooKeeper server's ID is inferred when its files lack `myid`.
 import { expect, test } from "vitest";
-import { storeOf } from "../../src/operations/arguments/node-files.ts";
+import { storeOf } from "../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../src/operations/import/import-cluster.ts";
 import { targets } from "../helpers/init.ts";
 

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type ConnectionOptions } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
-import { exampleCaCertificate, exampleKeyStore } from "../../src/compiler/checks/example-certificate.ts";
+import { exampleCaCertificate, exampleKeyStore } from "../../src/compiler/checks/tls/example-certificate.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { waitTimeout } from "../helpers/timeouts.ts";

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { expect } from "vitest";
 import { ansibleFiles } from "../../src/compiler/workspace/builtin-targets.ts";
-import { hostScript } from "../../src/operations/plan/ansible-project.ts";
+import { hostScript } from "../../src/operations/deploy/ansible-project.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runOverRoot } from "../helpers/overlay.ts";
 

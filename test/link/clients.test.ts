@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../src/compiler/diagnostics/describe.ts";
-import type { Client } from "../../src/compiler/model/client.ts";
+import type { Client } from "../../src/compiler/model/clients/client.ts";
 import { format } from "../../src/surfaces/library/api.ts";
 import { analysisOf, diagnosticsOf } from "../helpers/analyze.ts";
 import { testFixes } from "../helpers/findings.ts";

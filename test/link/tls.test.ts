@@ -1,7 +1,7 @@
 // `tls = true` derives options and variables, and the certificates that they require.
 import { assert, expect, test } from "vitest";
-import { exampleIssuedFiles } from "../../src/compiler/checks/example-certificate.ts";
-import { requiredCertificates } from "../../src/compiler/model/certificates.ts";
+import { exampleIssuedFiles } from "../../src/compiler/checks/tls/example-certificate.ts";
+import { requiredCertificates } from "../../src/compiler/model/tls/certificates.ts";
 import type { CheckedCluster, Cluster } from "../../src/compiler/model/cluster.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import { analysisOf, type Given } from "../helpers/analyze.ts";

@@ -13,7 +13,7 @@ import {
 import { dirname, join } from "node:path";
 import { Ajv } from "ajv";
 import { expect, test } from "vitest";
-import schema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
+import schema from "../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 

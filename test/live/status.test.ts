@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { expect, onTestFinished, test } from "vitest";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
-import schema from "../../src/operations/live/status.schema.generated.json" with { type: "json" };
+import schema from "../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { printUnreached } from "../../src/compiler/record/unreachable-hosts.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { MarkupContent } from "vscode-languageserver";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
-import { inlineCode } from "../../src/surfaces/lsp/cluster-cards.ts";
+import { inlineCode } from "../../src/surfaces/lsp/hover/cluster-cards.ts";
 import { hover } from "../../src/surfaces/lsp/requests/hover.ts";
 import { openTexts, placeAt, type OpenOptions } from "./in-memory.ts";
 

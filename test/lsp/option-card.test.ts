@@ -1,6 +1,6 @@
 // The editor shows the same facts about an option as `explain`.
 import { expect, test } from "vitest";
-import { optionCard } from "../../src/surfaces/lsp/option-card.ts";
+import { optionCard } from "../../src/surfaces/lsp/hover/option-card.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import { mesosc } from "../cli/in-memory.ts";
 

@@ -5,7 +5,7 @@ import {
   productAbilities,
   type AccessRequest,
   type ClientAccess,
-} from "../../src/compiler/model/client-access.ts";
+} from "../../src/compiler/model/clients/client-access.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 

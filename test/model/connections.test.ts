@@ -1,9 +1,9 @@
 // The connection table, and the settings that it depends on.
 import { describe, expect, test } from "vitest";
 import type { Cluster } from "../../src/compiler/model/cluster.ts";
-import { sourcesOf } from "../../src/compiler/model/connection-sources.ts";
-import { connectionsOf, ownPortsOn } from "../../src/compiler/model/connections.ts";
-import { formatPorts } from "../../src/compiler/model/destinations.ts";
+import { sourcesOf } from "../../src/compiler/model/network/connection-sources.ts";
+import { connectionsOf, ownPortsOn } from "../../src/compiler/model/network/connections.ts";
+import { formatPorts } from "../../src/compiler/model/network/destinations.ts";
 import { analysisOf, diagnosticsOf } from "../helpers/analyze.ts";
 
 const head = "cluster c { firewall = nftables }\nnode m[1..3] at 10.0.0.[1..3]\nnode a[1..2] at 10.0.1.[1..2]\n";

@@ -1,7 +1,7 @@
 // Evaluates the alert rules with `promtool test rules`. Each case lists all alerts that fire, so the others must be quiet.
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { alertRules } from "../../src/operations/monitoring/alert-rules.ts";
+import { alertRules } from "../../src/operations/status/monitoring/alert-rules.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { runAsync } from "../helpers/installed.ts";

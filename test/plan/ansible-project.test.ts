@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import { contentOf } from "../../src/compiler/emit/output.ts";
 import { ansibleFiles } from "../../src/compiler/workspace/builtin-targets.ts";
-import { ansibleProject } from "../../src/operations/plan/ansible-project.ts";
+import { ansibleProject } from "../../src/operations/deploy/ansible-project.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { planChange } from "../../src/operations/plan/plan.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import { Secret } from "../../src/support/secret.ts";
 import { analysisOf } from "../helpers/analyze.ts";

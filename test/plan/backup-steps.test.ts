@@ -1,7 +1,7 @@
 // With `backup`, a risky change begins with a backup.
 import { expect, test } from "vitest";
-import { planJson } from "../../src/operations/plan/plan-json.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { planJson } from "../../src/operations/plan/output/plan-json.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { planBetween, stepsBetween } from "../helpers/plan.ts";
 
 const backup = 'backup { to = "/backup" }';

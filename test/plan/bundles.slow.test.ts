@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "
 import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
-import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
+import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import schema from "../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";

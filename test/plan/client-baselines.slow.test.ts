@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
+import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { lacks } from "../helpers/needs.ts";

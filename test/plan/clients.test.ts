@@ -6,10 +6,10 @@ import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { deployedRecord, parseState } from "../../src/compiler/record/state-file.ts";
 import { serviceLines } from "../../src/compiler/record/stored.ts";
 import { messageOf } from "../../src/compiler/diagnostics/describe.ts";
-import { planJson } from "../../src/operations/plan/plan-json.ts";
+import { planJson } from "../../src/operations/plan/output/plan-json.ts";
 import { planChange, type Plan } from "../../src/operations/plan/plan.ts";
-import { countChanges, printPlan } from "../../src/operations/plan/print-plan.ts";
-import { declaredClients } from "../../src/operations/restore/declared-clients.ts";
+import { countChanges, printPlan } from "../../src/operations/plan/output/print-plan.ts";
+import { declaredClients } from "../../src/operations/backup/restore/declared-clients.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { planBetween } from "../helpers/plan.ts";
 

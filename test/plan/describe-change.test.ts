@@ -1,6 +1,6 @@
 // How the table of `plan` names a setting, and shows its values.
 import { expect, test } from "vitest";
-import { describeChanges } from "../../src/operations/plan/describe-change.ts";
+import { describeChanges } from "../../src/operations/plan/output/describe-change.ts";
 import { planBetween } from "../helpers/plan.ts";
 
 const withChronos = (settings: string): string => `cluster c { os = debian12 }

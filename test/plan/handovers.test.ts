@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { Predecessor } from "../../src/compiler/record/record.ts";
-import { importedFacts } from "../../src/operations/plan/imported-facts.ts";
-import { planJson } from "../../src/operations/plan/plan-json.ts";
+import { importedFacts } from "../../src/operations/deploy/imported-facts.ts";
+import { planJson } from "../../src/operations/plan/output/plan-json.ts";
 import { planChange, type Plan } from "../../src/operations/plan/plan.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 
 const ensemble = (range: string, settings = ""): string => `cluster c { os = debian12 }

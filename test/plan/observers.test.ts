@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { generateNode } from "../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
-import { interimCluster } from "../../src/operations/plan/interim.ts";
+import { interimCluster } from "../../src/operations/plan/strategy/interim.ts";
 import { planChange } from "../../src/operations/plan/plan.ts";
-import { playbookPlan } from "../../src/operations/plan/playbook-plan.ts";
-import { serviceGroups } from "../../src/operations/plan/service-groups.ts";
+import { playbookPlan } from "../../src/operations/deploy/playbook-plan.ts";
+import { serviceGroups } from "../../src/operations/deploy/service-groups.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../helpers/plan.ts";
 

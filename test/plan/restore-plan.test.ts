@@ -1,7 +1,7 @@
 // The steps, the downtime and the clients of a restore.
 import { expect, test } from "vitest";
 import { metadataFrom } from "../../src/operations/backup/metadata.ts";
-import { planRestore, type RestorePlan } from "../../src/operations/restore/plan.ts";
+import { planRestore, type RestorePlan } from "../../src/operations/backup/restore/plan.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 
 const source = `cluster c { }

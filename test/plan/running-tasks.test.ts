@@ -1,11 +1,11 @@
 // What a plan reports and passes to the playbook about running tasks: interrupted services, deadlines and drains.
 import { describe, expect, test } from "vitest";
 import { limitsOf } from "../../src/compiler/model/service-settings.ts";
-import { planJson } from "../../src/operations/plan/plan-json.ts";
-import { playbookPlan, type PlaybookPlan } from "../../src/operations/plan/playbook-plan.ts";
-import { mayDisconnect } from "../../src/operations/plan/playbook-tasks.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
-import { serviceGroups } from "../../src/operations/plan/service-groups.ts";
+import { planJson } from "../../src/operations/plan/output/plan-json.ts";
+import { playbookPlan, type PlaybookPlan } from "../../src/operations/deploy/playbook-plan.ts";
+import { mayDisconnect } from "../../src/operations/deploy/playbook-tasks.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
+import { serviceGroups } from "../../src/operations/deploy/service-groups.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../helpers/plan.ts";
 

@@ -1,7 +1,7 @@
 // A plan states what happens, what performs it, and what the operator has to do.
 import { expect, test } from "vitest";
 import { prose } from "../../src/compiler/diagnostics/markdown.ts";
-import { printPlan } from "../../src/operations/plan/print-plan.ts";
+import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { planBetween, stepsBetween } from "../helpers/plan.ts";
 
 const ensemble = (settings: string, release = "3.8.4", count = 3): string => `

@@ -1,9 +1,9 @@
 // A node's generated files match its record, for every cluster file in the repository.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createNodeFiles, storeOf } from "../../src/operations/arguments/node-files.ts";
-import { daemonRecord } from "../../src/operations/arguments/daemon-record.ts";
-import { readDaemons } from "../../src/operations/arguments/read-daemons.ts";
+import { createNodeFiles, storeOf } from "../../src/operations/hosts/files/node-files.ts";
+import { daemonRecord } from "../../src/operations/hosts/daemon-record.ts";
+import { readDaemons } from "../../src/operations/hosts/read-daemons.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { compare } from "../../src/compiler/record/compare.ts";

@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert, describe } from "vitest";
-import type { StatusJson } from "../../src/operations/live/status-json.ts";
+import type { StatusJson } from "../../src/operations/status/status-json.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { mainProcess } from "../integration/boot/services.ts";
 import { daemonsRoot } from "../integration/real-daemons.ts";

@@ -1,5 +1,5 @@
 // Tests which options Java rejects, and compares the result with mesosc's data.
-import { javaOptionName, findRejectedArgument } from "../../src/compiler/model/java-options.ts";
+import { javaOptionName, findRejectedArgument } from "../../src/compiler/model/java/java-options.ts";
 import { run } from "../helpers/installed.ts";
 import { javaOptions } from "./java-options.ts";
 

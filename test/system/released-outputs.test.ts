@@ -2,7 +2,7 @@
 import { appendFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { PlanJson } from "../../src/operations/plan/plan-json.ts";
+import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import { mesosc, type Outcome } from "../cli/in-memory.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { inVersionRange } from "../../src/compiler/catalog/version.ts";
-import { ownPortsOn } from "../../src/compiler/model/connections.ts";
+import { ownPortsOn } from "../../src/compiler/model/network/connections.ts";
 import { noSettings } from "../../src/compiler/settings/settings.ts";
 import { mesosc } from "../cli/in-memory.ts";
 import { analysisOf } from "../helpers/analyze.ts";

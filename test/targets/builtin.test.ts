@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { optionIn, type Option } from "../../src/compiler/catalog/option.ts";
 import { describe as words } from "../../src/compiler/diagnostics/describe.ts";
 import { builtinTargets } from "../../src/compiler/workspace/builtin-targets.ts";
-import { validateTargets } from "../../src/compiler/targets/validate-targets.ts";
+import { validateTargets } from "../../src/compiler/targets/validate/validate-targets.ts";
 import { linkTargets } from "../../src/compiler/targets/link.ts";
 import type { JsonPath } from "../../src/compiler/targets/parse-json.ts";
 import { yamlLineAt } from "../../src/compiler/targets/parse-yaml.ts";

@@ -1,14 +1,14 @@
 // Derives the ACLs that confine each declared client of an ensemble to its path.
 import { groupBy } from "../../support/group-by.ts";
 import { formatList } from "../diagnostics/wording.ts";
-import { clientAccess, type ClientAccess } from "../model/client-access.ts";
-import type { Client } from "../model/client.ts";
+import { clientAccess, type ClientAccess } from "../model/clients/client-access.ts";
+import type { Client } from "../model/clients/client.ts";
 import type { Cluster, Ensemble } from "../model/cluster.ts";
-import { kerberosLogin, parsePrincipal } from "../model/jaas.ts";
+import { kerberosLogin, parsePrincipal } from "../model/java/jaas.ts";
 import { effectiveText } from "../model/member-settings.ts";
 import { roleTitle } from "../model/role-title.ts";
-import { refersTo } from "../model/superuser.ts";
-import { hasUnknownZkUrl, usesEnsemble, zkUses } from "../model/zk-uses.ts";
+import { refersTo } from "../model/clients/superuser.ts";
+import { hasUnknownZkUrl, usesEnsemble, zkUses } from "../model/clients/zk-uses.ts";
 import { prefixesOf, presentsCertificate } from "./connection-settings.ts";
 
 export interface Acls {

@@ -1,10 +1,10 @@
 // The settings with which an external client, such as Kafka, connects to an ensemble.
 import { isIPv6 } from "../catalog/ip-address.ts";
 import type { HostPort } from "../catalog/value.ts";
-import type { ClientAccess } from "../model/client-access.ts";
-import { certificateSubject, clientFiles, type ClientFiles } from "../model/client-files.ts";
-import type { Client } from "../model/client.ts";
-import { kerberosLogin } from "../model/jaas.ts";
+import type { ClientAccess } from "../model/clients/client-access.ts";
+import { certificateSubject, clientFiles, type ClientFiles } from "../model/clients/client-files.ts";
+import type { Client } from "../model/clients/client.ts";
+import { kerberosLogin } from "../model/java/jaas.ts";
 import type { ClientFacts } from "../targets/target.ts";
 import { quote } from "./quote.ts";
 import { clientTemplate, render } from "../targets/render.ts";

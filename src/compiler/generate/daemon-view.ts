@@ -2,9 +2,9 @@
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { settingOf, type Ensemble, type Member } from "../model/cluster.ts";
 import { isOnCommandLine, isPassedInFile } from "../model/secret-settings.ts";
-import { generatedEnvironmentOf } from "../model/java-environment.ts";
+import { generatedEnvironmentOf } from "../model/java/java-environment.ts";
 import { isLaunchName, launchOf, launchSetting } from "../model/launch.ts";
-import { memoryOptionPattern } from "../model/java-options.ts";
+import { memoryOptionPattern } from "../model/java/java-options.ts";
 import { serviceUser, jvmArguments, limitsOf } from "../model/service-settings.ts";
 import { isKnown, joinTexts, matches } from "../../support/secret.ts";
 import { serverLineOf, suffixOf } from "../record/server-line.ts";

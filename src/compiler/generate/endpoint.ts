@@ -1,11 +1,11 @@
 // The health check endpoint of a service and its credentials, from the service's target and the cluster file.
 import { credentialsIn } from "../catalog/types/credentials.ts";
-import { portsOf } from "../model/ports.ts";
+import { portsOf } from "../model/network/ports.ts";
 import { argumentOf } from "./arguments.ts";
 import type { Installation } from "./installation.ts";
 import { settingOf, type Member } from "../model/cluster.ts";
 import { healthOf } from "../model/health.ts";
-import { tlsVariablesOf } from "../model/libprocess-tls.ts";
+import { tlsVariablesOf } from "../model/tls/libprocess-tls.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { joinTexts, type Text } from "../../support/secret.ts";
 import type { TlsFacts } from "../targets/target.ts";

@@ -1,5 +1,5 @@
 // Generates the files of every node from a checked cluster.
-import { requiredCertificates } from "../model/certificates.ts";
+import { requiredCertificates } from "../model/tls/certificates.ts";
 import type { CheckedCluster, Member, Node } from "../model/cluster.ts";
 import { memoizeByText } from "../../support/memoize.ts";
 import { nodeRecord } from "../record/record-of.ts";

@@ -1,5 +1,5 @@
 // The script that builds a service's Java keystore. Init systems run it in place of a guard.
-import { convertedKeystoreOf, keystoreScriptPath } from "../model/converted-keystore.ts";
+import { convertedKeystoreOf, keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { render } from "../targets/render.ts";
 import { createDraft, draftMetadata, type Draft } from "./daemon-files.ts";

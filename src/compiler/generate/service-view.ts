@@ -1,6 +1,6 @@
 // The values that the templates of init systems can use. All conditions are precomputed, and all strings are quoted.
 import { revealOutline } from "../../support/secret.ts";
-import { keystoreScriptPath } from "../model/converted-keystore.ts";
+import { keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { guardPath } from "../model/state-directories.ts";
 import type { View } from "../targets/render.ts";
 import type { Platform, Reader } from "../targets/target.ts";

@@ -1,8 +1,8 @@
 // How a member runs as a service: the manifest's facts, overridden by the cluster file's `service` section.
 import { settingOf } from "../model/cluster.ts";
 import { applies } from "../model/conditions.ts";
-import { convertedKeystoreOf } from "../model/converted-keystore.ts";
-import { generatedEnvironmentOf } from "../model/java-environment.ts";
+import { convertedKeystoreOf } from "../model/tls/converted-keystore.ts";
+import { generatedEnvironmentOf } from "../model/java/java-environment.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { serviceUser, limitsOf } from "../model/service-settings.ts";
 import { stateDirectoriesOf } from "../model/state-directories.ts";

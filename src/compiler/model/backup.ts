@@ -3,7 +3,7 @@ import { groupBy } from "../../support/group-by.ts";
 import type { BackupSettings, Cluster, Member, Node } from "./cluster.ts";
 import { effectiveText } from "./member-settings.ts";
 import { stateDirectoriesOf } from "./state-directories.ts";
-import { usesEnsemble } from "./zk-uses.ts";
+import { usesEnsemble } from "./clients/zk-uses.ts";
 
 export type { BackupSettings };
 

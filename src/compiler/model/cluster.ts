@@ -9,7 +9,7 @@ import type { Source, Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { NamedPlatform } from "../targets/newer-platform.ts";
-import type { Client } from "./client.ts";
+import type { Client } from "./clients/client.ts";
 
 export interface Cluster {
   readonly name: string;

@@ -2,7 +2,7 @@
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { isIPv6 } from "../catalog/ip-address.ts";
-import { clientAccess } from "../model/client-access.ts";
+import { clientAccess } from "../model/clients/client-access.ts";
 import type { Cluster, Role } from "../model/cluster.ts";
 import { accessFiles, accessParts } from "./access-parts.ts";
 import type { ClientRecord, NodeRecord, ServiceRecord } from "./record.ts";

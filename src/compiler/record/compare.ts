@@ -1,5 +1,5 @@
 // Compares two records of a cluster: which services are added, changed and removed, and which settings differ.
-import { memoryIn } from "../model/java-options.ts";
+import { memoryIn } from "../model/java/java-options.ts";
 import { launchNames } from "../model/launch.ts";
 import { ifKnown, isKnown, isSameText, missingIn, SecretDigest, type Text } from "../../support/secret.ts";
 import type { DaemonTarget, Targets } from "../targets/target.ts";

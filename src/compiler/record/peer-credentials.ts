@@ -2,7 +2,7 @@
 import { isKnown, revealOutline, Secret } from "../../support/secret.ts";
 import type { Version } from "../catalog/version.ts";
 import type { Member } from "../model/cluster.ts";
-import { assignmentsIn, loginModuleIn, sectionOf, sectionOptions, sectionsIn, usersIn } from "../model/jaas.ts";
+import { assignmentsIn, loginModuleIn, sectionOf, sectionOptions, sectionsIn, usersIn } from "../model/java/jaas.ts";
 import type { DaemonTarget } from "../targets/target.ts";
 import type { PeerCredentials, ServiceRecord } from "./record.ts";
 import { defaultOf, printRecordValue } from "./value.ts";

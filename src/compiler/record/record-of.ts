@@ -1,6 +1,6 @@
 // Builds the record of a cluster file: the configuration of each service.
 import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
-import { environmentOf } from "../model/java-environment.ts";
+import { environmentOf } from "../model/java/java-environment.ts";
 import { launchOf } from "../model/launch.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { isPassed } from "../model/secret-settings.ts";

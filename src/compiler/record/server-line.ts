@@ -1,7 +1,7 @@
 // Parses and prints the value of `server.N`: `zk1:2888:3888|zk1b:2888:3888:observer;0.0.0.0:2181`.
 import { isIPv6 } from "../catalog/ip-address.ts";
 import type { EnsembleServer } from "../model/cluster.ts";
-import { isWildcard } from "../model/loopback.ts";
+import { isWildcard } from "../model/network/loopback.ts";
 import type { ServerAddress } from "./record.ts";
 
 /** Drops the parts that are defaults: the role `participant`, and the client address `0.0.0.0`. */

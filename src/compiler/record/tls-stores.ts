@@ -2,7 +2,7 @@
 import { certificatesIn } from "../../support/pem-text.ts";
 import { memoize } from "../../support/memoize.ts";
 import { revealOutline, Secret } from "../../support/secret.ts";
-import type { StoreFacts } from "../targets/rollout-facts.ts";
+import type { StoreFacts } from "../targets/facts/rollout-facts.ts";
 import type { DaemonTarget } from "../targets/target.ts";
 import type { RecordValue, ServiceRecord } from "./record.ts";
 

@@ -3,7 +3,7 @@ import { diagnose, type Severity } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
 import { parseJson, spanAt, type ParsedJson } from "../targets/parse-json.ts";
-import { validateJson } from "../targets/schema-errors.ts";
+import { validateJson } from "../targets/validate/schema-errors.ts";
 import type { Source } from "../text/source.ts";
 import settingsInvalid from "./codes/settings-invalid.ts";
 import settingsSchema from "./settings.schema.json" with { type: "json" };

@@ -19,7 +19,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
   if (folders.length === 0) return { targets: linkTargets(builtin), diagnostics: [] };
   const [{ readTargetFolder }, { existingTargets, validateTargets }] = await Promise.all([
     import("./read-folder.ts"),
-    import("./validate-targets.ts"),
+    import("./validate/validate-targets.ts"),
   ]);
   const diagnostics: Diagnostic[] = [];
   let all = builtin;

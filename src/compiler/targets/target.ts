@@ -15,26 +15,26 @@ import type { MessageFacts } from "../catalog/message.ts";
 import type { NumberFacts, OptionFacts } from "../catalog/option.ts";
 import type { VersionRange, Version } from "../catalog/version.ts";
 import type { Source } from "../text/source.ts";
-import type { Contracts } from "./contracts.ts";
+import type { Contracts } from "./facts/contracts.ts";
 import type { DerivedValue } from "./derived-value.ts";
-import type { FeatureFacts } from "./feature-facts.ts";
-import type { StatusFacts } from "./health-facts.ts";
-import type { ImageFacts } from "./image-facts.ts";
-import type { JavaFacts } from "./java-facts.ts";
-import type { FileFacts, LayoutFacts, OverrideFacts, Reader } from "./layout-facts.ts";
-import type { AbsoluteGlob, VariablePattern } from "./manifest-strings.ts";
-import type { Cgroups, Platform } from "./platform-facts.ts";
-import type { RolloutFacts } from "./rollout-facts.ts";
-import type { DependencyFacts } from "./software-facts.ts";
+import type { FeatureFacts } from "./facts/feature-facts.ts";
+import type { StatusFacts } from "./facts/health-facts.ts";
+import type { ImageFacts } from "./facts/image-facts.ts";
+import type { JavaFacts } from "./facts/java-facts.ts";
+import type { FileFacts, LayoutFacts, OverrideFacts, Reader } from "./facts/layout-facts.ts";
+import type { AbsoluteGlob, VariablePattern } from "./facts/manifest-strings.ts";
+import type { Cgroups, Platform } from "./facts/platform-facts.ts";
+import type { RolloutFacts } from "./facts/rollout-facts.ts";
+import type { DependencyFacts } from "./facts/software-facts.ts";
 
-export type * from "./feature-facts.ts";
-export type * from "./health-facts.ts";
-export type * from "./image-facts.ts";
-export type * from "./java-facts.ts";
-export type * from "./layout-facts.ts";
-export type * from "./platform-facts.ts";
-export type * from "./rollout-facts.ts";
-export type * from "./software-facts.ts";
+export type * from "./facts/feature-facts.ts";
+export type * from "./facts/health-facts.ts";
+export type * from "./facts/image-facts.ts";
+export type * from "./facts/java-facts.ts";
+export type * from "./facts/layout-facts.ts";
+export type * from "./facts/platform-facts.ts";
+export type * from "./facts/rollout-facts.ts";
+export type * from "./facts/software-facts.ts";
 
 /** A derivation applies in these versions, if the option `with` is set and no option in `unless` is set. */
 export interface DerivationConditions extends VersionRange {

@@ -2,7 +2,7 @@
 import { compareVersions, inVersionRange, versionParts, type Version } from "../../compiler/catalog/version.ts";
 import type { Ensemble, Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import type { UnreadableBackupFacts } from "../../compiler/targets/rollout-facts.ts";
+import type { UnreadableBackupFacts } from "../../compiler/targets/facts/rollout-facts.ts";
 import { incompatible } from "./archive-codes.ts";
 import { refusal, type VerifiedBackup } from "./verify.ts";
 

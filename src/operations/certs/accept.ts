@@ -2,7 +2,7 @@
 import type { KeyObject, X509Certificate } from "node:crypto";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { outputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { assess, buildPath, distinct, expiryOf, isRoot, shortName, type Certificates } from "./assess.ts";
 import { rejected } from "./codes.ts";
 import { readCertificates } from "./containers.ts";

@@ -2,7 +2,7 @@
 import type { X509Certificate } from "node:crypto";
 import { canonicalIPv6, isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import type { RequiredCertificate } from "../../compiler/model/certificates.ts";
+import type { RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
 import type { CertificateSettings } from "../../compiler/model/cluster.ts";
 import type { CertificateState } from "./certs-json.ts";
 import { fullAddress, usagesOf } from "./x509.ts";

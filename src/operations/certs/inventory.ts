@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import type { OutputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles, isNewer, type RequiredCertificate } from "../../compiler/model/certificates.ts";
+import { certificateFiles, isNewer, type RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { assess, buildPath, distinct, expiryOf, type Assessment, type Certificates, type Policy } from "./assess.ts";
 import type { CertificateJson, StoresJson } from "./certs-json.ts";

@@ -1,6 +1,6 @@
 // Issues certificates with mesosc's own CA.
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles, type RequiredCertificate } from "../../compiler/model/certificates.ts";
+import { certificateFiles, type RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
 import { assessDates, expiryOf, isIssuedTo, isRoot } from "./assess.ts";
 import { caDates, caUnavailable, otherCluster } from "./codes.ts";
 import {

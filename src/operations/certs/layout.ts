@@ -1,5 +1,5 @@
 // The files that only `mesosc certs` uses. The compiler's files are in `certificateFiles`.
-import { chainFile } from "../../compiler/model/certificates.ts";
+import { chainFile } from "../../compiler/model/tls/certificates.ts";
 
 export const PREVIOUS = "previous";
 export const TRUST = "trust.pem";

@@ -1,5 +1,5 @@
 // Describes the certificate directory after a run.
-import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { formatSubject } from "../../support/subject.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates } from "./assess.ts";

@@ -1,6 +1,6 @@
 // Writes signing requests for a company's CA.
 import { outputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles } from "../../compiler/model/certificates.ts";
+import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { keyMissing } from "./codes.ts";
 import { assessEntry, chainPem, forEachEntry, readKey, type Entry, type Inventory } from "./inventory.ts";
 import type { IssueOptions } from "./issue.ts";

@@ -1,6 +1,10 @@
 // Brings the certificate directory up to date, or checks it. Only this module leads to the libraries that issue certificates.
 import { outputProblem } from "../../compiler/emit/problem.ts";
-import { certificateFiles, requiredCertificates, type RequiredCertificate } from "../../compiler/model/certificates.ts";
+import {
+  certificateFiles,
+  requiredCertificates,
+  type RequiredCertificate,
+} from "../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { acceptCertificates, type DeliveredFile } from "./accept.ts";
 import { assessDates } from "./assess.ts";

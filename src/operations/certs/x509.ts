@@ -5,7 +5,7 @@ import * as x509 from "@peculiar/x509";
 import { createPublicKey, generateKeyPair, randomBytes, webcrypto, X509Certificate, type KeyObject } from "node:crypto";
 import { promisify } from "node:util";
 import { ipv6Groups, isIPv4 } from "../../compiler/catalog/ip-address.ts";
-import type { RequiredCertificate } from "../../compiler/model/certificates.ts";
+import type { RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
 
 export interface Issuer {

@@ -6,8 +6,8 @@ import { format } from "../../compiler/syntax/format.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import { firstOfEach } from "../../support/group-by.ts";
-import type { Question } from "./question.ts";
-import { unknownDirectory } from "../arguments/unknown-values.ts";
+import type { Question } from "./report/question.ts";
+import { unknownDirectory } from "../hosts/unknown-values.ts";
 
 export interface AllowedSource {
   /** Formatted. Includes the invalid settings, so `compile` fails until the user replaces them. */

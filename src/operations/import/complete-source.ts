@@ -1,16 +1,16 @@
 // Adds settings to the cluster file in repeated passes, until it reproduces the configuration of every service.
 import type { Cluster, Member } from "../../compiler/model/cluster.ts";
 import type { NewValue } from "../../compiler/syntax/write-value.ts";
-import { findDeployment, settingsToWrite, type SettingsContext } from "./find-settings.ts";
+import { findDeployment, settingsToWrite, type SettingsContext } from "./settings/find-settings.ts";
 import type { Header } from "./header.ts";
-import type { ImportedDaemon } from "./imported-node.ts";
-import type { ImportedCluster } from "./infer-roles.ts";
-import type { NamedCluster } from "./running-names.ts";
-import { aboutRequiredOptions, type LinkedMember } from "./kept-defaults.ts";
-import type { Question } from "./question.ts";
-import type { Skipped } from "./skipped.ts";
-import type { ExtractedFiles } from "./extracted-files.ts";
-import type { Setting } from "./setting-values.ts";
+import type { ImportedDaemon } from "./nodes/imported-node.ts";
+import type { ImportedCluster } from "./roles/infer-roles.ts";
+import type { NamedCluster } from "./nodes/running-names.ts";
+import { aboutRequiredOptions, type LinkedMember } from "./settings/kept-defaults.ts";
+import type { Question } from "./report/question.ts";
+import type { Skipped } from "./report/skipped.ts";
+import type { ExtractedFiles } from "./settings/extracted-files.ts";
+import type { Setting } from "./settings/setting-values.ts";
 import { writeSource } from "./write-source.ts";
 
 export interface CompleteSource {

@@ -4,13 +4,13 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
-import type { ImportedDaemon } from "./imported-node.ts";
-import type { ImportedMember } from "./imported-role.ts";
-import type { ImportedCluster } from "./infer-roles.ts";
-import { likelyPlatform, likelyVersion } from "./likely-version.ts";
-import { nodeNames, type Question } from "./question.ts";
-import { questionsAbout } from "./questions.ts";
-import { unconfirmedNote } from "./evidence.ts";
+import type { ImportedDaemon } from "./nodes/imported-node.ts";
+import type { ImportedMember } from "./roles/imported-role.ts";
+import type { ImportedCluster } from "./roles/infer-roles.ts";
+import { likelyPlatform, likelyVersion } from "./nodes/likely-version.ts";
+import { nodeNames, type Question } from "./report/question.ts";
+import { questionsAbout } from "./report/questions.ts";
+import { unconfirmedNote } from "./report/evidence.ts";
 
 /** The start of a cluster file. */
 export interface Header {

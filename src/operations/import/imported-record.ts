@@ -1,18 +1,18 @@
 // Builds the deployed state of an imported cluster from the configuration of the daemons on its hosts.
-import { withUnknownKeys } from "../arguments/omitted-keys.ts";
-import type { DaemonArguments } from "../arguments/daemon-arguments.ts";
-import { daemonRecord } from "../arguments/daemon-record.ts";
-import { resolveOption } from "../arguments/given-option.ts";
+import { withUnknownKeys } from "../hosts/files/omitted-keys.ts";
+import type { DaemonArguments } from "../hosts/daemon-arguments.ts";
+import { daemonRecord } from "../hosts/daemon-record.ts";
+import { resolveOption } from "../hosts/given-option.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
-import { isWildcard } from "../../compiler/model/loopback.ts";
+import { isWildcard } from "../../compiler/model/network/loopback.ts";
 import { isSameService, isSameValue, withHosts, type HostName } from "../../compiler/record/compare.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress, isServerList } from "../../compiler/record/value.ts";
 import { stripArtifacts } from "../../compiler/text/decode.ts";
 import { ifKnown, mapText, Secret } from "../../support/secret.ts";
-import type { ImportedNode, ImportedDaemon } from "./imported-node.ts";
-import type { ImportedCluster } from "./infer-roles.ts";
-import { unlessManaged } from "./predecessor.ts";
+import type { ImportedNode, ImportedDaemon } from "./nodes/imported-node.ts";
+import type { ImportedCluster } from "./roles/infer-roles.ts";
+import { unlessManaged } from "./nodes/predecessor.ts";
 
 /** `written` is the cluster file's record. It also supplies the records of servers whose files weren't provided. */
 export function importedRecord(

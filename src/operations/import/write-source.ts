@@ -3,14 +3,14 @@ import { isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import { groupBy, type Group } from "../../support/group-by.ts";
 import { valueOf, wordOf, writeValue } from "../../compiler/syntax/write-value.ts";
 import type { Header } from "./header.ts";
-import type { ImportedNode } from "./imported-node.ts";
-import type { ExternalEnsemble, ImportedRole } from "./imported-role.ts";
-import type { ImportedCluster } from "./infer-roles.ts";
-import { createNodeSettings, type NodeSettings } from "./node-settings.ts";
-import { collapseRows, createSelector, selectorText, type Selector, type Term } from "./node-names.ts";
-import { placeSettings, type Placed, type DaemonSettings } from "./place-settings.ts";
-import { printQuestion } from "./question.ts";
-import { listOf, type Setting } from "./setting-values.ts";
+import type { ImportedNode } from "./nodes/imported-node.ts";
+import type { ExternalEnsemble, ImportedRole } from "./roles/imported-role.ts";
+import type { ImportedCluster } from "./roles/infer-roles.ts";
+import { createNodeSettings, type NodeSettings } from "./settings/node-settings.ts";
+import { collapseRows, createSelector, selectorText, type Selector, type Term } from "./nodes/node-names.ts";
+import { placeSettings, type Placed, type DaemonSettings } from "./settings/place-settings.ts";
+import { printQuestion } from "./report/question.ts";
+import { listOf, type Setting } from "./settings/setting-values.ts";
 
 /** Returns unformatted source. */
 export function writeSource(cluster: ImportedCluster, header: Header, settings: DaemonSettings): string {

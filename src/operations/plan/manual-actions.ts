@@ -3,7 +3,7 @@ import { familyOf, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { entryForVersion, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import { membersOf, settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { jaasOption } from "../../compiler/model/jaas.ts";
+import { jaasOption } from "../../compiler/model/java/jaas.ts";
 import { accessParts } from "../../compiler/record/access-parts.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
@@ -19,9 +19,9 @@ import {
   versionOf,
   productOf,
   type PlannedChange,
-} from "./planned-change.ts";
-import { requiredJava, requiredDependencies } from "./required-software.ts";
-import type { ManualAction } from "./step.ts";
+} from "./changes/planned-change.ts";
+import { requiredJava, requiredDependencies } from "./changes/required-software.ts";
+import type { ManualAction } from "./steps/step.ts";
 import { replacesStore } from "./certificates/store-changes.ts";
 
 /** `cluster` is the cluster after the change. */

@@ -1,5 +1,5 @@
 // Plans a rollout: the changes to the hosts, the steps, and the problems that require manual action first.
-import { isMovedByPlaybook } from "../../compiler/checks/state-moved.ts";
+import { isMovedByPlaybook } from "../../compiler/checks/changes/state-moved.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
@@ -14,28 +14,28 @@ import { unreachableHosts, type UnreachableHost } from "../../compiler/record/un
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
-import { backupSteps, riskOf, withSavedLogs } from "./backup-steps.ts";
-import { compareBundles, type BundleChange } from "./bundle-changes.ts";
+import { backupSteps, riskOf, withSavedLogs } from "./steps/backup-steps.ts";
+import { compareBundles, type BundleChange } from "./changes/bundle-changes.ts";
 import { withDeployedFiles } from "./certificates/deployed-files.ts";
 import { planCertificates, type CertificatePlan } from "./certificates/rotation.ts";
-import { classifyChanges } from "./classify.ts";
+import { classifyChanges } from "./changes/classify.ts";
 import type { ClientChange } from "./clients/client-change.ts";
 import { planClients } from "./clients/plan-clients.ts";
-import { withRunningDependents } from "./dependents.ts";
-import { downtimeLimits, downtimeProblems, withTasksAtRisk, type DowntimeLimits } from "./downtime.ts";
-import { fileComparer, type DigestFiles } from "./file-changes.ts";
-import { withFirewallSteps } from "./firewall-steps.ts";
+import { withRunningDependents } from "./steps/dependents.ts";
+import { downtimeLimits, downtimeProblems, withTasksAtRisk, type DowntimeLimits } from "./steps/downtime.ts";
+import { fileComparer, type DigestFiles } from "./changes/file-changes.ts";
+import { withFirewallSteps } from "./steps/firewall-steps.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
-import { bootEntryActions, unsupervisedActions, withHandovers } from "./handovers.ts";
-import { withMovedServers } from "./moved-servers.ts";
-import { orderSteps } from "./order.ts";
-import type { ManualAction, Risk, Step } from "./step.ts";
+import { bootEntryActions, unsupervisedActions, withHandovers } from "./steps/handovers.ts";
+import { withMovedServers } from "./changes/moved-servers.ts";
+import { orderSteps } from "./order/order.ts";
+import type { ManualAction, Risk, Step } from "./steps/step.ts";
 import { manualActions } from "./manual-actions.ts";
-import { nodesOf, type PlannedChange } from "./planned-change.ts";
-import { separateData } from "./separate-data.ts";
-import { stepsFor } from "./steps.ts";
-import { votersByGroup } from "./membership.ts";
-import { rollingStrategy, strategyFor, type GroupChange, type Strategy } from "./strategy.ts";
+import { nodesOf, type PlannedChange } from "./changes/planned-change.ts";
+import { separateData } from "./changes/separate-data.ts";
+import { stepsFor } from "./steps/steps.ts";
+import { votersByGroup } from "./strategy/membership.ts";
+import { rollingStrategy, strategyFor, type GroupChange, type Strategy } from "./strategy/strategy.ts";
 
 export interface Plan {
   readonly nodes: {

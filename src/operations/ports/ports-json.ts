@@ -1,8 +1,8 @@
 // The output of `mesosc ports --format json`. `npm run generate` derives its JSON Schema from these types.
 import type { Cluster, Member } from "../../compiler/model/cluster.ts";
-import type { ConnectionSource } from "../../compiler/model/connection-sources.ts";
-import { sourcesByDestination } from "../../compiler/model/connections.ts";
-import type { Destination } from "../../compiler/model/destinations.ts";
+import type { ConnectionSource } from "../../compiler/model/network/connection-sources.ts";
+import { sourcesByDestination } from "../../compiler/model/network/connections.ts";
+import type { Destination } from "../../compiler/model/network/destinations.ts";
 
 export interface PortsJson {
   readonly cluster: string;

@@ -2,7 +2,7 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
-import { formatPorts } from "../../compiler/model/destinations.ts";
+import { formatPorts } from "../../compiler/model/network/destinations.ts";
 import { alignColumns, wrapText } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { PortJson, PortsJson } from "./ports-json.ts";

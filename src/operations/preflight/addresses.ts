@@ -7,9 +7,9 @@ import {
   listensOnAllAddresses,
   ownPeerHost,
   withoutBrackets,
-} from "../../compiler/model/listen-addresses.ts";
+} from "../../compiler/model/network/listen-addresses.ts";
 import { healthOf } from "../../compiler/model/health.ts";
-import { isLoopback, isWildcard } from "../../compiler/model/loopback.ts";
+import { isLoopback, isWildcard } from "../../compiler/model/network/loopback.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { failure, type Failure, type Requirement, type ServiceContext } from "./requirement.ts";

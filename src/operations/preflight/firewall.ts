@@ -2,9 +2,9 @@
 import portFiltered from "../../compiler/host/codes/port-filtered.ts";
 import softwareMissing from "../../compiler/host/codes/software-missing.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
-import { addressKind, sourceAddressesOf } from "../../compiler/model/connection-sources.ts";
-import { restrictedPorts } from "../../compiler/model/connections.ts";
-import { isLoopback } from "../../compiler/model/loopback.ts";
+import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
+import { restrictedPorts } from "../../compiler/model/network/connections.ts";
+import { isLoopback } from "../../compiler/model/network/loopback.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { failure, softwareFailure, type Requirement } from "./requirement.ts";

@@ -3,7 +3,7 @@ import javaMismatch from "../../compiler/host/codes/java-mismatch.ts";
 import jvmOptionRejected from "../../compiler/host/codes/jvm-option-rejected.ts";
 import softwareMissing from "../../compiler/host/codes/software-missing.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
-import { formatJavaRange, ignoresJavaHome, supportedJava } from "../../compiler/model/java-runtime.ts";
+import { formatJavaRange, ignoresJavaHome, supportedJava } from "../../compiler/model/java/java-runtime.ts";
 import { launchOf, launchSetting, type LaunchName } from "../../compiler/model/launch.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";

@@ -3,7 +3,7 @@ import type { CertificateFacts } from "../../compiler/catalog/option.ts";
 import keystoreUnusable from "../../compiler/host/codes/keystore-unusable.ts";
 import { settingOf, settingsOf, type Member } from "../../compiler/model/cluster.ts";
 import { meets } from "../../compiler/model/conditions.ts";
-import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
+import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";

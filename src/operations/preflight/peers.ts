@@ -1,13 +1,13 @@
 // Requires that the names of a service's peers resolve, and that their ports aren't filtered.
 import portFiltered from "../../compiler/host/codes/port-filtered.ts";
 import { settingOf, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
-import { connectionsOf, restrictedPorts } from "../../compiler/model/connections.ts";
-import type { Destination, Endpoint } from "../../compiler/model/destinations.ts";
-import { withoutBrackets } from "../../compiler/model/listen-addresses.ts";
-import { isLoopback } from "../../compiler/model/loopback.ts";
-import { portsOf } from "../../compiler/model/ports.ts";
-import { destinationsAt } from "../../compiler/model/session-destinations.ts";
-import { zkUses } from "../../compiler/model/zk-uses.ts";
+import { connectionsOf, restrictedPorts } from "../../compiler/model/network/connections.ts";
+import type { Destination, Endpoint } from "../../compiler/model/network/destinations.ts";
+import { withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
+import { isLoopback } from "../../compiler/model/network/loopback.ts";
+import { portsOf } from "../../compiler/model/network/ports.ts";
+import { destinationsAt } from "../../compiler/model/network/session-destinations.ts";
+import { zkUses } from "../../compiler/model/clients/zk-uses.ts";
 import { isFirewall } from "../../compiler/record/firewall-rules.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { groupBy } from "../../support/group-by.ts";

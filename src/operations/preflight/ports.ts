@@ -1,9 +1,9 @@
 // Requires that no foreign process holds a port of the service.
 import portTaken from "../../compiler/host/codes/port-taken.ts";
 import { membersOn } from "../../compiler/model/cluster.ts";
-import { listenAddress, withoutBrackets } from "../../compiler/model/listen-addresses.ts";
+import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
-import { portsOf } from "../../compiler/model/ports.ts";
+import { portsOf } from "../../compiler/model/network/ports.ts";
 import { failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 
 export function portRequirements(context: ServiceContext): readonly ServiceRequirement[] {

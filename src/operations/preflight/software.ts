@@ -5,7 +5,7 @@ import softwareMissing from "../../compiler/host/codes/software-missing.ts";
 import versionMismatch from "../../compiler/host/codes/version-mismatch.ts";
 import { settingOf, type Member, type Origin } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { defaultSearchPath, generatedEnvironmentOf } from "../../compiler/model/java-environment.ts";
+import { defaultSearchPath, generatedEnvironmentOf } from "../../compiler/model/java/java-environment.ts";
 import { launchOf } from "../../compiler/model/launch.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";

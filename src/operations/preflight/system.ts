@@ -4,7 +4,7 @@ import memoryInsufficient from "../../compiler/host/codes/memory-insufficient.ts
 import platformMismatch from "../../compiler/host/codes/platform-mismatch.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { memoryIn } from "../../compiler/model/java-options.ts";
+import { memoryIn } from "../../compiler/model/java/java-options.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";

@@ -1,8 +1,8 @@
 // Analyzes the cluster files given on the command line.
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
-import defaultRecommended from "../../compiler/checks/default-recommended.ts";
-import runsAsRoot from "../../compiler/checks/runs-as-root.ts";
+import defaultRecommended from "../../compiler/checks/options/default-recommended.ts";
+import runsAsRoot from "../../compiler/checks/zookeeper/runs-as-root.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";

@@ -52,7 +52,7 @@ function writeAll(descriptor: number, text: string): "written" | "closed" {
 
 let input: string | undefined;
 // A real command line can't contain NUL, so this argument marks a worker thread (see read-ahead.ts).
-if (process.argv[2] === "\0") void import("./read-ahead-worker.ts").then(({ serve }) => serve());
+if (process.argv[2] === "\0") void import("./hosts/read-ahead-worker.ts").then(({ serve }) => serve());
 else
   void main(process.argv.slice(2), {
     results: streamOf(1),

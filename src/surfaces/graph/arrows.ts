@@ -1,8 +1,8 @@
 // Summarizes the connection table as the arrows of a picture.
-import type { Client } from "../../compiler/model/client.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
-import { connectionsOf, type Connection } from "../../compiler/model/connections.ts";
-import { destinationsOf, formatPorts, type Destination } from "../../compiler/model/destinations.ts";
+import { connectionsOf, type Connection } from "../../compiler/model/network/connections.ts";
+import { destinationsOf, formatPorts, type Destination } from "../../compiler/model/network/destinations.ts";
 import { groupBy } from "../../support/group-by.ts";
 
 /** All connections from a role or a client to one role. */

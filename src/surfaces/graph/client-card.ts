@@ -1,8 +1,8 @@
 // Draws a client: where it runs, and what it connects to.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
-import { clientAccess } from "../../compiler/model/client-access.ts";
-import type { Client } from "../../compiler/model/client.ts";
+import { clientAccess } from "../../compiler/model/clients/client-access.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { cardAround, cardPadding, paragraph, titleLine } from "./card.ts";
 import { badges, badgesWidth } from "./marks.ts";

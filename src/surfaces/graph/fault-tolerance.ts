@@ -1,6 +1,6 @@
 // Computes the fault tolerance of a role.
 import { hasWeights, votersOf, majority } from "../../compiler/model/voters.ts";
-import { writtenQuorums } from "../../compiler/checks/written-quorums.ts";
+import { writtenQuorums } from "../../compiler/checks/mesos/written-quorums.ts";
 import type { Cluster, Node, Role } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
 import { nodeNames } from "./short-names.ts";

@@ -2,7 +2,7 @@
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Diagnostic, Severity } from "../../compiler/diagnostics/code.ts";
 import { describe, type Description } from "../../compiler/diagnostics/describe.ts";
-import type { Client } from "../../compiler/model/client.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Member, Node, Role } from "../../compiler/model/cluster.ts";
 import { isWithin, type Span } from "../../compiler/text/source.ts";
 

@@ -1,6 +1,6 @@
 // Groups the nodes of a cluster by rack or zone. Equivalent nodes are collapsed into one stack, and so are racks.
 import { groupBy } from "../../support/group-by.ts";
-import { portsOf, type Port } from "../../compiler/model/ports.ts";
+import { portsOf, type Port } from "../../compiler/model/network/ports.ts";
 import { membersOn, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
 import { faultToleranceOf } from "./fault-tolerance.ts";

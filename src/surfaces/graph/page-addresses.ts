@@ -1,10 +1,10 @@
 // The page sections that list addresses: web interfaces, and connection settings for ZooKeeper clients.
-import { portsOf, type Port } from "../../compiler/model/ports.ts";
-import { ensembleAccess, requestOf } from "../../compiler/model/client-access.ts";
+import { portsOf, type Port } from "../../compiler/model/network/ports.ts";
+import { ensembleAccess, requestOf } from "../../compiler/model/clients/client-access.ts";
 import { addressOf, connectionSettings, hostInUrl } from "../../compiler/generate/connection-settings.ts";
-import type { Client } from "../../compiler/model/client.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Ensemble, Node } from "../../compiler/model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
+import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { serviceName } from "./short-names.ts";
 import { element, escapeLines, escapeText } from "./svg.ts";

@@ -1,6 +1,6 @@
 // The content of a cluster's picture, independent of layout: roles, clients, connections, hosts and findings.
 import type { Analysis } from "../../compiler/analysis.ts";
-import type { Client } from "../../compiler/model/client.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Node, Role } from "../../compiler/model/cluster.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";

@@ -3,7 +3,7 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
 import { backupGroups, formatInterval } from "../../compiler/model/backup.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
-import { destinationsOf } from "../../compiler/model/destinations.ts";
+import { destinationsOf } from "../../compiler/model/network/destinations.ts";
 import { portsOf } from "./arrows.ts";
 import { cardAround, cardPadding, paragraph, titleLine } from "./card.ts";
 import { securityFacts } from "./security.ts";

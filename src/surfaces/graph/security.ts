@@ -2,9 +2,9 @@
 import type { Cluster, Member, Role } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
 import { healthOf } from "../../compiler/model/health.ts";
-import { findEnabled, tlsVariablesOf } from "../../compiler/model/libprocess-tls.ts";
+import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
-import { portsOf } from "../../compiler/model/ports.ts";
+import { portsOf } from "../../compiler/model/network/ports.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { nodeNames } from "./short-names.ts";
 

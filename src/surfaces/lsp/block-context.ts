@@ -4,7 +4,7 @@ import type { Step } from "../../compiler/catalog/parts.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { SectionArea } from "../../compiler/link/values/blocks.ts";
 import { sectionDocs, sectionsIn, type Place as SettingScope } from "../../compiler/link/values/language-settings.ts";
-import type { Client } from "../../compiler/model/client.ts";
+import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Member, Role } from "../../compiler/model/cluster.ts";
 import { withoutQuotes } from "../../compiler/link/names/findings.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";

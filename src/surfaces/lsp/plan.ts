@@ -6,7 +6,7 @@ import { STATE_SUFFIX, MANIFEST } from "../../compiler/emit/output.ts";
 import { printProblems, type OutputProblem } from "../../compiler/emit/problem.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
 import { planChange, type Plan } from "../../operations/plan/plan.ts";
-import { printPlan } from "../../operations/plan/print-plan.ts";
+import { printPlan } from "../../operations/plan/output/print-plan.ts";
 import type { EditorClusterFile } from "./project.ts";
 import type { Session } from "./session.ts";
 

@@ -7,7 +7,7 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import type { Source, Span } from "../../compiler/text/source.ts";
-import type { DigestFiles } from "../../operations/plan/file-changes.ts";
+import type { DigestFiles } from "../../operations/plan/changes/file-changes.ts";
 import type { Disk } from "../../support/disk.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import type { Client } from "./client.ts";

@@ -3,7 +3,7 @@
 import { compareVersions } from "../../../src/compiler/catalog/version.ts";
 import { checks } from "../../../src/compiler/checks/checks.ts";
 import type { Plan } from "../../../src/operations/plan/plan.ts";
-import type { Phase } from "../../../src/operations/plan/phase.ts";
+import type { Phase } from "../../../src/operations/plan/strategy/phase.ts";
 import { memoizeText } from "../../../src/support/memoize.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { clusterFile, roles, secrets, type Change, type Configuration, type Settings } from "./changes.ts";

@@ -2,8 +2,8 @@
 import { maxClientAddresses } from "../../../support/limits.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import type { ClientAddress } from "../../model/client.ts";
-import { isWildcard } from "../../model/loopback.ts";
+import type { ClientAddress } from "../../model/clients/client.ts";
+import { isWildcard } from "../../model/network/loopback.ts";
 import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import limitExceeded from "../codes/limit-exceeded.ts";
 import networkMalformed from "../codes/network-malformed.ts";

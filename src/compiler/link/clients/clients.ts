@@ -3,7 +3,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
-import type { Client, ClientUse } from "../../model/client.ts";
+import type { Client, ClientUse } from "../../model/clients/client.ts";
 import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import type { ClientFacts, Targets } from "../../targets/target.ts";
 import clientIncomplete from "../codes/client-incomplete.ts";

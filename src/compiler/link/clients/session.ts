@@ -4,7 +4,7 @@ import { plainText, showDatum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import type { Client, ClientSession, Written } from "../../model/client.ts";
+import type { Client, ClientSession, Written } from "../../model/clients/client.ts";
 import ensembleMissing from "../codes/ensemble-missing.ts";
 import type { ClientContext } from "../context.ts";
 import type { Block, Entry } from "../values/blocks.ts";

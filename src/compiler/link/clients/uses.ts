@@ -7,7 +7,7 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import type { ClientUse } from "../../model/client.ts";
+import type { ClientUse } from "../../model/clients/client.ts";
 import type { Role } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";

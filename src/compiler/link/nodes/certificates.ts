@@ -3,7 +3,7 @@ import { plainText } from "../../catalog/datum.ts";
 import { parseDuration } from "../../catalog/types/amount.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import { isCertificateName } from "../../model/certificates.ts";
+import { isCertificateName } from "../../model/tls/certificates.ts";
 import { featureOf, membersOf, type CertificateSettings, type Role, type Setting } from "../../model/cluster.ts";
 import type { Source } from "../../text/source.ts";
 import certificatesInvalid from "../codes/certificates-invalid.ts";

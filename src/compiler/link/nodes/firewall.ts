@@ -6,7 +6,7 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Address, Node } from "../../model/cluster.ts";
-import { addressKind } from "../../model/connection-sources.ts";
+import { addressKind } from "../../model/network/connection-sources.ts";
 import labelUnused from "../codes/label-unused.ts";
 import type { Block, Entry } from "../values/blocks.ts";
 import { languageOption } from "../values/language-settings.ts";

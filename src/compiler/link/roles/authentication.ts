@@ -12,7 +12,7 @@ import {
   sectionName,
   sectionsIn,
   type LoginPurpose,
-} from "../../model/jaas.ts";
+} from "../../model/java/jaas.ts";
 import { effectiveText, optionOf } from "../../model/member-settings.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { layoutOf } from "../../model/layout-of.ts";

@@ -1,9 +1,9 @@
 // Derives the options of an ensemble that depend on its consumers, which are linked after it.
 import { formatList } from "../../diagnostics/wording.ts";
-import type { Client } from "../../model/client.ts";
+import type { Client } from "../../model/clients/client.ts";
 import { featureOf, type Cluster, type EnsembleServer, type Member, type Origin } from "../../model/cluster.ts";
 import { effectiveValue, numericValue, optionOf, wordsOf } from "../../model/member-settings.ts";
-import { clientsOf, plaintextUses, type PlaintextUse } from "../../model/plaintext-port.ts";
+import { clientsOf, plaintextUses, type PlaintextUse } from "../../model/tls/plaintext-port.ts";
 import { makeSetting } from "../values/read-setting.ts";
 import { valueFor } from "./derive.ts";
 import { isExplicit } from "./features.ts";

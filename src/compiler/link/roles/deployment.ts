@@ -23,7 +23,7 @@ import { entriesOfLevels, type EffectiveSettings } from "./cascade.ts";
 import { acceptVersion, unknownVersion } from "./nearest-versions.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import { dataVersion, knownVersion } from "../../catalog/newer-version.ts";
-import { productVersions } from "../../targets/product-versions.ts";
+import { productVersions } from "../../targets/facts/product-versions.ts";
 
 /** The service whose deployment is being resolved. */
 interface Service {

@@ -7,7 +7,7 @@ import { pluralize } from "../../diagnostics/wording.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import type { EnvironmentVariable, Setting, Origin } from "../../model/cluster.ts";
 import { instanceSuffix } from "../../model/layout-of.ts";
-import { findEnabled, tlsVariablesIn } from "../../model/libprocess-tls.ts";
+import { findEnabled, tlsVariablesIn } from "../../model/tls/libprocess-tls.ts";
 import { majority } from "../../model/voters.ts";
 import type { DerivedValue } from "../../targets/derived-value.ts";
 import type { Platform, DaemonTarget } from "../../targets/target.ts";

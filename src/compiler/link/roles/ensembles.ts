@@ -9,7 +9,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Ensemble, EnsembleServer, Member, Setting } from "../../model/cluster.ts";
-import { otherNetwork } from "../../model/client-access.ts";
+import { otherNetwork } from "../../model/clients/client-access.ts";
 import { wordsOf } from "../../model/member-settings.ts";
 import type { EnsembleSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";

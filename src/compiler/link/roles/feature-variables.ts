@@ -4,7 +4,7 @@ import type { Cluster, EnvironmentVariable, Feature, Member } from "../../model/
 import { applies, featureLimit } from "../../model/conditions.ts";
 import { variableFile } from "../../model/layout-of.ts";
 import { libraryOf } from "../../model/libraries.ts";
-import { featureVariables } from "../../targets/feature-variables.ts";
+import { featureVariables } from "../../targets/facts/feature-variables.ts";
 import type { LinkContext } from "../context.ts";
 import { derivationsIn, tlsVariablesSetting } from "./derive.ts";
 import { featureOrigin, isExplicit, issuedFile } from "./features.ts";

@@ -2,8 +2,8 @@
 import { groupBy } from "../../../support/group-by.ts";
 import { membersOf, type Member, type Role } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
-import { taskPortsOf } from "../../model/offered-ports.ts";
-import { portsOfAll } from "../../model/ports.ts";
+import { taskPortsOf } from "../../model/network/offered-ports.ts";
+import { portsOfAll } from "../../model/network/ports.ts";
 
 /** Replaces members in `lists`, which are the frameworks' own lists. The ports of all `roles` are avoided. */
 export function assignFixedPorts(lists: readonly Member[][], roles: readonly Role[]): void {

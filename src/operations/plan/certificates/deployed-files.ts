@@ -1,6 +1,6 @@
 // Finds the deployed keys and truststores in the certificate directory, because records have only their digests.
 import type { CompilerHost } from "../../../compiler/link/values/compiler-host.ts";
-import { certificatePath } from "../../../compiler/model/certificates.ts";
+import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { Change, ServiceChange } from "../../../compiler/record/compare.ts";
 import { certificateId, storeFiles } from "../../../compiler/record/tls-stores.ts";

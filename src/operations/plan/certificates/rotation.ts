@@ -1,5 +1,5 @@
 // Plans the replacement of a CA: all services trust both CAs, then switch certificates, and then drop the old CA.
-import { certificatePath } from "../../../compiler/model/certificates.ts";
+import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
 import { storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
@@ -9,12 +9,12 @@ import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { PemReader } from "../../../support/pem.ts";
 import { SecretDigest } from "../../../support/secret.ts";
-import type { Blocker } from "../blockers.ts";
+import type { Blocker } from "../strategy/blockers.ts";
 import { groupOf } from "../groups.ts";
-import { hasVoters } from "../membership.ts";
-import { previousSetting, type InterimSetting, type RotationPhase } from "../phase.ts";
-import type { PlannedChange } from "../planned-change.ts";
-import type { ManualAction } from "../step.ts";
+import { hasVoters } from "../strategy/membership.ts";
+import { previousSetting, type InterimSetting, type RotationPhase } from "../strategy/phase.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
+import type { ManualAction } from "../steps/step.ts";
 import { PemFile, truststoreOf } from "./pem-file.ts";
 import { hasExpired, storeChanges, trustDomain, type StoreChange } from "./store-changes.ts";
 

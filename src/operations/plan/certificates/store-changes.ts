@@ -2,11 +2,11 @@
 import { isSameValue, type Change } from "../../../compiler/record/compare.ts";
 import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
 import { certificatesOf, storeFiles, storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
-import type { StoreFacts } from "../../../compiler/targets/rollout-facts.ts";
+import type { StoreFacts } from "../../../compiler/targets/facts/rollout-facts.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { PemReader } from "../../../support/pem.ts";
 import { groupOf } from "../groups.ts";
-import type { PlannedChange } from "../planned-change.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
 import { PemFile } from "./pem-file.ts";
 
 export interface StoreChange {

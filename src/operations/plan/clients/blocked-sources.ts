@@ -1,13 +1,13 @@
 // The connections from outside the cluster that a firewall change cuts: those of removed, moved and undeclared clients.
 import { subtractAddresses } from "../../../compiler/catalog/address-ranges.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { addressKind } from "../../../compiler/model/connection-sources.ts";
+import { addressKind } from "../../../compiler/model/network/connection-sources.ts";
 import { isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { tryTo } from "../../../support/try-to.ts";
-import type { BundleChange } from "../bundle-changes.ts";
-import type { ManualAction } from "../step.ts";
+import type { BundleChange } from "../changes/bundle-changes.ts";
+import type { ManualAction } from "../steps/step.ts";
 
 /** Compares the rules rather than the clients, because records don't have a client's own addresses. */
 export function blockedSourceActions(

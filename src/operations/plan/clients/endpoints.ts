@@ -2,8 +2,8 @@
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../../compiler/generate/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { isOtherNetwork } from "../../../compiler/model/client-access.ts";
-import { isWildcard } from "../../../compiler/model/loopback.ts";
+import { isOtherNetwork } from "../../../compiler/model/clients/client-access.ts";
+import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { isAddress } from "../../../compiler/record/value.ts";
 import { clientOf } from "../../../compiler/record/server-line.ts";
 import type { ServerAddress } from "../../../compiler/record/record.ts";

@@ -1,13 +1,13 @@
 // Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
-import type { Client } from "../../../compiler/model/client.ts";
+import type { Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
-import type { BundleChange } from "../bundle-changes.ts";
-import { kindOf } from "../step-kinds.ts";
-import type { ManualAction, Step } from "../step.ts";
+import type { BundleChange } from "../changes/bundle-changes.ts";
+import { kindOf } from "../steps/step-kinds.ts";
+import type { ManualAction, Step } from "../steps/step.ts";
 import { caChange, proofChange } from "./authentication.ts";
 import { blockedSourceActions } from "./blocked-sources.ts";
 import type { ClientChange, Finding } from "./client-change.ts";

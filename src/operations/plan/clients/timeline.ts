@@ -6,10 +6,10 @@ import type { NodeRecord, RecordValue, ServiceRecord } from "../../../compiler/r
 import { defaultOf, printRecordValue } from "../../../compiler/record/value.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { groupOf } from "../groups.ts";
-import { settingsIn, type Phase } from "../phase.ts";
-import { versionOf, type PlannedChange } from "../planned-change.ts";
-import { kindOf } from "../step-kinds.ts";
-import type { Step } from "../step.ts";
+import { settingsIn, type Phase } from "../strategy/phase.ts";
+import { versionOf, type PlannedChange } from "../changes/planned-change.ts";
+import { kindOf } from "../steps/step-kinds.ts";
+import type { Step } from "../steps/step.ts";
 
 export interface Server {
   readonly node: string;

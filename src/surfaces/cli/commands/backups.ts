@@ -17,8 +17,8 @@ import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode } from "../shell.ts";
-import { sshSettings, withSshFlags, type SshSettings } from "../ssh-flags.ts";
-import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh.ts";
+import { sshSettings, withSshFlags, type SshSettings } from "../hosts/ssh-flags.ts";
+import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../hosts/ssh.ts";
 
 export const backups: CliCommand = {
   name: "backups",

@@ -9,12 +9,12 @@ import { generate } from "../../../compiler/generate/generate.ts";
 import type { ClusterTrees } from "../../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Policy } from "../../../operations/preflight/allows.ts";
-import { ansibleProject, type PreviousState } from "../../../operations/plan/ansible-project.ts";
+import { ansibleProject, type PreviousState } from "../../../operations/deploy/ansible-project.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
-import { printUnknownVersions } from "../installed-versions.ts";
+import { printUnknownVersions } from "../output/installed-versions.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
-import { compareOutput, writeOutput, type OutputRequest } from "../write-output.ts";
+import { compareOutput, writeOutput, type OutputRequest } from "../output/write-output.ts";
 import {
   ensureStateFile,
   openOutputDirectory,
@@ -22,7 +22,7 @@ import {
   previousState,
   rejectOutputOfBase,
   requireOwnState,
-} from "../output-directory.ts";
+} from "../output/output-directory.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../shell.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";

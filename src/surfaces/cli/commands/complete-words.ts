@@ -1,11 +1,11 @@
 // `mesosc complete-words`: prints the candidates for the last word of a command line. The completion scripts call it.
 import type { Command, Option } from "commander";
 import { codes } from "../../../compiler/codes.generated.ts";
-import { requiredCertificates } from "../../../compiler/model/certificates.ts";
+import { requiredCertificates } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
 import { analyzeFiles } from "../analyze-files.ts";
-import { outputProblems } from "../code-page.ts";
+import { outputProblems } from "./explain/code-page.ts";
 import type { CliCommand } from "../command.ts";
 import { onlyClusterFile } from "../input-files.ts";
 import { buildParser } from "../parser.ts";

@@ -5,15 +5,15 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { clusterPage } from "../../graph/cluster-page.ts";
 import { drawCluster } from "../../graph/draw-cluster.ts";
-import { allowProblems } from "../../../operations/live/allow-problems.ts";
-import { withCertificateProblems } from "../../../operations/live/certificate-problems.ts";
-import { probeCluster } from "../../../operations/live/probe-cluster.ts";
-import { openProblems } from "../../../operations/live/status.ts";
+import { allowProblems } from "../../../operations/status/allow-problems.ts";
+import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
+import { probeCluster } from "../../../operations/status/probe-cluster.ts";
+import { openProblems } from "../../../operations/status/status.ts";
 import { analyzeFile, analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { UsageError, type ExitCode } from "../shell.ts";
-import { readTlsIdentity } from "../tls-identity.ts";
+import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 
 export const graph: CliCommand = {

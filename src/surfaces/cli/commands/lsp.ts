@@ -7,7 +7,7 @@ import { readState, requireCluster } from "../../../compiler/emit/state-file.ts"
 import { OutputError } from "../../../compiler/emit/problem.ts";
 import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
 import type { ReadBaseline } from "../../lsp/session.ts";
-import { readDeployedCluster, openOutput } from "../../../operations/stores/deployed-state.ts";
+import { readDeployedCluster, openOutput } from "../../../operations/hosts/stores/deployed-state.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
 import { UsageError } from "../shell.ts";
 

@@ -18,13 +18,13 @@ import { resultsOf, type HostRun } from "../../../operations/preflight/results.t
 import { preflightScript, standaloneScript } from "../../../operations/preflight/script.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { deployedState } from "../deployed-state.ts";
+import { deployedState } from "../output/deployed-state.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../shell.ts";
-import { sshSettings, withSshFlags, type SshSettings } from "../ssh-flags.ts";
-import { destinationOf, lastLine, runOverSsh, type RemoteResult } from "../ssh.ts";
+import { sshSettings, withSshFlags, type SshSettings } from "../hosts/ssh-flags.ts";
+import { destinationOf, lastLine, runOverSsh, type RemoteResult } from "../hosts/ssh.ts";
 
 export const preflight: CliCommand = {
   name: "preflight",

@@ -6,7 +6,7 @@ import type { DeclarationSyntax, LetSyntax, Syntax, WordSyntax } from "../../../
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { clientOf, roleOf, type BlockContext } from "../block-context.ts";
-import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "../cluster-cards.ts";
+import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "./cluster-cards.ts";
 import { declaredNodes, findDeclared, namesIn, referencesAt, selectedNodes } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 

@@ -8,9 +8,9 @@ import { sectionDocs } from "../../../compiler/link/values/language-settings.ts"
 import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { areaOf, daemonOf, stepsTo, type BlockContext } from "../block-context.ts";
-import { shownText, type HoverText } from "../cluster-cards.ts";
-import { optionCard } from "../option-card.ts";
-import { versionCard } from "../version-card.ts";
+import { shownText, type HoverText } from "./cluster-cards.ts";
+import { optionCard } from "./option-card.ts";
+import { versionCard } from "./version-card.ts";
 import type { FilePosition } from "../session.ts";
 import { keysIn, resourceCard } from "../suggest/keys.ts";
 import { languageValues } from "../suggest/values.ts";

@@ -2,7 +2,7 @@
 import { CodeLensRequest, CodeLensResolveRequest, type CodeLens, type Command } from "vscode-languageserver";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
-import { summarizeChanges } from "../../../operations/plan/print-plan.ts";
+import { summarizeChanges } from "../../../operations/plan/output/print-plan.ts";
 import { isRole, type DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { keywordAt, roleOf } from "../block-context.ts";

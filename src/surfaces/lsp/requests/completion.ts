@@ -4,7 +4,7 @@ import { declarationDocs } from "../../../compiler/link/values/language-settings
 import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
 import { completionItem, inOrder, type Completions, type Suggestion, type Suggestions } from "../completion-items.ts";
 import { cursorAt } from "../cursor.ts";
-import { optionCard } from "../option-card.ts";
+import { optionCard } from "../hover/option-card.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestProducts } from "../suggest/clients.ts";

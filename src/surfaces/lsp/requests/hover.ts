@@ -5,8 +5,8 @@ import { declarationDocs } from "../../../compiler/link/values/language-settings
 import type { DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { keywordAt, roleOf, surroundingsOf } from "../block-context.ts";
-import { roleCard, type HoverText } from "../cluster-cards.ts";
-import { codeSummary } from "../code-card.ts";
+import { roleCard, type HoverText } from "../hover/cluster-cards.ts";
+import { codeSummary } from "../hover/code-card.ts";
 import { lineAt, originCard } from "../generated-lines.ts";
 import { hoverName } from "../hover/declared-name.ts";
 import { hoverField, hoverKey, hoverValue } from "../hover/settings.ts";

@@ -4,7 +4,7 @@ import {
   TextDocumentContentRequest,
   type TextDocumentContentResult,
 } from "vscode-languageserver";
-import { codePage } from "../code-card.ts";
+import { codePage } from "../hover/code-card.ts";
 import { commandNames, readNodeFile } from "../commands.ts";
 import { documentOf } from "../node-files.ts";
 import { planText } from "../plan.ts";

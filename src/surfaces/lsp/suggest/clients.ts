@@ -1,7 +1,7 @@
 // Completions in a `client` declaration: products, ensembles, roles and users.
 import { scraper } from "../../../compiler/link/clients/clients.ts";
 import { usableNames } from "../../../compiler/link/clients/uses.ts";
-import { clientAccess } from "../../../compiler/model/client-access.ts";
+import { clientAccess } from "../../../compiler/model/clients/client-access.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import type { ClientSyntax } from "../../../compiler/syntax/syntax.ts";
 import { ifKnown } from "../../../support/secret.ts";

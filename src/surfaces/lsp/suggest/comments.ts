@@ -1,6 +1,6 @@
 // Completions in comments: `mesosc: allow CODE`.
 import { codes } from "../../../compiler/codes.generated.ts";
-import { codeSummary } from "../code-card.ts";
+import { codeSummary } from "../hover/code-card.ts";
 import type { Completions, Suggestion, Suggestions } from "../completion-items.ts";
 import type { FilePosition } from "../session.ts";
 

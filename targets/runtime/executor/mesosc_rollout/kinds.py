@@ -1,6 +1,6 @@
 """The kinds of steps: the task of each, how to tell that it is done, and its effect on the services.
 
-src/operations/plan/step-kinds.ts has the planner's side.
+src/operations/plan/steps/step-kinds.ts has the planner's side.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The types of plan.json. src/operations/plan/playbook-plan.ts writes that file, and documents its fields."""
+"""The types of plan.json. src/operations/deploy/playbook-plan.ts writes that file, and documents its fields."""
 
 from __future__ import annotations
 

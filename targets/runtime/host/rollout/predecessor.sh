@@ -1,6 +1,6 @@
 # Finds the predecessor of a service: whatever runs the imported daemon until the first rollout. Nothing here changes the host.
 #
-# $imported has lines of the form `SERVICE NAME VALUE` (src/operations/plan/imported-facts.ts). A name can be repeated:
+# $imported has lines of the form `SERVICE NAME VALUE` (src/operations/deploy/imported-facts.ts). A name can be repeated:
 #
 #   user, port, directory   the facts that a rollout would have stored
 #   kind, name, title       the predecessor; see launchers.sh. The remaining names only apply if there is one

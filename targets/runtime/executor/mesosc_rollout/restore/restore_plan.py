@@ -1,4 +1,4 @@
-"""The types of restore.json, which src/operations/restore/project.ts writes, and the archive that it names."""
+"""The types of restore.json, which src/operations/backup/restore/project.ts writes, and the archive that it names."""
 
 from __future__ import annotations
 

@@ -1,0 +1,48 @@
+// majority-new: an ensemble in which new, empty servers can elect a leader on their own.
+import { formatList } from "../../diagnostics/wording.ts";
+import { majority, hasWeights, votersOf } from "../../model/voters.ts";
+import { declareChangeCheck } from "../check.ts";
+import { previousIds } from "./previous.ts";
+import { selectorSpan } from "../../model/spans.ts";
+
+export default declareChangeCheck({
+  code: "majority-new",
+  severity: "information",
+  title: "majority of new ensemble servers",
+  why: `A majority of an ensemble's servers elects a leader, and the other servers replicate the leader's data. If the new servers form a majority, they can elect one of themselves while their data directories are still empty, and clients see an empty ensemble. This happens when you grow an ensemble from one server to three and start all of them at the same time.
+
+A single existing server discards its data to follow the new leader, and logs only "Getting a snapshot from leader". The existing servers of a larger ensemble fail to join: "Leaders epoch, 1 is less than accepted epoch, 3".
+
+The generated files are correct, but the order of the rollout matters. \`mesosc plan\` lists steps that preserve the data, and the playbook (\`mesosc compile --format ansible\`) runs them. If you start the servers manually, follow these steps. After each server, wait until \`echo srvr | nc SERVER 2181\` prints its mode, which means that it has synchronized.
+
+To recover, stop all servers. The original data is still in \`version-2\` in the data directory of an existing server. Back it up, then delete \`acceptedEpoch\`, \`currentEpoch\` and all files written after the change. Delete \`version-2\` on the new servers, and start all servers in the order of the plan.`,
+  bad: {
+    before: "ensemble main on m[1..3]",
+    "cluster.mesos": `
+node m[1..7] at 10.0.0.[1..7]
+ensemble main on m[1..7]
+                 ^^^^^^^ 4 of 7 servers are new`,
+  },
+  good: `
+node m[1..5] at 10.0.0.[1..5]
+ensemble main on m[1..5]`,
+  *compare(cluster, previous) {
+    for (const ensemble of cluster.ensembles) {
+      const { name } = ensemble;
+      const ids = previousIds(ensemble, cluster, previous);
+      const voters = votersOf(ensemble).flatMap(({ member }) => member?.node.name ?? []);
+      const old = voters.filter((node) => ids.has(node));
+      const added = voters.filter((node) => !ids.has(node));
+      if (ids.size === 0 || hasWeights(ensemble) || added.length < majority(voters.length)) continue;
+      yield {
+        span: selectorSpan(ensemble),
+        message:
+          old.length === 0
+            ? `no server of ensemble ${name} has its data, because ${formatList(added)} ${added.length === 1 ? "is" : "are"} new`
+            : `${formatList(added)} can elect a leader without ${formatList(old)}, and without the data of ensemble ${name}`,
+        label: voters.length === 1 ? "new server" : `${added.length} of ${voters.length} servers are new`,
+        help: "run the playbook, or follow the steps of `mesosc plan`",
+      };
+    }
+  },
+});

@@ -1,0 +1,70 @@
+// myid-changed: a ZooKeeper server ID that differs from the previous compile.
+import { replaceText } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import type { Ensemble } from "../../model/cluster.ts";
+import { declareChangeCheck } from "../check.ts";
+import { addSetting } from "../fixes.ts";
+import { blockSetting } from "../../model/member-settings.ts";
+import { previousIds } from "./previous.ts";
+import { selectorSpan } from "../../model/spans.ts";
+
+export default declareChangeCheck({
+  code: "myid-changed",
+  severity: "error",
+  title: "changed ensemble server ID",
+  why: `By default, server IDs follow the order of the selector, so adding or removing a node changes the IDs of all nodes after it. This breaks a running ensemble. Members that still have the old files treat a member with a new ID as a different server at the wrong address. During the rollout, two members have the same ID, and the new one exits or keeps running without serving requests. Members with different server lists can even elect two leaders that both accept writes. Each member also stores its votes in its data directory.
+
+mesosc therefore compares the IDs with those in the output directory. Set \`ids\` to pin them.`,
+  bad: {
+    before: `
+node m[1..5] at 10.0.0.[1..5]
+ensemble main on m[1..5]`,
+    "cluster.mesos": `
+node m1      at 10.0.0.1
+node m[3..4] at 10.0.0.[3..4]
+ensemble main on m1, m3, m4
+                 ^^^^^^^^^^ m3 had ID 3, m4 had ID 4
+masters on m*`,
+  },
+  good: ["m1, m3, m4", "m1, m3, m4 { ids = { m1: 1, m3: 3, m4: 4 } }"],
+  *compare(cluster, compiled) {
+    for (const ensemble of cluster.ensembles) {
+      const previous = previousIds(ensemble, cluster, compiled);
+      const changes = ensemble.servers.flatMap(({ id, member }) => {
+        const node = member?.node.name ?? "";
+        const from = previous.get(node);
+        return from === undefined || id === undefined || from === id ? [] : [{ node, from, to: id }];
+      });
+      if (changes.length === 0) continue;
+      const map = keptIds(ensemble, previous);
+      const written = blockSetting(ensemble, "ids")?.value?.span;
+      const each = changes.map(({ node, from, to }) => `${node} from ${from} to ${to}`);
+      yield {
+        span: written ?? selectorSpan(ensemble),
+        message: `the server ${changes.length === 1 ? "ID" : "IDs"} of ensemble ${ensemble.name} would change: ${formatList(each)}`,
+        label: changes
+          .slice(0, 3)
+          .map(({ node, from }) => `${node} had ID ${from}`)
+          .join(", "),
+        help: `to keep the IDs, set \`ids = ${map}\``,
+        fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
+      };
+    }
+  },
+});
+
+/** `{ zk1: 1, zk3: 3 }`: the previous ID of each member, and an unused one for new members. */
+function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number>): string {
+  const taken = new Set(previous.values());
+  let free = 1;
+  const entries = ensemble.servers.flatMap(({ id, member }) => {
+    if (member === undefined) return [];
+    let kept = previous.get(member.node.name);
+    if (kept === undefined && id !== undefined && !taken.has(id)) kept = id;
+    while (kept === undefined && taken.has(free)) free++;
+    kept ??= free;
+    taken.add(kept);
+    return [`${member.node.name}: ${kept}`];
+  });
+  return `{ ${entries.join(", ")} }`;
+}

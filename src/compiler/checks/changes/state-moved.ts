@@ -1,0 +1,101 @@
+// state-moved: a service whose state location differs from the previous compile.
+import type { Diagnostic } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { type Role, settingOf } from "../../model/cluster.ts";
+import { nodeNames, roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import { type Finding, declareChangeCheck, findingsOn } from "../check.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { previousService, movedState } from "./previous.ts";
+import { settingSpan, spanKey } from "../../model/spans.ts";
+
+interface Loss extends Finding {
+  /** The option that sets the new location. */
+  readonly option: string;
+  readonly isMovedByPlaybook: boolean;
+}
+
+const check = declareChangeCheck({
+  code: "state-moved",
+  severity: "warning",
+  title: "changed state location",
+  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a ZooKeeper path, lose all their apps and jobs.
+
+mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. The playbook does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
+
+Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
+  bad: {
+    before: "masters on m[1..3]",
+    "cluster.mesos": `
+ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
+                                     ^^^^^^^^^^^^^^^^^ was /var/lib/zookeeper`,
+  },
+  good: ["/data/zookeeper", "/var/lib/zookeeper"],
+  *compare({ roles }, previous): Iterable<Loss> {
+    for (const role of roles) {
+      const moves = role.members.flatMap((member) => {
+        const before = previousService(member, previous);
+        const moved = before && movedState(member, before);
+        if (moved === undefined) return [];
+        return [{ member, span: settingSpan(settingOf(member, moved.option), role), ...moved }];
+      });
+      for (const group of groupBy(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from}`).values()) {
+        const [{ option, from, span }] = group;
+        const nodes = nodeNames(group.map(({ member }) => member));
+        const movable = isMovable(role, option);
+        const words = movable ? movedWording : lostWording;
+        yield {
+          span,
+          nodes,
+          option,
+          isMovedByPlaybook: movable,
+          label: `was ${from}`,
+          ...words(role, formatList(nodes), option, from),
+        };
+      }
+    }
+  },
+});
+export default check;
+
+function isMovable({ target }: Role, option: string): boolean {
+  return target.stateDirectories.includes(option) && target.rollout.drained !== true;
+}
+
+/** The files that have their own directory only if this option is set. */
+function ownFiles({ target }: Role, option: string): string | undefined {
+  const { directory, files = [], unset } = target.rollout.data?.[option] ?? {};
+  return unset && formatList(files.map((name) => `\`${directory ?? "."}/${name}\``));
+}
+
+type Wording = Pick<Finding, "message" | "help">;
+
+function movedWording(role: Role, nodes: string, option: string, from: string): Wording {
+  const state = ownFiles(role, option) ?? "the state";
+  return {
+    message: `${state} of ${roleTitle(role)} on ${nodes} must be moved from ${from}`,
+    help: "the playbook copies it while the service is stopped; if you deploy without the playbook, copy it yourself",
+  };
+}
+
+function lostWording(role: Role, nodes: string, option: string, from: string): Wording {
+  // Running tasks use the state.
+  const advice =
+    role.target.rollout.drained === true
+      ? "allow the change so that the playbook drains and replaces the agent"
+      : "move the state while the service is stopped";
+  return {
+    message: `${roleWithVerb(roleTitle(role), "start")} without state on ${nodes}: the state is still in ${from}`,
+    help: `${advice}, or set \`${option}\` to ${from} again`,
+  };
+}
+
+/** Whether the diagnostics report that changing these options makes the service start without its state. */
+export function losesState(diagnostics: readonly Diagnostic[], node: string, options: readonly string[]): boolean {
+  const losses = findingsOn(node, check, diagnostics) as readonly Loss[];
+  return losses.some((loss) => options.includes(loss.option));
+}
+
+/** Whether the diagnostic is about data that the playbook moves. Other deployment methods require manual action. */
+export function isMovedByPlaybook({ code, data }: Diagnostic): boolean {
+  return code.code === check.code && (data as Loss).isMovedByPlaybook;
+}

@@ -1,0 +1,53 @@
+// client-buffer: a client whose `jute.maxbuffer` differs from its ensemble's.
+import type { Member } from "../../model/cluster.ts";
+import { effectiveValue, numericValue } from "../../model/member-settings.ts";
+import { bufferProperty } from "../../model/service-settings.ts";
+import { declareCheck, type Finding } from "../check.ts";
+import { inEachSession, relatedSetting, type Session } from "./client-sessions.ts";
+
+export default declareCheck({
+  code: "client-buffer",
+  severity: "warning",
+  title: "client buffer size that differs from the servers'",
+  why: `\`jute.maxbuffer\` limits the size of the packets that a server or a client accepts. If a request exceeds the server's limit, or a response exceeds the client's, the connection is closed, and every retry fails in the same way. Raising the limit on only one side doesn't allow larger znodes. \`max_buffer\` has no effect on a product that doesn't use ZooKeeper's Java library.
+
+Allow this warning if the client needs a larger buffer only to list znodes with many children.`,
+  bad: `
+client kafka at 10.31.0.0/24 { max_buffer = 4MB }
+                                            ^^^ larger than the servers' limit`,
+  good: ["client", "ensemble main on m[1..3] { jute.maxbuffer = 4MB }\nclient"],
+  run: inEachSession(differentBuffer),
+});
+
+function* differentBuffer({ client, zk: { maxBuffer }, ensemble, product }: Session): Iterable<Finding> {
+  if (maxBuffer === undefined) return;
+  const { value, span } = maxBuffer;
+  if (client.product?.ignoresMaxBuffer === true) {
+    const message = `\`max_buffer\` has no effect, because ${product} doesn't use ZooKeeper's Java library`;
+    const help = "remove `max_buffer`; to allow larger znodes, set `jute.maxbuffer` in the ensemble";
+    yield { span, message, label: "ignored", help };
+    return;
+  }
+  // ZooKeeper's default is one byte less than 1MB.
+  const limit = ensemble.members
+    .flatMap((member) => limitOf(member) ?? [])
+    .find((bytes) => Math.abs(bytes - value) > 1);
+  if (limit === undefined) return;
+  const words =
+    value < limit
+      ? {
+          message: `client ${client.name} can read only ${value} bytes, but ensemble ${ensemble.name} accepts znodes of up to ${limit} bytes`,
+          label: "smaller than the servers' limit",
+          help: "remove `max_buffer` to use the ensemble's limit",
+        }
+      : {
+          message: `client ${client.name} has a buffer of ${value} bytes, but ensemble ${ensemble.name} rejects writes of more than ${limit} bytes`,
+          label: "larger than the servers' limit",
+          help: `set \`jute.maxbuffer = ${value}\` in the ensemble, or remove \`max_buffer\``,
+        };
+  yield { span, ...words, related: relatedSetting(ensemble, ["jute.maxbuffer"], "the servers' limit") };
+}
+
+function limitOf(member: Member): number | undefined {
+  return bufferProperty(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer"));
+}

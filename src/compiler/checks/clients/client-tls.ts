@@ -1,0 +1,116 @@
+// client-tls: a client and an ensemble that can't agree on TLS.
+import { formatList } from "../../diagnostics/wording.ts";
+import { endpointOf } from "../../model/clients/client-access.ts";
+import { tlsVersionsOf } from "../../model/clients/client-tls.ts";
+import type { Ensemble, Member } from "../../model/cluster.ts";
+import { declareCheck, type Finding } from "../check.ts";
+import { eitherOf, inEachSession, relatedSetting, upgradeAdvice, type Session } from "./client-sessions.ts";
+
+export default declareCheck({
+  code: "client-tls",
+  severity: "error",
+  title: "client with incompatible TLS settings",
+  why: `ZooKeeper accepts TLS on \`secureClientPort\` and plaintext on \`clientPort\`, and a client can't fall back from one to the other. Older versions of many products don't support TLS at all.
+
+Both sides must also enable the same TLS version, or the client logs "Received fatal alert: protocol_version". A server can use a version only if it has a cipher suite for it. Up to ZooKeeper 3.9.1, the default suites include none for TLS 1.3. mesosc assumes that the client has the settings that \`mesosc client-config\` prints.
+
+Allow this error if a proxy, such as stunnel, adds or removes the encryption.`,
+  bad: `
+client kafka at 10.31.0.0/24 { tls = true }
+                                     ^^^^ requires a TLS port`,
+  good: [" { tls = true }", ""],
+  run: inEachSession((session) => {
+    const finding = session.access.tls
+      ? (unsupported(session) ?? notOffered(session) ?? noCommonVersion(session))
+      : plaintextRejected(session);
+    return finding === undefined ? [] : [{ span: session.zk.tls?.span ?? session.client.span, ...finding }];
+  }),
+});
+
+type Problem = Omit<Finding, "span">;
+
+/** The voters without a TLS port, or without a plaintext port. */
+function withoutPort({ servers }: Ensemble, tls: boolean): readonly Member[] {
+  return servers
+    .filter((server) => !server.observer && endpointOf(server, tls) === undefined)
+    .flatMap(({ member }) => member ?? []);
+}
+
+/** ` on m1 and m2`; empty for all voters. */
+function onNodes(some: readonly Member[], { members }: Ensemble): string {
+  const isAll = some.length === members.filter(({ observer }) => !observer).length;
+  return isAll ? "" : ` on ${formatList(some.map(({ node }) => node.name))}`;
+}
+
+/** Why the ensemble rejects plaintext clients, and how to change that. Undefined if it accepts them. */
+function tlsRequirement({ ensemble, access }: Session): Problem | undefined {
+  const strict = withoutPort(ensemble, false);
+  if (strict.length > 0) {
+    const message = `ensemble ${ensemble.name} accepts only TLS connections${onNodes(strict, ensemble)}`;
+    const related = relatedSetting(ensemble, ["clientPort"], "disables the plaintext port");
+    return { message, help: "remove `clientPort = 0` from the ensemble", related };
+  }
+  if (access.requiredSchemes.join() !== "x509") return undefined;
+  const message = `ensemble ${ensemble.name} requires a client certificate`;
+  const related = relatedSetting(ensemble, ["enforce.auth.schemes"], "requires a certificate");
+  return { message, help: "add another scheme to `enforce.auth.schemes`", related };
+}
+
+function plaintextRejected(session: Session): Problem | undefined {
+  const required = tlsRequirement(session);
+  if (required === undefined) return undefined;
+  const message = `${required.message}, but client ${session.client.name} doesn't use TLS`;
+  return { ...required, message, label: "TLS is required", help: eitherOf("set `tls = true`", required.help) };
+}
+
+function unsupported(session: Session): Problem | undefined {
+  const { client, abilities, product } = session;
+  if (abilities.tlsVersions?.length !== 0) return undefined;
+  const required = tlsRequirement(session);
+  const upgrade = upgradeAdvice(client, ({ tlsVersions }) => tlsVersions?.length !== 0);
+  return {
+    message:
+      required === undefined
+        ? `${product} can't connect to ZooKeeper with TLS`
+        : `${required.message}, but ${product} doesn't support TLS`,
+    label: "no TLS support",
+    help: eitherOf(upgrade, required?.help ?? "remove `tls = true`"),
+    related: required?.related,
+  };
+}
+
+function notOffered({ client, zk, ensemble }: Session): Problem | undefined {
+  const plain = withoutPort(ensemble, true);
+  if (plain.length === 0) return undefined;
+  return {
+    message: `client ${client.name} uses TLS, but ensemble ${ensemble.name} has no TLS port${onNodes(plain, ensemble)}`,
+    label: "requires a TLS port",
+    help: eitherOf("set `tls = true` in the ensemble", zk.tls && "remove it from the client"),
+  };
+}
+
+/** Each connection negotiates its own version, so the servers don't have to agree with each other. */
+function noCommonVersion({ client, abilities, ensemble }: Session): Problem | undefined {
+  const own: readonly string[] | undefined = abilities.tlsVersions;
+  const failing = ensemble.members.filter(
+    (member) => !member.observer && tlsVersionsOf(member)?.some((version) => own?.includes(version) ?? true) === false,
+  );
+  const [first] = failing;
+  if (first === undefined) return undefined;
+  const accepted = tlsVersionsOf(first) ?? [];
+  const wanted = own ?? ["TLSv1.2", "TLSv1.3"];
+  const reason =
+    accepted.length === 0
+      ? "the servers have no cipher suite for the versions that they enable"
+      : `the servers accept only ${formatList(accepted)}`;
+  return {
+    message: `client ${client.name} has no TLS version in common with ensemble ${ensemble.name}${onNodes(failing, ensemble)}: ${reason}`,
+    label: own === undefined ? "can't connect with TLS" : `supports ${formatList(own)}`,
+    help: `set \`ssl.enabledProtocols = [${wanted.join(", ")}]\` in the ensemble; TLS 1.3 also requires a suite such as TLS_AES_256_GCM_SHA384 in \`ssl.ciphersuites\``,
+    related: relatedSetting(
+      ensemble,
+      ["ssl.enabledProtocols", "ssl.protocol", "ssl.ciphersuites"],
+      "limits the TLS versions",
+    ),
+  };
+}

@@ -1,0 +1,41 @@
+// ensemble-tls-only: an ensemble without a plaintext client port, which Mesos cannot use.
+import { formatList } from "../../diagnostics/wording.ts";
+import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import { declareCheck } from "../check.ts";
+import { writtenSettings } from "../../model/member-settings.ts";
+import { usesEnsemble } from "../../model/clients/zk-uses.ts";
+
+export default declareCheck({
+  code: "ensemble-tls-only",
+  severity: "error",
+  title: "ensemble without a plaintext client port",
+  why: `With \`clientPort = 0\`, ZooKeeper listens only on its TLS port. The ZooKeeper client in Mesos does not support TLS, and frameworks use the same client to find the leading master. Their connections fail and are retried indefinitely.
+
+Allow this error if a proxy on the client hosts, such as stunnel, provides the encryption.`,
+  bad: `
+cluster c { os = rhel9  versions { zookeeper = 3.8.4 } }
+ensemble main on m[1..3] {
+  clientPort              = 0
+                            ^ masters require a plaintext port
+  secureClientPort        = 2182
+  serverCnxnFactory       = org.apache.zookeeper.server.NettyServerCnxnFactory
+  ssl.keyStore.location   = "/etc/zookeeper/key.pem"
+  ssl.trustStore.location = "/etc/zookeeper/ca.pem"
+}`,
+  good: ["= 0", "= 2181"],
+  *run(cluster) {
+    for (const ensemble of cluster.ensembles) {
+      const plain = writtenSettings(ensemble.members, "clientPort").find(({ setting }) => setting.text === "0");
+      if (plain === undefined) continue;
+      const clients = cluster.roles.filter((role) => role !== ensemble && usesEnsemble(role, ensemble, cluster));
+      const [first] = clients.map(roleTitle);
+      if (first === undefined) continue;
+      yield {
+        span: plain.span,
+        message: `ensemble ${ensemble.name} accepts clients only over TLS, which ${formatList(clients.map(roleTitle))} cannot use`,
+        label: `${roleWithVerb(first, "require")} a plaintext port`,
+        help: "remove `clientPort = 0`, or use a second ensemble for the TLS clients",
+      };
+    }
+  },
+});

@@ -1,0 +1,24 @@
+// external-two-servers: an external ensemble of which only two servers are listed.
+import { declareCheck } from "../check.ts";
+
+export default declareCheck({
+  code: "external-two-servers",
+  severity: "warning",
+  title: "external ensemble with two servers",
+  why: `An ensemble of two servers tolerates no failures: both are needed for a majority. If the ensemble has more servers, list them all. Masters, agents and frameworks only connect to the listed ones, and lose ZooKeeper when both are down.`,
+  bad: `
+ensemble main { servers = ["zk1:2181", "zk2:2181"] }
+                                       ^^^^^^^^^^`,
+  good: ['"zk2:2181"', '"zk2:2181", "zk3:2181"'],
+  *run({ ensembles }) {
+    for (const { external, aliasOf, servers, name } of ensembles) {
+      const [, second, third] = servers;
+      if (!external || aliasOf !== undefined || second === undefined || third !== undefined) continue;
+      yield {
+        span: second.span,
+        message: `ensemble ${name} lists only two servers`,
+        help: "list all its servers; if there are only two, add a third",
+      };
+    }
+  },
+});

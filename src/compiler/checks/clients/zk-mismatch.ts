@@ -1,0 +1,169 @@
+// zk-mismatch: a ZooKeeper URL that differs from the URL that other services use.
+import { replaceText, type Fix } from "../../diagnostics/code.ts";
+import type { Cluster, Ensemble, Role, Setting } from "../../model/cluster.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { type Span, partOf, spanText } from "../../text/source.ts";
+import { type Finding, declareCheck } from "../check.ts";
+import { removeSetting } from "../fixes.ts";
+import { isWritten, settingSpan, writtenKey } from "../../model/spans.ts";
+import { type Difference, type ExpectedServer, pathDifference, serverDifferences } from "./zk-difference.ts";
+import { type SameHost, type ZkUse, resolveAliases, sameHost, zkUses } from "../../model/clients/zk-uses.ts";
+
+export default declareCheck({
+  code: "zk-mismatch",
+  severity: "error",
+  appliesDuringRollout: true,
+  title: "mismatched ZooKeeper URLs",
+  why: `Agents and frameworks find the leading master only if they use the same ensemble and the same path as the masters. An agent with a different path logs "Finished recovery" and then waits forever. It reports no error, and it never appears in the cluster. A master with a different path elects itself there, so the cluster has two leaders, and that master exits after a minute without a quorum. A server that is missing from the URL matters only when the listed servers are down. An extra server or a host name that does not resolve makes older Mesos versions abort immediately, even if the other servers are fine.
+
+Instances of Marathon or Chronos also find each other only through their ensemble and path. With different URLs, they elect two leaders.`,
+  bad: `
+agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
+                                                                      ^^^^^ should be /mesos`,
+  good: "agents on a*",
+  contracts: [{ option: "zk", of: "masters", others: "agents, frameworks", need: "the same servers and path" }],
+  *run(cluster) {
+    const same = sameHost(cluster);
+    const findEnsemble = ensembleFinder(cluster, same);
+    const resolve = resolveAliases(cluster);
+    const usesOf = (role: Role): readonly ZkUse[] =>
+      zkUses(role).map((use) => ({ ...use, servers: use.servers && resolve(use.servers) }));
+    const masters = cluster.masters === undefined ? undefined : mostCommon(usesOf(cluster.masters));
+    for (const role of cluster.roles) {
+      const uses = usesOf(role);
+      const peers = mostCommon(uses.filter(({ purpose }) => purpose === "state"));
+      for (const use of uses) {
+        if (!isWritten(use.setting)) continue;
+        const found = use.purpose === "masters" ? compareToMasters(use, masters) : compareToEnsemble(use, peers);
+        if (found !== undefined && found.differences.length > 0) yield report(use, found);
+      }
+    }
+
+    function compareToEnsemble(use: ZkUse, peers: ZkUse | undefined): Comparison | undefined {
+      const ensemble = use.servers && findEnsemble(use.servers);
+      // Members without their own path use their peers' path.
+      const instead =
+        ensemble === undefined || use.path === undefined ? undefined : `${ensemble.name}${peers?.path ?? use.path}`;
+      const path = pathDifference(use.path, peers?.path);
+      if (use.servers !== undefined && ensemble !== undefined) {
+        const servers = serverDifferences(use.servers, expectedOf(ensemble), same);
+        if (servers.length > 0) {
+          return { against: `ensemble ${ensemble.name}`, differences: [...servers, ...path], instead };
+        }
+      }
+      if (path.length > 0) return { against: "the other members", differences: path, instead };
+      // Each URL matches an ensemble, but the members use different ones.
+      if (use.servers === undefined || peers?.servers === undefined || peers.key !== use.key) return undefined;
+      const differences = serverDifferences(use.servers, peers.servers.map(required), same);
+      const isOther = differences.some(({ label }) => label === undefined);
+      return isOther ? { against: "the other members", differences } : undefined;
+    }
+
+    function compareToMasters(use: ZkUse, reference: ZkUse | undefined): Comparison | undefined {
+      if (reference?.servers === undefined) return undefined;
+      const against = `the masters' ${reference.key}`;
+      if (use.servers === undefined) return { against, differences: directMasterAddress(use.setting, reference.role) };
+      // If only the masters' own URL is wrong, it is already reported there.
+      const ensemble = findEnsemble(use.servers);
+      const isRight = ensemble !== undefined && ensemble === findEnsemble(reference.servers);
+      const isValid = isRight && serverDifferences(use.servers, expectedOf(ensemble), same).length === 0;
+      const servers = isValid ? [] : serverDifferences(use.servers, reference.servers.map(required), same);
+      return { against, differences: [...servers, ...pathDifference(use.path, reference.path)] };
+    }
+  },
+});
+
+interface Comparison {
+  /** The reference for the comparison: `ensemble main`, `the masters' zk`, `the other members`. */
+  readonly against: string;
+  readonly differences: readonly Difference[];
+  /** The suggested replacement. Undefined if the setting should be removed. */
+  readonly instead?: string | undefined;
+}
+
+/** A direct master address, such as `10.0.0.1:5050`, works only until a different master becomes the leader. */
+function directMasterAddress({ value, text }: Setting, { members }: Role): readonly Difference[] {
+  if (value.kind !== "text" || !/^(?:https?:\/\/)?[^/]+:\d+$/.test(text) || members.length < 2) return [];
+  const label = `only one of ${members.length} masters`;
+  return [{ wrong: text, message: `${text} is ${label}, and the leader can change`, label }];
+}
+
+/** The maximum number of differences that a message lists. */
+const maxListed = 4;
+
+function report({ setting, role }: ZkUse, { against, differences, instead }: Comparison): Finding {
+  const [first, second] = differences;
+  const isMixed = second?.wrong !== undefined;
+  const listed = differences.slice(0, maxListed).map(({ message }) => message);
+  if (differences.length > maxListed) listed.push(`and ${differences.length - maxListed} more`);
+  return {
+    span: wrongPart(settingSpan(setting, role), differences),
+    message: `${writtenKey(setting)} of ${roleTitle(role)} differs from ${against}: ${listed.join(", ")}`,
+    label: isMixed ? `differs from ${against}` : (first?.label ?? `not in ${against}`),
+    help:
+      instead === undefined
+        ? "remove it, and mesosc generates the same URL on every node"
+        : `write \`${instead}\` to use the servers of the ensemble; declare external servers with \`ensemble NAME { servers = [...] }\`, and with \`alias_of\` if they are other addresses of the same ensemble`,
+    fix: fixFor(setting, instead),
+  };
+}
+
+/** The part of the value that is wrong, if there is exactly one and it appears in the text. */
+function wrongPart(span: Span, differences: readonly Difference[]): Span {
+  const [wrong, other] = differences.flatMap((each) => each.wrong ?? []);
+  if (wrong === undefined || other !== undefined) return span;
+  const at = wrong.startsWith("/") ? spanText(span).lastIndexOf(wrong) : spanText(span).indexOf(wrong);
+  return at < 0 ? span : partOf(span, at, at + wrong.length);
+}
+
+function fixFor(setting: Setting, instead: string | undefined): Fix | undefined {
+  const span = setting.valueSpan;
+  if (instead === undefined) return removeSetting(setting);
+  return span === undefined || !/^"?zk:\/\//.test(spanText(span)) ? undefined : replaceText(span, instead);
+}
+
+/** The URL that most members use. */
+function mostCommon(uses: readonly ZkUse[]): ZkUse | undefined {
+  const withPath = uses.filter(({ path }) => path !== undefined);
+  return withPath.reduce<ZkUse | undefined>(
+    (most, use) => (most === undefined || use.members.length > most.members.length ? use : most),
+    undefined,
+  );
+}
+
+function required<T extends object>(server: T): T & { readonly required: true } {
+  return { ...server, required: true };
+}
+
+/** Clients may list observers, but do not have to. */
+function expectedOf(ensemble: Ensemble): ExpectedServer[] {
+  return ensemble.servers.map(({ host, clientPort, observer }) => ({ host, port: clientPort, required: !observer }));
+}
+
+/**
+ * Finds the ensemble with most of a URL's hosts, or the only ensemble if no host matches. Several ensembles can have the same
+ * hosts, so ports count too.
+ */
+function ensembleFinder(
+  cluster: Cluster,
+  same: SameHost,
+): (servers: ZkUse["servers"] & object) => Ensemble | undefined {
+  const byAddress = new Map<string, Set<Ensemble>>();
+  const keysOf = (host: string, port: number): readonly string[] => [same(host), `${same(host)}:${port}`];
+  const ensembles = cluster.ensembles.filter(({ aliasOf }) => aliasOf === undefined);
+  for (const ensemble of ensembles) {
+    for (const { host, clientPort } of ensemble.servers) {
+      for (const key of keysOf(host, clientPort)) {
+        byAddress.set(key, (byAddress.get(key) ?? new Set()).add(ensemble));
+      }
+    }
+  }
+  return (servers) => {
+    const held = new Map<Ensemble, number>();
+    for (const key of servers.flatMap(({ host, port }) => keysOf(host, port))) {
+      for (const ensemble of byAddress.get(key) ?? []) held.set(ensemble, (held.get(ensemble) ?? 0) + 1);
+    }
+    const [best] = [...held].sort((left, right) => right[1] - left[1]);
+    return best?.[0] ?? (ensembles.length === 1 ? ensembles[0] : undefined);
+  };
+}

@@ -1,0 +1,107 @@
+// cgroups-unsupported: a daemon or option that doesn't support the host's cgroups version.
+import { listOf } from "../../catalog/condition.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { type Member, type Setting, settingOf } from "../../model/cluster.ts";
+import { nodeNames, daemonTitle } from "../../model/role-title.ts";
+import type { Cgroups, CgroupsLimit } from "../../targets/target.ts";
+import type { Span } from "../../text/source.ts";
+import { suggestVersion } from "../../model/abilities.ts";
+import { declareRoleCheck } from "../check.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { applies } from "../../model/conditions.ts";
+import { wordOf } from "../../model/option-values.ts";
+import { settingSpan, spanKey, wordSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "cgroups-unsupported",
+  severity: "error",
+  title: "unsupported cgroups version",
+  why: `Debian 11, Ubuntu 22.04, Enterprise Linux 9 and their successors boot with cgroups v2 only. Apache Mesos requires v1 to limit the resources of containers and to run Docker. Without it, the agent exits immediately and logs "Failed to find a mounted cgroups hierarchy for the 'cpu' subsystem" or "Failed to initialize systemd".
+
+Most operators install ClusterD, the successor of Mesos, which supports v2 since 1.11.0-0.5.1. Alternatively, boot the hosts with v1. An agent without Docker and without \`cgroups/\` isolators runs with either version, but its tasks can use more CPU and memory than they requested.`,
+  bad: `
+cluster c { os = debian12  versions { mesos = 1.11.0 } }
+agents on a[1..2] {
+  containerizers                = [docker, mesos]
+                                   ^^^^^^ does not work with cgroups v2
+  executor_registration_timeout = 5min
+}`,
+  good: ["1.11.0", "1.11.0-0.9.0"],
+  *checkRole(role) {
+    for (const limit of role.target.cgroups) {
+      const members = role.members.filter((member) => isLimited(limit, member));
+      if (members.length === 0) continue;
+      const groups = groupBy(members, (member) => {
+        const { cgroups } = member.node;
+        return [spanKey(spanOf(limit, member)), cgroups, otherCgroups(limit, member)?.kernelOptions].join(" ");
+      });
+      for (const group of groups.values()) {
+        const [member] = group;
+        const nodes = nodeNames(group);
+        const { cgroups = "" } = member.node;
+        const named = cgroups === "hybrid" ? "hybrid cgroups" : `cgroups ${cgroups}`;
+        const setting = settingFor(limit, member);
+        const words = setting === undefined ? [] : wordsIn(limit, setting);
+        const key = setting === undefined ? "" : writtenKey(setting);
+        const what = words.length === 0 ? key : `${key} = ${words.join(",")}`;
+        const isList = setting?.value.kind === "list" && limit.when?.is !== undefined;
+        yield {
+          span: spanOf(limit, member),
+          nodes,
+          message: `${daemonTitle(member)} does not ${setting === undefined ? "start" : `support \`${what}\``} on ${formatList(nodes)}, which ${nodes.length === 1 ? "has" : "have"} ${named}`,
+          label: `does not work with ${named}`,
+          help: remedies(limit, member, isList ? words : setting === undefined ? [] : [key]),
+        };
+      }
+    }
+  },
+});
+
+/** The possible fixes, most common first. `removable` contains settings or list items. */
+function remedies(limit: CgroupsLimit, member: Member, removable: readonly string[]): string | undefined {
+  const version = suggestVersion(member, (each) => works(limit, each));
+  const boot = otherCgroups(limit, member);
+  const alternatives = [
+    version && `use version ${version}`,
+    boot && `boot with the kernel options \`${boot.kernelOptions}\` and set \`cgroups = ${boot.cgroups}\``,
+    removable.length > 0 && `remove ${formatList(removable.map((word) => `\`${word}\``))}`,
+  ];
+  return alternatives.filter((alternative) => typeof alternative === "string").join(", or ") || undefined;
+}
+
+function settingFor({ when }: CgroupsLimit, member: Member): Setting | undefined {
+  return when?.option === undefined ? undefined : settingOf(member, when.option);
+}
+
+function isLimited(limit: CgroupsLimit, member: Member): boolean {
+  const { cgroups } = member.node;
+  if (cgroups === undefined || !limit.on.includes(cgroups)) return false;
+  // A default value adapts to the host.
+  return (limit.when === undefined || settingFor(limit, member) !== undefined) && applies(limit, member);
+}
+
+/** Whether the daemon starts and supports the option that the limit refers to. */
+function works({ when }: CgroupsLimit, member: Member): boolean {
+  const isSame = (limit: CgroupsLimit): boolean => (limit.when ?? when)?.option === when?.option;
+  return !member.role.target.cgroups.some((limit) => isSame(limit) && isLimited(limit, member));
+}
+
+/** A cgroups mode that the daemon supports, and the kernel options that enable it. */
+function otherCgroups(limit: CgroupsLimit, member: Member) {
+  const { node } = member;
+  const all = Object.entries(node.platform.kernelOptions ?? {}) as [Cgroups, string][];
+  return all
+    .map(([cgroups, kernelOptions]) => ({ cgroups, kernelOptions }))
+    .find(({ cgroups }) => cgroups !== node.cgroups && works(limit, { ...member, node: { ...node, cgroups } }));
+}
+
+/** The values or list items that the limit refers to. */
+function wordsIn({ when }: CgroupsLimit, setting: Setting): readonly string[] {
+  return listOf(when?.is).filter((word) => wordOf(word, setting) !== undefined);
+}
+
+function spanOf(limit: CgroupsLimit, member: Member): Span {
+  const setting = settingFor(limit, member);
+  if (setting === undefined || limit.when?.is === undefined) return settingSpan(setting, member.role);
+  return wordSpan(setting, member.role, wordOf(limit.when.is, setting) ?? "");
+}

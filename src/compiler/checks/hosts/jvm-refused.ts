@@ -1,0 +1,174 @@
+// jvm-refused: JVM arguments that make Java exit before the daemon starts.
+import { bytesIn, collectorOf, findStrayArgument, findRejectedArgument } from "../../model/java/java-options.ts";
+import {
+  effectiveAssignments,
+  jvmCommandLine,
+  membersWithJvmOptions,
+  type JvmAssignment,
+} from "../../model/java/jvm-command-line.ts";
+import type { Member, Setting } from "../../model/cluster.ts";
+import { isInJavaRange, javaRuntimeOf, supportedJava } from "../../model/java/java-runtime.ts";
+import { layoutOf } from "../../model/layout-of.ts";
+import { daemonTitle } from "../../model/role-title.ts";
+import { jvmArguments } from "../../model/service-settings.ts";
+import { isKnown, matches } from "../../../support/secret.ts";
+import { itemSpan, settingSpan } from "../../model/spans.ts";
+import { declareRoleCheck, type Finding } from "../check.ts";
+
+export default declareRoleCheck({
+  code: "jvm-refused",
+  severity: "error",
+  title: "JVM option rejected by Java",
+  why: `Java exits on an unrecognized option, and the service enters a restart loop. Each Java version removes some options: for example, Java 17 rejects \`-XX:+UseConcMarkSweepGC\`. mesosc assumes the operating system's default Java, unless \`jvm\` sets \`home\` or \`version\`, or the daemon runs in a container.
+
+Java treats the first argument without a leading hyphen as the main class, and exits with "Could not find or load main class".
+
+\`-Xms\` is the initial heap size, and \`-Xmx\`, which mesosc sets from \`heap\`, is the maximum. If \`-Xms\` is larger, Java exits with "Initial heap size set to a larger value than the maximum heap size".
+
+Start scripts add their own options, and mesosc checks the combination. ZooKeeper's script limits the heap to 1000 MB since 3.5.0, except in Debian's package. Kafka's script selects the G1 collector, so Java exits with "Multiple garbage collectors selected" if you enable another one.`,
+  bad: `
+ensemble main on m[1..3] { jvm { heap = 512MB  options = ["-Xms1g"] } }
+                                                         ^^^^^^^^^^ larger than the heap`,
+  good: ["-Xms1g", "-Xms512m"],
+  *checkRole(role) {
+    for (const member of membersWithJvmOptions(role)) {
+      yield* conflicts(member);
+      const options = member.jvm.get("options");
+      if (options === undefined) continue;
+      yield* splitOptions(member, options);
+      for (const problem of [strayArgument(member), removedOption(member)])
+        if (problem !== undefined) yield { span: settingSpan(options, role), ...problem };
+    }
+  },
+});
+
+type Problem = Omit<Finding, "span">;
+type Assignments = ReadonlyMap<string, JvmAssignment>;
+
+/** Problems among the options from all sources, including the start script. */
+function* conflicts(member: Member): Generator<Finding> {
+  const options = jvmCommandLine(member);
+  const effective = effectiveAssignments(options);
+  // A secret or a file can contain an option that resolves the conflict.
+  const isCertain = options.every(({ word }) => typeof word === "string" && !/^@|^-XX:VMOptionsFile=/.test(word));
+  // Java ignores a collector that it doesn't have, if this flag is set.
+  const isLenient = effective.get("IgnoreUnrecognizedVMOptions")?.value === "+";
+  const found = [
+    { conflict: invalidSize(effective) ?? initialHeapTooLarge(effective), isFatal: isCertain },
+    { conflict: twoCollectors(effective), isFatal: isCertain && !isLenient },
+  ];
+  for (const { conflict, isFatal } of found) {
+    if (conflict === undefined) continue;
+    const { option, other, reason, ...words } = conflict;
+    const written = option.span === undefined && other !== undefined ? other : option;
+    yield {
+      ...words,
+      span: (written.source === "`options`" ? member.jvm.get("options")?.valueSpan : written.span) ?? member.role.span,
+      severity: isFatal ? "error" : "warning",
+      message: `${daemonTitle(member)} doesn't start with ${describe(option)}, ${reason}${other === undefined ? "" : ` ${describe(other)}`}`,
+    };
+  }
+}
+
+interface Conflict extends Pick<Finding, "label" | "help"> {
+  readonly option: JvmAssignment;
+  /** Follows the option in the message, and precedes the other option. */
+  readonly reason: string;
+  readonly other?: JvmAssignment;
+}
+
+function describe({ word, span, source }: JvmAssignment): string {
+  return span === undefined ? `${word} from ${source}` : word;
+}
+
+/** Every Java version requires a heap of at least this size. */
+const smallestHeap = 2 ** 20;
+
+function invalidSize(effective: Assignments): Conflict | undefined {
+  for (const name of ["MaxHeapSize", "InitialHeapSize", "NewSize", "-Xss"]) {
+    const option = effective.get(name);
+    if (option === undefined) continue;
+    const bytes = bytesIn(option.value);
+    const help = "write a whole number with the suffix `k`, `m` or `g`, such as `1536m`";
+    if (bytes === undefined) return { option, reason: "which isn't a valid size", label: "invalid size", help };
+    if (name.endsWith("HeapSize") && bytes > 0 && bytes < smallestHeap)
+      return { option, reason: `which is only ${bytes} bytes`, label: "too small", help };
+  }
+  return undefined;
+}
+
+function initialHeapTooLarge(effective: Assignments): Conflict | undefined {
+  const other = effective.get("MaxHeapSize");
+  const option = ["InitialHeapSize", "MinHeapSize"]
+    .map((name) => effective.get(name))
+    .find((each) => Number(each?.value) > Number(other?.value));
+  if (option === undefined || other === undefined) return undefined;
+  const name = option.word.startsWith("-Xms") ? "-Xms" : option.name;
+  const help =
+    other.span === undefined
+      ? `set \`jvm { heap = ${Math.ceil(Number(option.value) / 2 ** 20)}MB }\`, or remove \`${name}\``
+      : `increase ${other.source === "`options`" ? "`-Xmx`" : other.source}, or remove \`${name}\``;
+  return { option, reason: "which is more than", other, label: "larger than the heap", help };
+}
+
+function twoCollectors(effective: Assignments): Conflict | undefined {
+  const enabled = [...effective.values()].filter(({ name, value }) => value === "+" && collectorOf(name) !== undefined);
+  const [other] = enabled;
+  const option = other && enabled.find(({ name }) => collectorOf(name) !== collectorOf(other.name));
+  if (option === undefined || other === undefined) return undefined;
+  return {
+    option,
+    reason: "which conflicts with",
+    other,
+    label: "second garbage collector",
+    help: other.span === undefined ? `add \`-XX:-${other.name}\` to \`options\`` : "remove one of them",
+  };
+}
+
+/** Start scripts receive the options in one variable, and split it at whitespace. */
+function* splitOptions(member: Member, options: Setting): Generator<Finding> {
+  if (options.value.kind !== "list" || layoutOf(member)?.launch !== undefined) return;
+  for (const [index, word] of options.value.items.entries()) {
+    if (!isKnown(word) || !matches(word, /\s/)) continue;
+    yield {
+      span: itemSpan(options, member.role, index),
+      message: `the start script of ${daemonTitle(member)} splits ${typeof word === "string" ? word : "a secret JVM option"} at whitespace`,
+      label: "contains whitespace",
+      help: "remove the whitespace, or use `packaging = custom`",
+    };
+  }
+}
+
+function strayArgument(member: Member): Problem | undefined {
+  const word = findStrayArgument(plainArguments(member));
+  if (word === undefined) return undefined;
+  return {
+    message: `${daemonTitle(member)} doesn't start with ${word}, which Java treats as the main class`,
+    label: "not a JVM option",
+    help: "remove it, or add a leading hyphen",
+  };
+}
+
+function removedOption(member: Member): Problem | undefined {
+  const runtime = javaRuntimeOf(member);
+  if (runtime === undefined) return undefined;
+  const { version, source } = runtime;
+  // If the daemon doesn't support this Java version at all, the host must have a different one.
+  const supported = supportedJava(member.role.target, member.version);
+  if (supported !== undefined && !isInJavaRange(supported, version)) return undefined;
+  const refused = findRejectedArgument(plainArguments(member), String(version));
+  if (refused === undefined) return undefined;
+  const isDefault = source === "platform";
+  return {
+    // The host may have a different Java version.
+    severity: "warning",
+    message: `${daemonTitle(member)} doesn't start with ${refused.word}, which Java ${version} rejects`,
+    label: isDefault ? `${member.node.platform.title} has Java ${version}` : `not supported by Java ${version}`,
+    help: isDefault ? `${refused.help}; to use a different Java, set \`jvm { home = … }\`` : refused.help,
+  };
+}
+
+/** Omits secrets, which must not appear in messages. */
+function plainArguments(member: Member): readonly string[] {
+  return jvmArguments(member).filter((word) => typeof word === "string");
+}

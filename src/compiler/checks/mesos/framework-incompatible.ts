@@ -1,0 +1,85 @@
+// framework-incompatible: a framework version that is incompatible with the masters or with its other instances.
+import { compareVersions } from "../../catalog/version.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import type { Cluster, Framework, Member } from "../../model/cluster.ts";
+import { libraryOf } from "../../model/libraries.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { libraryConflict, versionConflicts, type VersionConflict } from "./version-conflicts.ts";
+import { type Finding, declareCheck } from "../check.ts";
+
+export default declareCheck({
+  code: "framework-incompatible",
+  severity: "error",
+  appliesDuringRollout: true,
+  title: "incompatible framework version",
+  why: `Marathon checks the version of libmesos at startup, and the master's version when it registers. Marathon 1.4 and later exits if either is older than 1.1.0, and 1.7 and later exits if either is older than 1.5.0. The service then enters a restart loop. A framework loads the libmesos of its own node, which has the version of the master or agent there. On other nodes, mesosc assumes the version of the masters.
+
+Marathon 1.3 and Chronos 2.5 bundle the Mesos 1.0 Java library, which libmesos up to 0.28.2 refuses to load: "Mesos JAR version 1.0.0 is not backwards compatible with Mesos native library version 0.25.0".
+
+All instances of a framework must take part in the same leader election. Marathon 1.3 and Chronos 2.3.2 changed how they elect a leader, so older and newer instances do not see each other. Both groups elect a leader, and two Marathons then work on the same state. To upgrade across these versions, stop all old instances first.`,
+  bad: `
+cluster c { os = centos7  versions { mesos = 1.4.3  marathon = 1.11.24 } }
+framework marathon on m[1..2]
+^^^^^^^^^^^^^^^^^^ requires Mesos 1.5.0`,
+  good: ["1.11.24", "1.6.567"],
+  *run(cluster) {
+    for (const framework of cluster.frameworks) {
+      yield* checkMesos(framework, cluster);
+      yield* checkElection(framework);
+    }
+  },
+});
+
+function* checkMesos(framework: Framework, cluster: Cluster): Generator<Finding> {
+  const { masters } = cluster;
+  const withMasters = masters === undefined ? [] : versionConflicts(framework, masters);
+  for (const conflict of withMasters) yield describeConflict(conflict, `the masters run ${conflict.other.version}`);
+
+  const withLibraries = framework.members.flatMap((member) => {
+    const provider = libraryOf(cluster, member);
+    const isReported = withMasters.some((conflict) => conflict.member.version === member.version);
+    return provider === undefined || isReported ? [] : (libraryConflict(member, provider) ?? []);
+  });
+  for (const group of groupBy(withLibraries, ({ member, other }) => `${member.version} ${other.version}`).values()) {
+    const [conflict] = group;
+    const { role, version } = conflict.other;
+    if (role === masters) {
+      yield describeConflict(conflict, `the masters run ${version}`);
+      continue;
+    }
+    const nodes = nodeNames(group.map(({ member }) => member));
+    const found = `loads libmesos ${version} from the package of ${roleTitle(role)} on ${formatList(nodes)}`;
+    yield { ...describeConflict(conflict, found), nodes };
+  }
+}
+
+function describeConflict({ member, other, accepts, needs, otherwise }: VersionConflict, found: string): Finding {
+  const [than, mesos, own] =
+    accepts.since === undefined ? ["older", "an older", "a newer"] : ["newer", "a newer", "an older"];
+  return {
+    span: member.role.span,
+    message: `${roleTitle(member.role)} ${member.version} requires Mesos ${needs.version} or ${than}${needs.remark}, but ${found}`,
+    label: `requires Mesos ${needs.version}`,
+    help: `otherwise ${otherwise}; use ${mesos} Mesos or ${own} framework version in \`versions\``,
+    related: [member, other].flatMap(({ versionOrigin }) =>
+      versionOrigin.kind === "written" ? [{ span: versionOrigin.span, message: "version set here" }] : [],
+    ),
+  };
+}
+
+function* checkElection(framework: Framework): Generator<Finding> {
+  const { electionsSince: since } = framework.target.contracts;
+  if (since === undefined) return;
+  const isNew = ({ version }: Member): boolean => compareVersions(since, version) <= 0;
+  const name = ({ node, version }: Member): string => `${node.name} (${version})`;
+  const older = framework.members.filter((member) => !isNew(member)).map(name);
+  const newer = framework.members.filter(isNew).map(name);
+  if (older.length === 0 || newer.length === 0) return;
+  yield {
+    span: framework.span,
+    message: `${roleTitle(framework)} would elect two leaders, because ${formatList(older)} cannot see ${formatList(newer)}`,
+    label: `mixes versions before and after ${since}`,
+    help: `use ${since} or newer on all instances, or an older version on all of them`,
+  };
+}

@@ -1,0 +1,40 @@
+// framework-insecure: security settings that do not protect the framework.
+import { roleTitle } from "../../model/role-title.ts";
+import { cautionsOf } from "../options/cautions.ts";
+import { declareRoleCheck } from "../check.ts";
+import { authenticationHelp } from "./authentication-help.ts";
+
+export default declareRoleCheck({
+  code: "framework-insecure",
+  severity: "warning",
+  title: "ineffective security setting",
+  why: `Some security settings fail open:
+
+If \`http_credentials\` has no colon between the user and the password, the framework logs the problem once and runs without authentication. Anyone can then use the API to run any command on the cluster.
+
+A keystore without a password silently disables HTTPS, although Mesos still shows an https address for the framework.
+
+Marathon 1.3 and later requires \`mesos_authentication\` in addition to the principal, and registers anonymously without it. Marathon 1.1, and Chronos 2.4 and later, require a secret file in addition to the principal. Chronos 2.5.0 to 3.0.1 don't send the secret from that file correctly.
+
+mesos-compose and M3s only protect their API if both \`AUTH_USERNAME\` and \`AUTH_PASSWORD\` are set, and only use HTTPS if they have both a certificate and a key.
+
+Marathon up to 1.1.7 reads the credentials in its ZooKeeper URL but does not use them.`,
+  bad: `
+framework marathon on m[1..2] { ssl_keystore_path = "/etc/marathon/keystore.jks" }
+                                                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^ requires ssl_keystore_password`,
+  good: `
+framework marathon on m[1..2] {
+  ssl_keystore_path     = "/etc/marathon/keystore.jks"
+  ssl_keystore_password = secret("env:KEYSTORE_PASSWORD")
+}`,
+  context: { environment: { KEYSTORE_PASSWORD: "opensesame" } },
+  *checkRole(role) {
+    for (const { setting, member, caution, span } of cautionsOf(role, "insecure")) {
+      const { why, label, help } = caution;
+      const message = why.replace("{role}", roleTitle(role)).replace("{release}", member.version);
+      const authentication =
+        setting.option.name === role.target.contracts.registration?.principal ? authenticationHelp(member) : undefined;
+      yield { span, message, label, help: authentication ?? help };
+    }
+  },
+});

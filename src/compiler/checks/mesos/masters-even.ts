@@ -1,0 +1,27 @@
+// masters-even: an even number of masters, which tolerates no more failures than one fewer.
+import { evenCountAdvice } from "../../model/voters.ts";
+import { declareCheck } from "../check.ts";
+import { selectorSpan } from "../../model/spans.ts";
+
+export default declareCheck({
+  code: "masters-even",
+  severity: "error",
+  title: "even number of masters",
+  why: `The masters keep the list of agents in a replicated log, and a majority of them must confirm each write. With four masters that is three, so one can fail, the same as with three masters. With two masters it is both, so the cluster is down if either fails. Do not lower the quorum to half the masters: if the network splits, both halves would accept writes and lose each other's agents.
+
+In addition, a new log is initialized only when 2 × quorum - 1 replicas respond, which is 5 for a quorum of 3. With four masters this never happens: each elected master gives up after a minute ("Failed to perform fetch within 1mins"), and so does the next.`,
+  bad: `
+node m[1..4] at 10.0.0.[1..4]
+masters on m[1..4]
+           ^^^^^^^ 4 masters tolerate only 1 failure, like 3`,
+  good: "masters on m[1..3]",
+  *run({ masters }) {
+    const count = masters?.members.length ?? 0;
+    if (masters === undefined || count === 0 || count % 2 === 1) return;
+    yield {
+      span: selectorSpan(masters),
+      message: `the cluster has an even number of masters: ${count}`,
+      ...evenCountAdvice(count, "masters", "remove one"),
+    };
+  },
+});

@@ -1,0 +1,24 @@
+// masters-single: a cluster with a single master.
+import { declareCheck } from "../check.ts";
+import { selectorSpan } from "../../model/spans.ts";
+
+export default declareCheck({
+  code: "masters-single",
+  severity: "warning",
+  title: "single master",
+  why: `While the only master is down or restarting, running tasks continue, but no new ones start: frameworks get no offers, and tasks of failed agents are not restarted elsewhere. The list of agents is on a single disk. This is fine for testing. If you need to maintain the cluster while it runs, use three masters.`,
+  bad: `
+masters on m1
+           ^^ 1 master tolerates no failures`,
+  good: ["m1", "m[1..3]"],
+  *run({ masters }) {
+    const [only, second] = masters?.members ?? [];
+    if (only === undefined || second !== undefined) return;
+    yield {
+      span: selectorSpan(only.role),
+      message: `${only.node.name} is the only master: while it is down, no tasks are scheduled`,
+      label: "1 master tolerates no failures",
+      help: "use three masters to tolerate one failure; mesosc sets the quorum",
+    };
+  },
+});

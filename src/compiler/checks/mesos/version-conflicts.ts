@@ -1,0 +1,64 @@
+// Checks that the versions of two roles are compatible (`contracts.releases` in target.json).
+import { compareVersions, inVersionRange, type VersionRange } from "../../catalog/version.ts";
+import { recommendedVersion, type RecommendedVersion } from "../../model/recommended-version.ts";
+import type { Member, Role } from "../../model/cluster.ts";
+import type { AcceptedVersions } from "../../targets/facts/contracts.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
+
+/** Whether upstream supports this combination of versions. A combination can be accepted without being supported. */
+export function areSupported(roles: readonly Role[]): boolean {
+  return roles.every((role) => roles.every((other) => versionConflicts(role, other, "supports").length === 0));
+}
+
+/** A member, and a member of another role whose version it rejects. */
+export interface VersionConflict {
+  readonly member: Member;
+  readonly other: Member;
+  readonly accepts: VersionRange;
+  /** The nearest version that the member accepts and that the other role can install. */
+  readonly needs: RecommendedVersion;
+  readonly otherwise: string;
+}
+
+/** One conflict for each version of `role` that rejects a version of `other`, with the oldest such version. */
+export function versionConflicts(
+  role: Role,
+  other: Role,
+  by: "accepts" | "supports" = "accepts",
+): readonly VersionConflict[] {
+  return membersByVersion(role).flatMap((member) => {
+    const facts = acceptedBy(member).find((each) => each.of === other.kind && each.library !== "only");
+    const rejected =
+      facts && membersByVersion(other).find(({ version }) => !inVersionRange(facts[by] ?? facts.accepts, version));
+    return facts === undefined || rejected === undefined ? [] : [conflictOf(member, rejected, facts)];
+  });
+}
+
+/** The conflict between a member and the native library that it loads, which comes with `provider`. */
+export function libraryConflict(member: Member, provider: Member): VersionConflict | undefined {
+  const facts = acceptedBy(member).find(({ library }) => library !== undefined);
+  if (facts === undefined || inVersionRange(facts.accepts, provider.version)) return undefined;
+  return conflictOf(member, provider, facts);
+}
+
+function acceptedBy({ role, version }: Member): readonly AcceptedVersions[] {
+  return (role.target.contracts.releases ?? []).filter((each) => inVersionRange(each, version));
+}
+
+function conflictOf(member: Member, other: Member, { accepts, otherwise }: AcceptedVersions): VersionConflict {
+  const accepted = other.role.target.releases.filter((each) => inVersionRange(accepts, each));
+  const nearest = recommendedVersion(
+    other.role.members,
+    accepts.since === undefined ? accepted.toReversed() : accepted,
+  );
+  const needs = nearest ?? { version: accepts.since ?? accepts.until ?? "", remark: "" };
+  return { member, other, accepts, needs, otherwise };
+}
+
+/** One member for each version in a role, oldest first. */
+const membersByVersion = memoize(({ members }: Role) =>
+  firstOfEach(members, ({ version }) => version).toSorted((left, right) =>
+    compareVersions(left.version, right.version),
+  ),
+);

@@ -1,0 +1,63 @@
+// firewall-unsupported: a firewall that a node can't load, or ports that it can't restrict.
+import { groupBy } from "../../../support/group-by.ts";
+import { inVersionRange } from "../../catalog/version.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { membersOn, type Role } from "../../model/cluster.ts";
+import { destinationsOf } from "../../model/network/destinations.ts";
+import { spanKey } from "../../model/spans.ts";
+import { declareCheck, type Finding } from "../check.ts";
+
+/** The rules use the `fib` expression. */
+const oldestKernel = "4.10";
+
+export default declareCheck({
+  code: "firewall-unsupported",
+  severity: "error",
+  title: "unsupported use of the firewall",
+  why: `The generated rules need nftables on Linux ${oldestKernel} or newer. On an older system, loading them fails, and the rollout stops.
+
+A port that is chosen at run time gets a warning, because no rule can restrict it. This applies to a framework whose \`LIBPROCESS_PORT\` is 0 or \`unset\`, and to the task ports of an agent that reads \`resources\` from a file on its host.`,
+  complete: true,
+  bad: `
+cluster prod { os = ubuntu16.04  firewall = nftables }
+                                            ^^^^^^^^ needs Linux 4.10 or newer
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk*
+client app at 10.30.0.0/24 { zk = main/app }`,
+  good: ["ubuntu16.04", "debian12"],
+  *run(cluster) {
+    const protectedNodes = cluster.nodes.flatMap((node) =>
+      node.firewall === undefined || membersOn(cluster, node).length === 0 ? [] : { node, span: node.firewall.span },
+    );
+    for (const group of groupBy(
+      protectedNodes,
+      ({ node, span }) => `${spanKey(span)} ${node.platform.name}`,
+    ).values()) {
+      const [{ node, span }] = group;
+      const { kernel, title } = node.platform;
+      if (kernel === undefined || inVersionRange({ since: oldestKernel }, kernel)) continue;
+      const nodes = group.map((each) => each.node.name);
+      yield {
+        span,
+        nodes,
+        message: `the firewall isn't supported on ${formatList(nodes)}: ${title} has Linux ${kernel}`,
+        label: `needs Linux ${oldestKernel} or newer`,
+        help: "set `firewall = none` in the block of these nodes, and write your own rules from `mesosc ports`",
+      };
+    }
+    if (protectedNodes.length > 0) for (const role of cluster.roles) yield* dynamicPorts(role);
+  },
+});
+
+function* dynamicPorts(role: Role): Generator<Finding> {
+  for (const { ports, endpoints, key, title, purpose, serves } of destinationsOf(role)) {
+    if (ports !== undefined || !endpoints.some(({ member }) => member?.node.firewall !== undefined)) continue;
+    yield {
+      span: role.span,
+      severity: "warning",
+      message: `the firewall can't restrict the dynamic ports of ${title} (${purpose})`,
+      label: "open to every address",
+      help: serves === "tasks" ? `write \`${key}\` in the cluster file` : `remove \`${key}\`, or set it to a port`,
+    };
+  }
+}

@@ -1,0 +1,58 @@
+// ip-missing: a Mesos node without a known IPv4 address, which would advertise an unusable address.
+import { formatList } from "../../diagnostics/wording.ts";
+import { type Member, settingOf } from "../../model/cluster.ts";
+import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { declareRoleCheck } from "../check.ts";
+import { groupBy } from "../../../support/group-by.ts";
+
+export default declareRoleCheck({
+  code: "ip-missing",
+  severity: "warning",
+  title: "missing IPv4 address",
+  why: `Masters, agents and frameworks communicate only over IPv4, at the address in \`ip\`. If \`ip\` isn't set, Mesos resolves the host's own name, and exits if the name has no IPv4 address. mesosc cannot derive \`ip\` for a node that is declared with an IPv6 address or a DNS name, so the advertised address depends on the host's /etc/hosts.
+
+Debian and Ubuntu map the host's own name to 127.0.1.1 in that file. A master then logs "Master bound to loopback interface! Cannot communicate with remote schedulers or slaves", and agents and frameworks try to reach it on their own hosts. Marathon and Chronos never finish registering, because the masters can't connect back to them. They have no \`ip\` option, and read \`LIBPROCESS_IP\` instead.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3]
+node s[1..2] at 2001:db8::[1..2]
+agents on s[1..2]
+          ^^^^^^^ Mesos requires an IPv4 address`,
+  good: `
+node m[1..3] at 10.0.0.[1..3]
+node s1      at 2001:db8::1 { v4 = 10.0.1.1 }
+node s2      at 2001:db8::2 { v4 = 10.0.1.2 }
+agents on s[1..2] { ip = "\${node.v4}" }`,
+  *checkRole(role) {
+    if (!role.target.variables.some(({ prefix }) => prefix === "LIBPROCESS_")) return;
+    const fix = role.target.options.has("ip")
+      ? 'set `ip`, for example from a node setting: `ip = "${node.v4}"`'
+      : 'set the address from a node setting: `environment { LIBPROCESS_IP = "${node.v4}" }`';
+    const groups = groupBy(role.members, (member) => (lacksIp(member) ? member.span : undefined));
+    for (const [span, members] of groups) {
+      const nodes = nodeNames(members);
+      const where = `${roleTitle(role)} on ${formatList(nodes)}`;
+      yield {
+        span,
+        nodes,
+        message:
+          members[0].node.address?.kind === "name"
+            ? `${where} would advertise 127.0.1.1, the address of the host's own name in /etc/hosts`
+            : `${where} ${role.kind === "framework" ? "has" : "have"} no IPv4 address`,
+        label: "Mesos requires an IPv4 address",
+        help: `declare the nodes at IPv4 addresses, or ${fix}`,
+      };
+    }
+  },
+});
+
+/** Neither an option nor a libprocess variable sets the IPv4 address of the service. */
+function lacksIp(member: Member): boolean {
+  const { address, platform } = member.node;
+  return (
+    (address?.kind === "ipv6" || (address?.kind === "name" && platform.ownName === "loopback")) &&
+    !["ip", "ip_discovery_command", "advertise_ip"].some(
+      (key) => settingOf(member, key) !== undefined || member.invalidOptions.has(key),
+    ) &&
+    !member.environment.some(({ name }) => name === "LIBPROCESS_IP" || name === "LIBPROCESS_ADVERTISE_IP")
+  );
+}

@@ -1,0 +1,111 @@
+// port-clash: two services on a node that use the same port.
+import { replaceText, type Fix } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { memoize } from "../../../support/memoize.ts";
+import { type Cluster, type Node, type Role, membersOn } from "../../model/cluster.ts";
+import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { type Finding, declareCheck } from "../check.ts";
+import { addSetting } from "../fixes.ts";
+import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
+import { blockSetting } from "../../model/member-settings.ts";
+import { portsOfAll, type Port, portsOf } from "../../model/network/ports.ts";
+import { spanKey } from "../../model/spans.ts";
+
+export default declareCheck({
+  code: "port-clash",
+  severity: "error",
+  title: "port conflict on a node",
+  why: `The service that starts second cannot bind to the port and exits. It is restarted and fails again, and which of the two fails can change with every boot. Most conflicts are between default ports: Marathon and Chronos both use 8080, and so does the admin server of ZooKeeper since 3.5. If ZooKeeper starts second, it logs a warning and continues without its admin server, or exits with status 4 in standalone mode. If ZooKeeper starts first, Marathon does not start.
+
+On Ubuntu, systemd-resolved listens on 127.0.0.53:53, which prevents a DNS server from listening on all addresses. This is a warning, because you may have disabled systemd-resolved.
+
+Using one port for two purposes within a single ZooKeeper server is worse, because the problem may not appear until that server becomes the leader.`,
+  bad: `
+framework marathon on m[1..2] { http_port = 5050 }
+                                            ^^^^ already used by masters`,
+  good: ["5050", "8081"],
+  *run(cluster) {
+    // One mistake causes a conflict on each node of a role. Report it once, with all the nodes.
+    const groups = groupBy(clashesIn(cluster), (pair) =>
+      pair.map(({ span, key, port }) => `${spanKey(span)} ${key} ${port}`).join(" "),
+    );
+    const portsOn = memoize((node: Node) => new Set(portsOfAll(membersOn(cluster, node)).map(({ port }) => port)));
+    for (const group of groups.values()) {
+      const [[first, second]] = group;
+      const { key, port } = second;
+      const { role } = second.member;
+      const other = first.member.role;
+      const nodes = nodeNames(group.map(([{ member }]) => member));
+      const free = freePort(
+        port,
+        role.members.map(({ node }) => portsOn(node)),
+      );
+      const isProperty = key.startsWith("com.");
+      const advice = `use a free port, for example \`${isProperty ? `-D${key}=` : `${key} = `}${free}\` in ${roleTitle(role)}`;
+      const isSameDaemon = first.member !== second.member && other.target === role.target;
+      yield {
+        span: second.span,
+        nodes,
+        message: `port ${port} on ${formatList(nodes)} is used by both ${formatUse(first)} and ${formatUse(second)}`,
+        label: role === other ? `already used for ${first.purpose}` : `already used by ${roleTitle(other)}`,
+        help: isSameDaemon ? `${advice}, or select ${formatList(nodes)} in only one of them` : advice,
+        related: [{ span: first.span, message: `port ${port} of ${formatUse(first)}` }],
+        fix: move(second, free),
+      };
+    }
+    for (const role of cluster.roles) yield* clashesWithSystem(role);
+  },
+});
+
+/** These are warnings, because the cluster file doesn't show whether a system service has been disabled. */
+function* clashesWithSystem({ members, target }: Role): Generator<Finding> {
+  const exposed = members.filter(({ node }) => node.platform.ports !== undefined);
+  const clashes = exposed.flatMap((member) =>
+    (member.node.platform.ports ?? []).flatMap((system) => {
+      const { port, address } = system;
+      const own = portsOf(member).find((each) => each.port === port && (each.address ?? address) === address);
+      return own === undefined ? [] : [{ system, own }];
+    }),
+  );
+  for (const group of groupBy(clashes, ({ system, own }) => `${system.by} ${spanKey(own.span)}`).values()) {
+    const [{ system, own }] = group;
+    const { role, node } = own.member;
+    const nodes = nodeNames(group.map((each) => each.own.member));
+    const { address } = target.ports.find(({ setting }) => setting === own.key) ?? {};
+    const other = address === undefined ? "" : `, or add \`${address} = "\${node.address}"\` to ${roleTitle(role)}`;
+    yield {
+      severity: "warning",
+      span: own.span,
+      nodes,
+      message: `port ${own.port} on ${formatList(nodes)} is used by both ${system.by} of ${node.platform.title} and ${formatUse(own)}`,
+      label: `already used by ${system.by}`,
+      help: `${system.off}${other}`,
+    };
+  }
+}
+
+/** Pairs of ports that conflict. The second is reported: the explicit one, or the later one if both or neither are. */
+function* clashesIn(cluster: Cluster): Generator<readonly [Port, Port]> {
+  for (const node of cluster.nodes) {
+    const ports = portsOfAll(membersOn(cluster, node));
+    for (const [holder, ...others] of groupsOfSeveral(ports, ({ port }) => port).values()) {
+      for (const port of others)
+        yield port.origin === "written" || holder.origin === "implied" ? [holder, port] : [port, holder];
+    }
+  }
+}
+
+function formatUse({ member, purpose, key, origin }: Port): string {
+  return `${roleTitle(member.role)} (${purpose}, ${origin === "written" ? "" : "default "}${key})`;
+}
+
+/** The next higher port that is free on all nodes. */
+function freePort(port: number, taken: readonly ReadonlySet<number>[]): number {
+  for (let free = port + 1; free < 65536; free++) if (!taken.some((ports) => ports.has(free))) return free;
+  return 1024;
+}
+
+function move({ member: { role }, key, origin, span }: Port, free: number): Fix | undefined {
+  if (origin === "written") return replaceText(span, String(free));
+  return blockSetting(role, key) === undefined ? addSetting(role, `${key} = ${free}`) : undefined;
+}

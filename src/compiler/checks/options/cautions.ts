@@ -1,0 +1,88 @@
+// Finds settings that the option data marks as fatal, ineffective, insecure or risky.
+import { type OptionFacts, optionIn } from "../../catalog/option.ts";
+import { featureOf, type Member, type Role, type Setting } from "../../model/cluster.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { settingGroups } from "../../model/member-settings.ts";
+import { applies } from "../../model/conditions.ts";
+import { isIneffective, keysWith } from "../../model/option-relations.ts";
+import { isWritten, spanKey } from "../../model/spans.ts";
+import type { Span } from "../../text/source.ts";
+
+type CautionKind = "fatal" | "ineffective" | "insecure" | "risky";
+type CautionsOf<Kind extends CautionKind> = NonNullable<OptionFacts[Kind]>[number];
+
+/** A setting, and one of the members that have it. */
+export interface MemberSetting {
+  readonly setting: Setting;
+  readonly member: Member;
+  readonly span: Span;
+}
+
+/** A caution, and one of the members that it applies to. */
+interface Cautioned<Kind extends CautionKind> extends MemberSetting {
+  readonly caution: CautionsOf<Kind>;
+}
+
+/**
+ * The explicit settings and variables of a role with a caution of this kind. `fatal` includes all derived settings.
+ * `risky` includes those of `tls = true`, because an override can remove an option that they depend on.
+ */
+export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): Generator<Cautioned<Kind>> {
+  const which = kind === "fatal" || kind === "risky" ? "all" : "written";
+  for (const key of keysWith(role, kind)) {
+    for (const { setting, members, span } of settingGroups(role.members, key, which)) {
+      if (kind === "risky" && !isWritten(setting) && !isFromTls(setting, members[0])) continue;
+      const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
+      for (const caution of cautions) {
+        const member = members.find((each) => applies(caution, each, setting) && isRelevant(kind, setting, each));
+        if (member !== undefined) yield { setting, member, caution, span };
+      }
+    }
+  }
+  if (role.members.some(({ environment }) => environment.length > 0)) yield* cautionedVariables(role, kind);
+}
+
+function isFromTls({ origin }: Setting, member: Member): boolean {
+  const tls = featureOf(member, "tls");
+  return tls !== undefined && origin.kind === "derived" && origin.from.includes(tls.span);
+}
+
+function cautionedVariables<Kind extends CautionKind>(role: Role, kind: Kind): readonly Cautioned<Kind>[] {
+  const found = variablesWith(role, kind).flatMap(({ setting, member, span }) => {
+    const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
+    return cautions
+      .filter((caution) => isRelevant(kind, setting, member) && applies(caution, member, setting))
+      .map((caution) => ({ setting, member, caution, span }));
+  });
+  return firstOfEach(found, ({ caution, span }) => `${spanKey(span)} ${caution.why}`);
+}
+
+/**
+ * The environment variables whose data has `fact`, converted to settings. Applies only to daemons that have the same
+ * version numbers as the library that reads the variables.
+ */
+export function variablesWith(role: Role, fact: keyof OptionFacts): readonly MemberSetting[] {
+  const lists = role.target.variables.filter(({ program }) => program === role.target.program);
+  return role.members.flatMap((member) =>
+    member.environment.flatMap(({ name, text, origin, keySpan }) => {
+      const option = lists.map(({ known }) => known.get(name)).find((facts) => facts?.[fact] !== undefined);
+      const own = option && optionIn(option, member.version);
+      if (own === undefined) return [];
+      const setting: Setting = {
+        option: own,
+        value: { kind: "text", text },
+        text: String(text),
+        secret: undefined,
+        origin,
+        keySpan,
+        valueSpan: keySpan,
+      };
+      return [{ setting, member, span: keySpan }];
+    }),
+  );
+}
+
+/** An ignored setting is harmless, unless the daemon exits before it would ignore the setting. */
+function isRelevant(kind: CautionKind, setting: Setting, member: Member): boolean {
+  return kind === "ineffective" || kind === "fatal" || !isIneffective(setting, member);
+}

@@ -1,0 +1,118 @@
+// environment-unknown: an environment variable that libprocess does not read, or cannot parse.
+import wrongType from "../../catalog/codes/wrong-type.ts";
+import { describeRange } from "../../catalog/number-range.ts";
+import { type OptionFacts, optionIn } from "../../catalog/option.ts";
+import { inVersions, versionIntervals } from "../../catalog/availability.ts";
+import { type Version, inVersionRange } from "../../catalog/version.ts";
+import { expectedOf, readText } from "../../catalog/types.ts";
+import { replaceText, type Diagnostic, diagnose } from "../../diagnostics/code.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
+import { libraryOf } from "../../model/libraries.ts";
+import { isKnown, matches } from "../../../support/secret.ts";
+import type { Cluster, EnvironmentVariable, Member, Role } from "../../model/cluster.ts";
+import { type Finding, declareCheck } from "../check.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { spanKey } from "../../model/spans.ts";
+
+export default declareCheck({
+  code: "environment-unknown",
+  severity: "warning",
+  title: "unknown libprocess variable",
+  why: `Masters, agents and frameworks communicate through libprocess, a library that reads its address and TLS settings from environment variables. It silently ignores a variable that is misspelled or that its version doesn't support. As a result, an address isn't advertised, or connections that should be encrypted are not.
+
+  Before Mesos 1.0, the names of the TLS variables started with SSL_. Versions 1.0.0 and 1.0.1 ignore those names.`,
+  bad: `
+masters on m[1..3] {
+  environment { LIBPROCESS_ADVERTIZE_IP = 203.0.113.9 }
+                ^^^^^^^^^^^^^^^^^^^^^^^ did you mean \`LIBPROCESS_ADVERTISE_IP\`?
+}`,
+  good: ["LIBPROCESS_ADVERTIZE_IP", "LIBPROCESS_ADVERTISE_IP"],
+  *run(cluster) {
+    for (const role of cluster.roles) {
+      for (const { variable, member, library } of variablesOf(role, cluster))
+        yield* checkVariable(variable, member, library);
+    }
+  },
+});
+
+/** Each variable of a role, once for each version of libprocess that reads it, with a member that has it. */
+function variablesOf({ members }: Role, cluster: Cluster) {
+  return firstOfEach(
+    members.flatMap((member) =>
+      member.environment.map((variable) => ({ variable, member, library: libraryOf(cluster, member) })),
+    ),
+    ({ variable, library }) => `${spanKey(variable.keySpan)} ${library?.version ?? ""}`,
+  );
+}
+
+function* checkVariable(
+  variable: EnvironmentVariable,
+  member: Member,
+  library: Member | undefined,
+): Generator<Finding | Diagnostic> {
+  const { name, keySpan } = variable;
+  for (const { known, prefix } of member.role.target.variables) {
+    if (!name.startsWith(prefix) && !known.has(name)) continue;
+    const version = library?.version;
+    const problem = problemWith(name, known, version, library?.role.target.releases ?? []);
+    if (problem === undefined) {
+      yield* checkValue(variable, known.get(name), version);
+      return;
+    }
+    const { meant, label, isRenamed } = problem;
+    const reader = version === undefined ? member.role.target.title : `Mesos ${version}`;
+    yield {
+      span: keySpan,
+      message: isRenamed ? `\`${name}\` was renamed and is deprecated in ${reader}` : `${reader} ignores \`${name}\``,
+      label,
+      fix: meant === undefined ? undefined : replaceText(keySpan, meant),
+    };
+  }
+}
+
+/** The problem with the name, if any. `meant` is the suggested replacement. */
+function problemWith(
+  name: string,
+  known: ReadonlyMap<string, OptionFacts>,
+  version: Version | undefined,
+  versions: readonly Version[],
+) {
+  const facts = known.get(name);
+  if (facts === undefined) {
+    const documented = [...known.values()].find(({ documentedAs }) => documentedAs === name)?.name;
+    const meant = documented ?? nearest(name, known.keys());
+    return { meant, label: didYouMean(meant, "unknown variable") };
+  }
+  if (version === undefined) return undefined;
+  if (optionIn(facts, version) === undefined) {
+    const ranges = versionIntervals(versions, (each) => optionIn(facts, each) !== undefined);
+    return { label: `available ${inVersions(ranges, versions)}` };
+  }
+  const { deprecated } = facts;
+  if (deprecated?.use === undefined || !inVersionRange(deprecated, version)) return undefined;
+  return { meant: deprecated.use, label: `use \`${deprecated.use}\``, isRenamed: true };
+}
+
+/** An invalid value makes the daemon exit or use a different value. */
+function* checkValue(
+  { name, text, origin, keySpan }: EnvironmentVariable,
+  facts: OptionFacts | undefined,
+  version: Version | undefined,
+): Generator<Diagnostic> {
+  const option = facts === undefined || version === undefined ? undefined : optionIn(facts, version);
+  if (option === undefined || !isKnown(text)) return;
+  const span = origin.kind === "written" ? origin.span : keySpan;
+  const expected = { key: name, expected: expectedOf(option) };
+  if (option.type === "path" && matches(text, /\n/)) {
+    // mesosc copies only single files, not the contents of a directory.
+    const hint = "copy the file to the nodes yourself, and specify its path on the node";
+    yield diagnose(wrongType, span, { ...expected, found: "the contents of a file", hint });
+    return;
+  }
+  if (typeof text !== "string" || (option.type === "boolean" && /^[01]$/.test(text))) return;
+  if (readText(text, option) !== undefined) return;
+  const range = describeRange(option);
+  const hint = range === undefined ? {} : { hint: `it must be ${range}` };
+  yield diagnose(wrongType, span, { ...expected, found: `\`${text}\``, ...hint });
+}

@@ -1,0 +1,46 @@
+// limits-disagree: timeouts or sizes that contradict each other, usually of two roles.
+import { roleTitle } from "../../model/role-title.ts";
+import { declareCheck } from "../check.ts";
+import { contradictions } from "./comparisons.ts";
+import { smallerBuffers } from "../clients/smaller-buffers.ts";
+import { settingSpan } from "../../model/spans.ts";
+
+export default declareCheck({
+  code: "limits-disagree",
+  severity: "warning",
+  title: "contradictory timeouts or sizes",
+  why: `Each daemon has its own timeouts and limits, and the strictest one wins. If agents give an executor ten minutes to pull a large image, but Marathon kills tasks that have not started after five, such a task never runs. Agents log "Asked to kill task" and start over.
+
+Marathon up to 1.3 stores its state in znodes of up to \`zk_max_node_size\`. If an ensemble has a lower \`jute.maxbuffer\`, it closes the connection with "Len error".
+
+If you raise \`jute.maxbuffer\` for an ensemble, also raise it in the JVM of each Java framework. Otherwise the framework can write a large znode, but loses its connection with "Packet len … is out of range!" whenever it reads that znode.`,
+  bad: `
+agents on a[1..2] { executor_registration_timeout = 10min }
+                                                    ^^^^^ greater than task_launch_timeout (5 min)
+framework marathon on m[1..2] { task_launch_confirm_timeout = 15min }`,
+  good: ["15min }", "15min  task_launch_timeout = 15min }"],
+  contracts: [
+    {
+      option: "jute.maxbuffer",
+      of: "ensemble",
+      others: "frameworks",
+      need: "the same value in their JVM, if it exceeds 4 MB",
+    },
+  ],
+  *run(cluster) {
+    yield* smallerBuffers(cluster);
+    for (const found of contradictions(cluster, ({ must }) => must === "exceed" || must === "not-exceed")) {
+      const { key, text, comparison, other, role, otherRole, setting, otherSetting } = found;
+      const isGreater = comparison.must !== "exceed";
+      const of = role === otherRole ? "" : ` of ${roleTitle(otherRole)}`;
+      const related = otherSetting && [{ span: settingSpan(otherSetting, otherRole), message: comparison.option }];
+      yield {
+        span: setting === undefined ? settingSpan(otherSetting, otherRole) : settingSpan(setting, role),
+        message: `${key} of ${roleTitle(role)} (${text}) must ${isGreater ? "not " : ""}be greater than ${comparison.option}${of} (${other})`,
+        label: `${isGreater ? "" : "not "}greater than ${comparison.option} (${other})`,
+        help: `otherwise ${comparison.otherwise ?? ""}`,
+        related: setting && related,
+      };
+    }
+  },
+});

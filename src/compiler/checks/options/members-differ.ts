@@ -1,0 +1,72 @@
+// members-differ: members of a role with different values for an option that must be uniform.
+import type { Group } from "../../../support/group-by.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { type Member, settingOf } from "../../model/cluster.ts";
+import { effectiveText, optionOf } from "../../model/member-settings.ts";
+import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { ifKnown, isSameText, type Text } from "../../../support/secret.ts";
+import { declareRoleCheck } from "../check.ts";
+import { isWritten, settingSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "members-differ",
+  severity: "warning",
+  title: "inconsistent settings within a role",
+  why: `Only one master, or one instance of Marathon or Chronos, is the leader at any time. If the members have different settings, the cluster's behavior changes with each election: agents that one master accepts are rejected by the next, or tasks start running as a different user.
+
+Ensemble members with different tick times apply different timeouts: a member with a tick of 100 ms keeps joining and leaving an ensemble that uses 2000 ms.`,
+  bad: `
+framework marathon on m[1..3] {
+  mesos_role = web
+  on m3 { mesos_role = batch }
+                       ^^^^^ web on the other members
+}`,
+  good: "framework marathon on m[1..3] { mesos_role = web }",
+  *checkRole(role) {
+    for (const key of role.target.contracts.uniform ?? []) {
+      if (!role.members.some((member) => isWritten(settingOf(member, key)))) continue;
+      const [most, ...rest] = ifKnown(() => groupsOf(role.members, key)) ?? [];
+      if (most === undefined) continue;
+      for (const group of rest) {
+        const written = [group, most].map(([member]) => settingOf(member, key)).find((each) => isWritten(each));
+        const nodes = nodeNames(group);
+        const subject = `${written === undefined ? key : writtenKey(written)} of ${roleTitle(role)}`;
+        const [text, others] = [shownText(group[0], key), shownText(most[0], key)];
+        const isHidden = text === others;
+        yield {
+          span: settingSpan(written, role),
+          nodes,
+          message: isHidden
+            ? `${subject} has a different value on ${formatList(nodes)} than on the other members`
+            : `${subject} is ${text ?? "not set"} on ${formatList(nodes)}, but ${others ?? "not set"} on the other members`,
+          label: `${isHidden ? "different" : (others ?? "not set")} on the other members`,
+          help: "set it once for the whole role",
+        };
+      }
+    }
+  },
+});
+
+/** Members by value, the largest group first. */
+function groupsOf(members: readonly Member[], key: string): readonly Group<Member>[] {
+  const groups: Group<Member>[] = [];
+  for (const member of members) {
+    if (member.invalidOptions.has(key) || optionOf(member, key) === undefined) continue;
+    const group = groups.find(([other]) => isSameText(valueOf(other, key), valueOf(member, key)));
+    if (group === undefined) groups.push([member]);
+    else group.push(member);
+  }
+  return groups.sort((left, right) => right.length - left.length);
+}
+
+function valueOf(member: Member, key: string): Text {
+  const setting = settingOf(member, key);
+  if (setting?.value.kind === "content") return setting.value.text;
+  return setting?.secret ?? effectiveText(member, key) ?? "";
+}
+
+/** Undefined if the option is not set or its value is confidential. */
+function shownText(member: Member, key: string): string | undefined {
+  const setting = settingOf(member, key);
+  return setting?.value.kind === "content" || setting?.secret !== undefined ? undefined : effectiveText(member, key);
+}

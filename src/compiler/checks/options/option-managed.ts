@@ -1,0 +1,51 @@
+// option-managed: an option that mesosc sets, or that would prevent the service from running.
+import { inVersionRange } from "../../catalog/version.ts";
+import type { Role } from "../../model/cluster.ts";
+import { declareRoleCheck } from "../check.ts";
+import { removeSetting } from "../fixes.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { spanKey } from "../../model/spans.ts";
+import { keysWith } from "../../model/option-relations.ts";
+
+export default declareRoleCheck({
+  code: "option-managed",
+  severity: "error",
+  allowable: false,
+  title: "option managed by mesosc",
+  why: `mesosc sets some options itself, because they must match on all nodes, such as the list of an ensemble's servers and which of them vote. If they were set manually for one role, they would eventually differ. ZooKeeper does not compare the server lists of its members, and different lists can lead to two leaders. A few other options would prevent a service from running at all: \`help\` prints the usage and exits.`,
+  bad: `
+ensemble main on m[1..3] { server.1 = "10.0.0.7:2888:3888" }
+                           ^^^^^^^^ set by mesosc`,
+  good: `
+node m1      at 10.0.0.7
+node m[2..3] at 10.0.0.[2..3]`,
+  *checkRole(role) {
+    const managed = managedSettings(role);
+    for (const { span, setting, facts, member, value } of firstOfEach(managed, ({ span }) => spanKey(span))) {
+      const { why, instead, help } = facts;
+      yield {
+        span,
+        message:
+          value === undefined
+            ? `\`${setting.option.name}\` cannot be set manually: ${why}`
+            : `\`${setting.option.name}\` is ${setting.text}, but ${member.node.name} is ${value}: ${why}`,
+        label: value === undefined ? "set by mesosc" : `must be ${value}`,
+        help: help ?? (instead === undefined ? "remove it" : `write \`${instead}\``),
+        fix: removeSetting(setting),
+      };
+    }
+  },
+});
+
+/** Explicit settings of managed options, except those that are permitted because they match the derived value. */
+function* managedSettings(role: Role) {
+  for (const key of keysWith(role, "managed")) {
+    for (const member of role.members) {
+      const setting = member.settings.get(key);
+      const facts = setting?.option.facts.managed;
+      if (setting?.keySpan === undefined || facts === undefined || !inVersionRange(facts, member.version)) continue;
+      const value = facts.follows && (member.observer ? "observer" : "participant");
+      if (value !== setting.text.toLowerCase()) yield { span: setting.keySpan, setting, facts, member, value };
+    }
+  }
+}

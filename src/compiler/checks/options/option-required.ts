@@ -1,0 +1,99 @@
+// option-required: an option that a daemon, or another option, requires.
+import { listOf, ownCondition } from "../../catalog/condition.ts";
+import { optionIn } from "../../catalog/option.ts";
+import { inVersionRange } from "../../catalog/version.ts";
+import type { Role } from "../../model/cluster.ts";
+import { daemonTitle, roleTitle } from "../../model/role-title.ts";
+import { type Finding, declareRoleCheck } from "../check.ts";
+import { isRequired } from "../../model/conditions.ts";
+import { addSetting, removeSetting } from "../fixes.ts";
+import { authenticationHelp } from "../mesos/authentication-help.ts";
+import { optionsWith, relationsOf } from "../../model/option-relations.ts";
+import { hasValue, isSet } from "../../model/option-values.ts";
+import { settingSpan, wordSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "option-required",
+  severity: "error",
+  allowable: false,
+  title: "missing required option",
+  why: `mesosc derives most required options, but you have to set a few yourself. If one is missing, the daemon exits at startup and the service enters a restart loop.
+
+  Some options also depend on others: HTTPS requires a keystore, metrics reporting requires a host, and authentication requires a principal. If the dependency is missing, some daemons refuse to start, while others run without the feature.`,
+  bad: `
+cluster c { versions { marathon = 1.11.24 } }
+framework marathon on m[1..2] { mesos_authentication = true }
+                                                       ^^^^ requires \`mesos_authentication_principal\``,
+  good: `
+cluster c { versions { marathon = 1.11.24 } }
+masters on m[1..3] { credentials = [{ principal: marathon, secret: secret("env:SECRET") }] }
+framework marathon on m[1..2] {
+  mesos_authentication           = true
+  mesos_authentication_principal = marathon
+  mesos_authentication_secret    = secret("env:SECRET")
+}`,
+  context: { environment: { SECRET: "s3cr3t" } },
+  *checkRole(role) {
+    yield* missingOptions(role);
+    yield* missingDependencies(role);
+  },
+});
+
+/** Options that are always required. */
+function* missingOptions(role: Role): Generator<Finding> {
+  const required = optionsWith(role.target, "required");
+  for (const member of role.members) {
+    for (const unset of member.unsetOptions.values()) {
+      if (!isRequired(unset.option, member) || isSet(member, unset.option.facts)) continue;
+      const { omittedIf } = unset.option.facts;
+      const canDisable = omittedIf !== undefined && !unset.option.required;
+      yield {
+        span: unset.valueSpan,
+        message: `\`${unset.option.name}\` can't be unset for ${roleTitle(role)}: ${daemonTitle(member)} requires it`,
+        label: "requires a value",
+        help: `remove it to use mesosc's default${canDisable ? `, or set it to ${omittedIf} to disable it` : ""}`,
+        fix: removeSetting(unset),
+      };
+    }
+    for (const facts of required) {
+      if (member.unsetOptions.has(facts.name)) continue;
+      if (optionIn(facts, member.version)?.required !== true || isSet(member, facts)) continue;
+      yield {
+        span: role.span,
+        message: `missing required option \`${facts.name}\` for ${roleTitle(role)}: ${daemonTitle(member)} does not start without it`,
+        label: `requires \`${facts.name}\``,
+        help: `add \`${facts.name} = …\``,
+      };
+    }
+  }
+}
+
+/** Options, or specific values of options, that another setting requires. */
+function* missingDependencies(role: Role): Generator<Finding> {
+  for (const { member, setting, relation, word } of relationsOf(role, "requires")) {
+    const { option, has } = relation;
+    const [value] = listOf(has);
+    const is = ownCondition(relation)?.is;
+    const facts = role.target.options.get(option);
+    if (facts === undefined || !inVersionRange(facts, member.version)) continue;
+    const isSatisfied =
+      value === undefined ? isSet(member, facts) : listOf(has).some((each) => hasValue(member, option, each) !== false);
+    if (isSatisfied) continue;
+    const isShown = is !== undefined && !listOf(is).includes("true");
+    const wanted = value === undefined ? `\`${option}\`` : `\`${value}\` in \`${option}\``;
+    const isSimple = value !== undefined && facts.type !== "list" && !member.settings.has(option);
+    const authentication =
+      option === role.target.contracts.registration?.principal ? authenticationHelp(member) : undefined;
+    yield {
+      span: setting.value.kind === "list" ? wordSpan(setting, role, word) : settingSpan(setting, role),
+      message: `\`${writtenKey(setting)}${isShown ? ` = ${word}` : ""}\` requires ${wanted} in ${daemonTitle(member)}`,
+      label: `requires ${wanted}`,
+      help: authentication ?? (value === undefined ? `add \`${option} = …\`` : undefined),
+      fix: isSimple ? addSetting(role, `${option} = ${quoteValue(value)}`) : undefined,
+    };
+  }
+}
+
+function quoteValue(value: string): string {
+  return /^[A-Za-z][\w.-]*$/.test(value) ? value : JSON.stringify(value);
+}

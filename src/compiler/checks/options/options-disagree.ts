@@ -1,0 +1,79 @@
+// options-disagree: two options of a daemon whose values contradict each other.
+import { writtenSettings } from "../../model/member-settings.ts";
+import type { Comparison } from "../../catalog/option.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { settingOf } from "../../model/cluster.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { type Finding, declareRoleCheck } from "../check.ts";
+import { type Mismatch, compare } from "./comparisons.ts";
+import { isIneffective, optionsWith } from "../../model/option-relations.ts";
+import { isWritten, settingSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "options-disagree",
+  severity: "error",
+  allowable: false,
+  title: "inconsistent option values",
+  why: `Each value is valid on its own, but together they prevent the daemon from starting. Examples are a measurement that takes longer than the interval between measurements, a cache that holds fewer versions than running deployments need, two different sorters, or a weight for a role that is not in the list of roles. mesosc cannot determine which of the two values is correct.`,
+  bad: `
+masters on m[1..3] { role_sorter = random  framework_sorter = drf }
+                                   ^^^^^^ framework_sorter is drf`,
+  good: ["drf", "random"],
+  *checkRole(role) {
+    for (const { name, compared = [] } of optionsWith(role.target, "compared")) {
+      for (const comparison of compared) {
+        if (comparison.otherwise !== undefined) continue;
+        // Only one of the two may have been written; the other then has its default.
+        const groups = [...writtenSettings(role.members, name), ...writtenSettings(role.members, comparison.option)];
+        for (const { setting, members, span } of groups.slice(0, 1)) {
+          const found = members
+            .filter((member) => !isIneffective(setting, member))
+            .map((member) => compare(name, comparison, member, member))
+            .find((each) => each !== undefined);
+          if (found === undefined) continue;
+          const own = settingOf(members[0], name);
+          const other = settingOf(members[0], comparison.option);
+          const key = own === undefined ? name : writtenKey(own);
+          yield {
+            span,
+            ...textsFor(key, comparison, found, roleTitle(role)),
+            related:
+              isWritten(other) && other !== setting
+                ? [{ span: settingSpan(other, role), message: comparison.option }]
+                : [],
+          };
+        }
+      }
+    }
+  },
+});
+
+function textsFor(
+  key: string,
+  { option, must, times = 1 }: Comparison,
+  { text, other, unlisted }: Mismatch,
+  role: string,
+): Pick<Finding, "message" | "label"> {
+  switch (must) {
+    case "equal":
+      return {
+        message: `${key} and ${option} of ${role} must be the same, but are ${text} and ${other}`,
+        label: `${option} is ${other}`,
+      };
+    case "not-exceed":
+      return {
+        message: `${key} (${text}) of ${role} must not be greater than ${option} (${other})`,
+        label: `greater than ${option} (${other})`,
+      };
+    case "exceed":
+      return {
+        message: `${key} (${text}) of ${role} must be greater than ${times === 1 ? "" : `${times} times `}${option} (${other})`,
+        label: `must be greater than ${times === 1 ? "" : `${times} × `}${other}`,
+      };
+    case "be-among":
+      return {
+        message: `${key} of ${role} contains ${formatList(unlisted)}, but ${option} ${other === "" ? "is empty" : `is ${other}`}`,
+        label: `not in ${option}`,
+      };
+  }
+}

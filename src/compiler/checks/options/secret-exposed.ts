@@ -1,0 +1,125 @@
+// secret-exposed: a secret on a daemon's command line, in its log, in a public file, or on an unauthenticated endpoint.
+import { isUnknown } from "../../catalog/value.ts";
+import type { Member, Role, Setting } from "../../model/cluster.ts";
+import { formatCondition } from "../../catalog/condition.ts";
+import { assignmentsIn, jaasOption, sectionsOf } from "../../model/java/jaas.ts";
+import { optionOf, writtenSettings } from "../../model/member-settings.ts";
+import { daemonTitle } from "../../model/role-title.ts";
+import { type Finding, declareRoleCheck } from "../check.ts";
+import { applies, meets } from "../../model/conditions.ts";
+import { isPassedInFile, passedText } from "../../model/secret-settings.ts";
+import type { SecretLeak } from "../../targets/target.ts";
+import type { Span } from "../../text/source.ts";
+import { Secret } from "../../../support/secret.ts";
+import { settingSpan, writtenKey } from "../../model/spans.ts";
+import { distinctSettings, passedSettings } from "../../model/transport.ts";
+
+export default declareRoleCheck({
+  code: "secret-exposed",
+  severity: "warning",
+  title: "exposed secret",
+  why: `mesosc writes secrets to files that only the service's user can read. Some daemons then receive them as command-line arguments, because of the package's wrapper script or because they support no other method. A command line is visible in the process list to every user on the host, and to every Mesos task that runs there. This affects all options of Chronos, and most start scripts of Marathon up to 1.5.9. Mesos can read secrets from a file, and mesosc uses this for the ZooKeeper URL since Mesos 0.20.0, and for all other secrets since 0.22.0.
+
+Masters and agents show their options at /flags, including values that were read from a file, such as the registry passwords in \`docker_config\`. Since Mesos 1.0, \`authenticate_http_readonly\` requires authentication for this endpoint.
+
+Some daemons disclose secrets themselves. Marathon 0.11 to 1.9 logs all its options at each start, and so do Mesos masters and agents. The start script in Chronos' package traces options and environment variables to the system log. Mesos-DNS serves its whole configuration at /v1/config. Rotate a secret that has already reached a log that others can read.
+
+If an option also accepts a file path, the secret stays in the file: write it as \`secret("env:…")\`. Otherwise, don't give other users access to the host, and document that in an allow comment.`,
+  bad: `
+cluster c { os = centos7  versions { chronos = 3.0.2 } }
+framework chronos on m[1..2] {
+  packaging        = tarball
+  http_credentials = secret("env:OPERATOR")
+                     ^^^^^^^^^^^^^^^^^^^^^^ visible in the process list
+}`,
+  good: 'framework marathon on m[1..2] { http_credentials = secret("env:OPERATOR") }',
+  context: { environment: { OPERATOR: "operator:s3cr3t" } },
+  *checkRole(role) {
+    for (const { setting, member, transport } of passedSettings(role, ({ secret }) => secret !== undefined)) {
+      if (transport.by !== "command-line" || mayBePublic(setting)) continue;
+      yield {
+        span: settingSpan(setting, role),
+        message: `${daemonTitle(member)} (${member.packaging}) gets \`${writtenKey(setting)}\` on its command line, which every user on the node can read`,
+        label: "visible in the process list",
+      };
+    }
+    yield* shownSecrets(role);
+    yield* publicPasswords(role);
+    for (const leak of role.target.leaks) yield* leakedSecrets(role, leak);
+  },
+});
+
+function* publicPasswords({ members }: Role): Generator<Finding> {
+  for (const { setting, span } of writtenSettings(members, jaasOption)) {
+    if (passedText(setting) instanceof Secret) continue;
+    const options = [...sectionsOf(setting).values()].flatMap(assignmentsIn);
+    if (!options.some(([name]) => name === "password" || name.startsWith("user_"))) continue;
+    yield {
+      span,
+      message: "the JAAS file has passwords, but every user on the host can read it",
+      label: "not a secret",
+      help: 'use `secret("file:PATH")` instead of `file("PATH")`',
+    };
+  }
+}
+
+/** Secrets on the endpoint where a daemon shows its options. For credentials, it shows only the file path. */
+function* shownSecrets(role: Role): Generator<Finding> {
+  const { shows } = role.target.status;
+  if (shows === undefined) return;
+  for (const { setting, member } of distinctSettings(role)) {
+    const { secret, value, option } = setting;
+    const isSecret = secret !== undefined || option.facts.sensitive === true;
+    const isShown = isSecret && value.kind !== "content" && value.kind !== "zk" && !mayBePublic(setting);
+    if (!isShown || meets(member, shows.unless) !== false) continue;
+    const canAuthenticate = optionOf(member, shows.unless.option) !== undefined;
+    yield {
+      span: settingSpan(setting, role),
+      message: `${daemonTitle(member)} shows \`${writtenKey(setting)}\` at ${shows.at} to anyone who can reach its port`,
+      label: `visible at ${shows.at}`,
+      help: canAuthenticate ? `add \`${formatCondition(shows.unless)}\`` : undefined,
+    };
+  }
+}
+
+function* leakedSecrets(role: Role, leak: SecretLeak): Generator<Finding> {
+  if (leak.firstInstanceOnly === true && role.instance !== undefined) return;
+  const finding = (member: Member, name: string, span: Span): Finding => ({
+    span,
+    message: `${daemonTitle(member)} ${leak.how.replace("{secret}", `\`${name}\``)}`,
+    label: leak.label,
+    help: leak.help,
+  });
+  const secrets = new Set(
+    distinctSettings(role).flatMap(({ setting, member }) => (isLeaked(setting, member, leak) ? [setting] : [])),
+  );
+  const exposesVariables = leak.exposes.includes("variables");
+  if (secrets.size === 0 && !exposesVariables) return;
+  for (const member of role.members.filter((each) => applies(leak, each))) {
+    for (const setting of member.settings.values()) {
+      if (secrets.has(setting) && isLeaked(setting, member, leak))
+        yield finding(member, writtenKey(setting), settingSpan(setting, role));
+    }
+    for (const { name, text, keySpan } of exposesVariables ? member.environment : []) {
+      if (text instanceof Secret) yield finding(member, name, keySpan);
+    }
+  }
+}
+
+function isLeaked(setting: Setting, member: Member, { exposes }: SecretLeak): boolean {
+  const { value } = setting;
+  // The daemon receives only the path of a file with the content.
+  if (value.kind === "content" || mayBePublic(setting)) return false;
+  const isSecret = value.kind === "zk" ? value.credentials !== undefined : passedText(setting) instanceof Secret;
+  if (!isSecret) return false;
+  if (!isPassedInFile(member, setting)) return exposes.includes("options");
+  // Mesos doesn't print a ZooKeeper URL that it has read from a file.
+  return exposes.includes("loaded-files") && value.kind !== "zk";
+}
+
+/** Only the credentials in a ZooKeeper URL are secret. If the URL is a missing secret, it may not contain any. */
+function mayBePublic({ value, option, origin, secret }: Setting): boolean {
+  // A literal from the target data, such as the password of a keystore that mesosc builds.
+  if (origin.kind === "derived" && value.kind === "text" && secret === undefined) return true;
+  return isUnknown(value) && ["zk", "zk-hosts", "zk-path", "master"].includes(option.type);
+}

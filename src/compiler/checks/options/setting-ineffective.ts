@@ -1,0 +1,146 @@
+// setting-ineffective: a setting that the daemon accepts but ignores.
+import {
+  assignmentsIn,
+  effectiveAssignments,
+  jvmCommandLine,
+  membersWithJvmOptions,
+  type JvmAssignment,
+} from "../../model/java/jvm-command-line.ts";
+import { serviceUser } from "../../model/service-settings.ts";
+import { memberTitle } from "../../model/role-title.ts";
+import type { Member, Role } from "../../model/cluster.ts";
+import { defaultLaunch, launchNames, launchOf, launchPackaging, launchSetting } from "../../model/launch.ts";
+import { layoutOf } from "../../model/layout-of.ts";
+import { cautionsOf } from "./cautions.ts";
+import { declareRoleCheck, type Finding } from "../check.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { wordsOf } from "../../model/member-settings.ts";
+import { applies } from "../../model/conditions.ts";
+import { settingSpan, wordSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "setting-ineffective",
+  severity: "warning",
+  title: "ineffective setting",
+  why: `Some settings are accepted without an error but have no effect, either because the version never uses them or because they require another setting. Chronos sends mail only if \`mail_server\` is host:port and \`mail_from\` is set. Mesos before 1.4.2 ignores \`framework_sorter\`. ACLs only work with the \`local\` authorizer.
+
+Java uses the last occurrence of an option, which may come from the start script or from one of the daemon's own options. It also ignores \`-XX:MaxRAMPercentage\` if any of them sets \`-Xmx\`.`,
+  bad: `
+cluster c { os = centos7 }
+framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
+                                             ^^^^^^^^^^^^^^^^^^^^^ no effect`,
+  good: [':25"', ':25"  mail_from = "chronos@example.com"'],
+  *checkRole(role) {
+    for (const { setting, member, caution, span } of firstOfEach(
+      cautionsOf(role, "ineffective"),
+      (each) => each.setting,
+    )) {
+      yield {
+        span,
+        message: `${writtenKey(setting)} has no effect on ${memberTitle(member)}: ${caution.why}`,
+        label: "no effect",
+      };
+    }
+    yield* ignoredProperties(role);
+    for (const member of membersWithJvmOptions(role)) yield* overriddenJvmOptions(member);
+    for (const member of role.members) yield* ignoredServiceSettings(member);
+    yield* ignoredLaunchSettings(role);
+  },
+});
+
+function* ignoredLaunchSettings(role: Role): Generator<Finding> {
+  const { packagings } = role.target;
+  const generic = launchPackaging(packagings);
+  const [layout] = packagings[generic ?? ""] ?? [];
+  for (const member of role.members) {
+    for (const name of launchNames) {
+      const setting = launchSetting(member, name);
+      if (setting === undefined || launchOf(member)?.[name] !== undefined) continue;
+      const wouldApply = layout !== undefined && name in defaultLaunch(layout);
+      yield {
+        span: settingSpan(setting, role),
+        message: `${name} has no effect on ${role.target.title}${wouldApply ? ` with packaging ${member.packaging}` : ""}`,
+        label: "no effect",
+        help: wouldApply ? `remove it, or set \`packaging = ${generic ?? ""}\`` : "remove it",
+      };
+    }
+  }
+}
+
+/** The distinct `jvm { options = … }` settings of a role, each with one member that has it. */
+function jvmOptionsOf({ members }: Role) {
+  const found = new Map(members.map((member) => [member.jvm.get("options"), member]));
+  return [...found].flatMap(([setting, member]) =>
+    setting === undefined ? [] : [{ setting, member, words: wordsOf(setting.value) }],
+  );
+}
+
+function* ignoredProperties(role: Role): Generator<Finding> {
+  for (const { setting, member, words } of jvmOptionsOf(role)) {
+    for (const reserved of layoutOf(member)?.reservedVariables ?? []) {
+      const { name, instead = "" } = reserved;
+      const word = words.find((each) => each.startsWith(`${name}=`));
+      if (word === undefined || !applies(reserved, member)) continue;
+      yield {
+        span: wordSpan(setting, role, name),
+        message: `${name} has no effect on ${memberTitle(member)}`,
+        label: `write \`${instead} = …\``,
+      };
+    }
+  }
+}
+
+/** JVM options of the cluster file that another option overrides. */
+function* overriddenJvmOptions(member: Member): Generator<Finding> {
+  const options = jvmCommandLine(member);
+  const effective = effectiveAssignments(options);
+  for (const option of assignmentsIn(options)) {
+    const winner = effective.get(ignoredIfSet[option.name] ?? "") ?? effective.get(option.name);
+    if (option.span === undefined || winner === undefined) continue;
+    if (winner.name === option.name && winner.value === option.value) continue;
+    // The value of a system property may be confidential.
+    const [name, other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
+    const cause = winner.source === option.source ? `a later ${other}` : `${other} from ${winner.source}`;
+    const subject = option.source === "`options`" ? name : `${name} from ${option.source}`;
+    yield {
+      span: option.span,
+      message: `${subject} has no effect on ${memberTitle(member)}: ${cause} takes precedence`,
+      label: "no effect",
+      help: adviceFor(winner),
+    };
+  }
+}
+
+/** Java derives a heap size from the host's memory only if that size isn't set. */
+const ignoredIfSet: Readonly<Record<string, string>> = {
+  MaxRAMFraction: "MaxHeapSize",
+  MaxRAMPercentage: "MaxHeapSize",
+  MinRAMFraction: "MaxHeapSize",
+  MinRAMPercentage: "MaxHeapSize",
+  InitialRAMFraction: "InitialHeapSize",
+  InitialRAMPercentage: "InitialHeapSize",
+};
+
+function adviceFor({ name, span, variable, option }: JvmAssignment): string | undefined {
+  if (span !== undefined) return "remove one of them";
+  if (name === "MaxHeapSize") return "set `jvm { heap = … }` instead";
+  if (option !== undefined) return `set \`${option} = …\` instead`;
+  return variable && `set \`environment { ${variable} = … }\` instead`;
+}
+
+/** Settings of the service that its start script or container doesn't pass on to the daemon. */
+function* ignoredServiceSettings(member: Member): Generator<Finding> {
+  const layout = layoutOf(member);
+  for (const { setting, below, asRoot, why } of layout?.serviceCaveats ?? []) {
+    const origin = setting === "user" ? member.userOrigin : member.service.get(setting)?.origin;
+    if (layout === undefined || origin?.kind !== "written") continue;
+    const isRoot = serviceUser(member, layout) === "root";
+    if ((asRoot === true && !isRoot) || (setting === "user" && isRoot)) continue;
+    if (below !== undefined && Number(member.service.get(setting)?.text) >= below) continue;
+    yield {
+      span: origin.span,
+      message: `${setting} has no effect on ${memberTitle(member)}: ${why}`,
+      label: "no effect",
+    };
+  }
+}

@@ -1,0 +1,53 @@
+// setting-risky: a setting that the daemon accepts, but that is likely to cause a failure later.
+import { ownCondition } from "../../catalog/condition.ts";
+import { spanText } from "../../text/source.ts";
+import { cautionsOf } from "./cautions.ts";
+import { declareRoleCheck } from "../check.ts";
+import { wordIn } from "../../model/option-relations.ts";
+import { isWritten, wordSpan, writtenKey } from "../../model/spans.ts";
+
+export default declareRoleCheck({
+  code: "setting-risky",
+  severity: "warning",
+  title: "risky setting",
+  why: `Some values are accepted without an error but cause failures later. For example:
+
+  - With \`log_auto_initialize = false\`, masters start and elect a leader, but the leader waits for a registry that was never created, and exits after a minute.
+  - An isolator that isn't compiled into the packages prevents the agent from starting.
+  - An agent kills executors that don't register within a minute. With Docker, this includes the time to pull the image.
+  - ZooKeeper servers with a key but no truststore reject each other's certificates.`,
+  bad: `
+masters on m[1..3] { log_auto_initialize = false }
+                                           ^^^^^`,
+  good: "masters on m[1..3]",
+  contracts: [
+    {
+      option: "containerizers = docker",
+      of: "agents",
+      others: "executors",
+      need: "`executor_registration_timeout` with enough time to pull images",
+    },
+    {
+      option: "LIBPROCESS_SSL_ENABLED",
+      of: "agents",
+      others: "executors",
+      need: "the same variables in `executor_environment_variables`; mesosc passes them on if the option is not set",
+    },
+  ],
+  *checkRole(role) {
+    for (const { setting, caution, span } of cautionsOf(role, "risky")) {
+      const key = writtenKey(setting);
+      if (!isWritten(setting)) {
+        yield { span, message: `\`${key}\`, which \`tls = true\` sets, ${caution.why}` };
+        continue;
+      }
+      const own = ownCondition(caution);
+      const here = own?.is === undefined ? span : wordSpan(setting, role, wordIn(caution, setting));
+      const isAboutValue = own?.is !== undefined || own?.below !== undefined;
+      yield {
+        span: here,
+        message: `\`${key}${isAboutValue ? ` = ${spanText(here)}` : ""}\` ${caution.why}`,
+      };
+    }
+  },
+});

@@ -1,0 +1,30 @@
+// ensemble-even: an even number of voters, which tolerates no more failures than one fewer.
+// Observed on four hosts with ZooKeeper 3.8.0: the ensemble survives one failure but not two, even with an observer.
+import { declareCheck } from "../check.ts";
+import { selectorSpan } from "../../model/spans.ts";
+import { hasWeights, votersOf, evenCountAdvice } from "../../model/voters.ts";
+
+export default declareCheck({
+  code: "ensemble-even",
+  severity: "error",
+  title: "even number of ensemble voters",
+  why: `ZooKeeper is available as long as more than half of its voters are up. Four voters have a quorum of three, so they tolerate one failure, the same as three voters, with one more host that can fail. Two voters tolerate no failures, which is worse than a single server. If a network partition splits an even ensemble in half, neither half has a quorum: the masters lose their leader, and so do Marathon and Chronos.
+
+Each additional voter also makes writes slightly slower. If the extra host should only serve reads, make it an observer: it stores the data but does not vote.`,
+  bad: `
+node m[1..4] at 10.0.0.[1..4]
+ensemble main on m[1..4]
+                 ^^^^^^^ 4 voters tolerate only 1 failure, like 3`,
+  good: ["on m[1..4]", "on m[1..3] { observers = m4 }"],
+  *run({ ensembles }) {
+    for (const ensemble of ensembles) {
+      const voters = votersOf(ensemble).length;
+      if (voters === 0 || voters % 2 === 1 || hasWeights(ensemble)) continue;
+      yield {
+        span: selectorSpan(ensemble),
+        message: `ensemble ${ensemble.name} has an even number of voters: ${voters}`,
+        ...evenCountAdvice(voters, "voters", "remove one, make one an observer with `observers = NODE`"),
+      };
+    }
+  },
+});

@@ -1,0 +1,29 @@
+// ensemble-single: an ensemble with a single server.
+import { declareCheck } from "../check.ts";
+import { selectorSpan } from "../../model/spans.ts";
+import { nameOf, votersOf } from "../../model/voters.ts";
+
+export default declareCheck({
+  code: "ensemble-single",
+  severity: "warning",
+  title: "ensemble with a single server",
+  why: `With a single \`server\` line, ZooKeeper logs "only one server specified" and runs in standalone mode. While that host restarts, no master can be elected and no agent can find one. Ten seconds after losing ZooKeeper, the leading master exits, and Marathon and Chronos give up leadership too. All data is on a single disk.
+
+This is fine for testing. To grow the ensemble later, you also have to change the configuration of the existing server and restart it.`,
+  bad: `
+ensemble main on m1
+                 ^^ 1 server tolerates no failures`,
+  good: ["m1", "m[1..3]"],
+  *run({ ensembles }) {
+    for (const ensemble of ensembles) {
+      const [only] = votersOf(ensemble);
+      if (only === undefined || ensemble.servers.length !== 1) continue;
+      yield {
+        span: selectorSpan(ensemble),
+        message: `ensemble ${ensemble.name} has only one server: if ${nameOf(only)} is down, every service that depends on ZooKeeper is unavailable`,
+        label: "1 server tolerates no failures",
+        help: "use three servers to tolerate one failure",
+      };
+    }
+  },
+});

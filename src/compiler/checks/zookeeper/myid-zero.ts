@@ -1,0 +1,29 @@
+// myid-zero: an ensemble whose server IDs begin at 0.
+import { declareCheck } from "../check.ts";
+import { idSpan, nameOf } from "../../model/voters.ts";
+
+export default declareCheck({
+  code: "myid-zero",
+  severity: "warning",
+  title: "ensemble server ID 0",
+  why: `ZooKeeper's documentation specifies server IDs between 1 and 255. Ensembles with a server 0 run, but other tools may not expect it.
+
+Do not change the ID of a running server to fix this warning, because its peers would treat it as a different server. Allow the warning for existing ensembles, and start at 1 in new ones.`,
+  bad: `
+ensemble main on m[1..3] { ids = { m1: 0, m2: 1, m3: 2 } }
+                                       ^ should be between 1 and 255`,
+  good: "ensemble main on m[1..3]",
+  *run({ ensembles }) {
+    for (const { name, servers } of ensembles) {
+      for (const server of servers.filter(({ id }) => id === 0)) {
+        yield {
+          span: idSpan(server),
+          nodes: [nameOf(server)],
+          message: `${nameOf(server)} has server ID 0 in ensemble ${name}`,
+          label: "should be between 1 and 255",
+          help: "in a running ensemble, keep the ID and allow this warning",
+        };
+      }
+    }
+  },
+});

@@ -1,0 +1,33 @@
+// reconfig-enabled: dynamic reconfiguration, which makes ZooKeeper rewrite the generated zoo.cfg.
+import { declareCheck } from "../check.ts";
+import { removeSetting } from "../fixes.ts";
+import { writtenSettings } from "../../model/member-settings.ts";
+
+export default declareCheck({
+  code: "reconfig-enabled",
+  severity: "warning",
+  title: "dynamic reconfiguration enabled",
+  why: `With \`reconfigEnabled = true\`, each server rewrites zoo.cfg after the first election: it removes comments, reorders the settings, and moves the server lines to a separate, numbered file. From then on, the file on the host always differs from the generated one, so comparing them can't detect drift.
+
+  A restarted server gets the server list from its peers, not from the generated file. If you change the list in the cluster file, the playbook therefore restarts the servers once with dynamic reconfiguration disabled, which causes a few seconds of downtime. This also reverts any reconfiguration that isn't in the cluster file.
+
+  mesosc makes the ZooKeeper user the owner of the configuration directory, because the server does not start otherwise.`,
+  bad: `
+ensemble main on m[1..3] { reconfigEnabled = true }
+                                             ^^^^ makes ZooKeeper rewrite zoo.cfg`,
+  good: "ensemble main on m[1..3]",
+  *run({ ensembles }) {
+    for (const { name, members } of ensembles) {
+      for (const { setting, span } of writtenSettings(members, "reconfigEnabled")) {
+        if (setting.text !== "true") continue;
+        yield {
+          span,
+          message: `ensemble ${name} will overwrite the zoo.cfg that mesosc generates`,
+          label: "makes ZooKeeper rewrite zoo.cfg",
+          help: "remove it; to change members, edit this file, compile and run the playbook",
+          fix: removeSetting(setting),
+        };
+      }
+    }
+  },
+});

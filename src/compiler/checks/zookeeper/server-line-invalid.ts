@@ -1,0 +1,74 @@
+// server-line-invalid: a `server.N` line that ZooKeeper rejects.
+import { hasTrait } from "../../model/abilities.ts";
+import type { EnsembleServer, Member } from "../../model/cluster.ts";
+import { optionsMissingFrom } from "../../model/java/java-environment.ts";
+import { optionOf } from "../../model/member-settings.ts";
+import { daemonTitle } from "../../model/role-title.ts";
+import { jvmArguments } from "../../model/service-settings.ts";
+import { declareCheck, type Finding } from "../check.ts";
+import { addSetting } from "../fixes.ts";
+
+export default declareCheck({
+  code: "server-line-invalid",
+  severity: "error",
+  title: "invalid server line",
+  why: `\`advertiseClientPort\` and \`otherPeerAddresses\` extend the \`server.N\` lines in zoo.cfg. Every server parses all of these lines, and exits if it doesn't support one.
+
+The client port requires ZooKeeper 3.5, and a plaintext port. Multiple addresses require ZooKeeper 3.6 and the JVM option \`-Dzookeeper.multiAddress.enabled=true\`.`,
+  bad: `
+ensemble main on m[1..3] {
+  otherPeerAddresses = ["\${node.name}.backup"]
+  ^^^^^^^^^^^^^^^^^^ requires a JVM option
+}`,
+  good: ["otherPeerAddresses", 'jvm { options = ["-Dzookeeper.multiAddress.enabled=true"] }\n  otherPeerAddresses'],
+  *run({ ensembles }) {
+    for (const { servers, members } of ensembles) {
+      for (const server of servers) {
+        yield* clientPortProblems(server, members);
+        yield* addressProblems(server, members);
+      }
+    }
+  },
+});
+
+function* clientPortProblems({ advertised, member }: EnsembleServer, members: readonly Member[]): Iterable<Finding> {
+  if (advertised === undefined) return;
+  const { span } = advertised;
+  const old = members.find((each) => hasTrait(each, "has-no-client-port-in-server-lines"));
+  if (old !== undefined) {
+    const message = `${daemonTitle(old)} does not start with a client port in its server lines`;
+    yield { span, message, label: "requires a newer version", help: "remove it, or upgrade first" };
+  } else if (member?.settings.get("clientPort")?.text === "0") {
+    const message = "`advertiseClientPort` requires a plaintext port, but `clientPort` is 0";
+    yield { span, message, label: "no port to advertise", help: "remove one of the two settings" };
+  }
+}
+
+const enabling = "multiAddress.enabled";
+
+/** ZooKeeper 3.8.0 parses the lines before it applies `multiAddress.enabled` from zoo.cfg, so only the system property counts. */
+function* addressProblems({ otherAddresses }: EnsembleServer, members: readonly Member[]): Iterable<Finding> {
+  if (otherAddresses === undefined) return;
+  const { span } = otherAddresses;
+  for (const member of members) {
+    const property = `-D${member.role.target.propertyPrefix ?? ""}${enabling}=true`;
+    const message = `${daemonTitle(member)} does not start with multiple addresses for a server`;
+    if (optionOf(member, enabling) === undefined) {
+      yield { span, message, label: "requires a newer version", help: "remove it, or upgrade first" };
+    } else if (!passesToJava(member, property)) {
+      const section = `jvm { options = ["${property}"] }`;
+      yield {
+        span,
+        message: `${message}, unless a system property enables them`,
+        label: "requires a JVM option",
+        help: `add \`${section}\` for all servers; \`${enabling}\` in zoo.cfg is not enough`,
+        fix: member.jvm.size > 0 ? undefined : addSetting(member.role, section),
+      };
+    }
+  }
+}
+
+function passesToJava(member: Member, option: string): boolean {
+  const texts = [...jvmArguments(member), ...member.environment.map(({ text }) => text)];
+  return optionsMissingFrom(texts, [option]).length === 0;
+}

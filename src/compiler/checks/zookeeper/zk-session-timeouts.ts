@@ -1,0 +1,65 @@
+// zk-session-timeouts: session timeout limits with which ZooKeeper refuses to start.
+import { type Ensemble, settingOf } from "../../model/cluster.ts";
+import { daemonTitle } from "../../model/role-title.ts";
+import { hasTrait } from "../../model/abilities.ts";
+import { declareCheck, type Finding } from "../check.ts";
+import { writtenSettings } from "../../model/member-settings.ts";
+import { writtenKey } from "../../model/spans.ts";
+import { formatTime, serverTiming } from "../../model/timing.ts";
+
+export default declareCheck({
+  code: "zk-session-timeouts",
+  severity: "error",
+  allowable: false,
+  title: "invalid session timeout limits",
+  why: `\`minSessionTimeout\` and \`maxSessionTimeout\` limit the session timeouts that clients can request. They are 2 and 20 ticks by default. If the minimum is greater than the maximum, the server exits: "minSessionTimeout must not be larger than maxSessionTimeout". ZooKeeper 3.4 does not take the defaults into account, so \`minSessionTimeout\` alone always fails there.`,
+  bad: `
+ensemble main on m[1..3] { minSessionTimeout = 60s }
+                                               ^^^ greater than maxSessionTimeout (40 s)`,
+  good: ["= 60s", "= 8s  maxSessionTimeout = 60s"],
+  *run({ ensembles }) {
+    for (const ensemble of ensembles) yield* [...checkMinimum(ensemble), ...checkMaximum(ensemble)];
+  },
+});
+
+function* checkMinimum(ensemble: Ensemble): Generator<Finding> {
+  for (const { setting, members, span } of writtenSettings(ensemble.members, "minSessionTimeout")) {
+    const [member] = members;
+    const timing = serverTiming(member);
+    if (timing === undefined) continue;
+    const longest = formatTime(timing.longest);
+    if (hasTrait(member, "needs-both-session-limits") && settingOf(member, "maxSessionTimeout") === undefined) {
+      yield {
+        span,
+        message: `${daemonTitle(member)} does not start if minSessionTimeout is set without maxSessionTimeout`,
+        label: "requires maxSessionTimeout",
+        help: "set both; maxSessionTimeout is usually 20 ticks",
+      };
+    } else if (timing.shortest > timing.longest) {
+      yield {
+        span,
+        message: `${writtenKey(setting)} (${formatTime(timing.shortest)}) must not be greater than maxSessionTimeout (${longest})`,
+        label: `greater than maxSessionTimeout (${longest})`,
+        help: "maxSessionTimeout is 20 ticks by default",
+      };
+    }
+  }
+}
+
+/** Compares the maximum with the default minimum. */
+function* checkMaximum(ensemble: Ensemble): Generator<Finding> {
+  for (const { setting, members, span } of writtenSettings(ensemble.members, "maxSessionTimeout")) {
+    const member = members.find((each) => settingOf(each, "minSessionTimeout") === undefined);
+    const timing = member && serverTiming(member);
+    if (member === undefined || timing === undefined || timing.shortest <= timing.longest) continue;
+    const shortest = formatTime(timing.shortest);
+    yield {
+      span,
+      // These versions start, and limit every session to the maximum.
+      severity: hasTrait(member, "needs-both-session-limits") ? "warning" : "error",
+      message: `${writtenKey(setting)} (${formatTime(timing.longest)}) must not be less than minSessionTimeout (${shortest})`,
+      label: `less than minSessionTimeout (${shortest})`,
+      help: "minSessionTimeout is 2 ticks by default",
+    };
+  }
+}

@@ -1,0 +1,132 @@
+// zk-timing: timeouts of an ensemble that contradict each other or those of its clients.
+import { memoize } from "../../../support/memoize.ts";
+import { type Cluster, type Ensemble, type Role, settingOf } from "../../model/cluster.ts";
+import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import type { Span } from "../../text/source.ts";
+import { type Finding, declareCheck } from "../check.ts";
+import { writtenSettings } from "../../model/member-settings.ts";
+import { isWritten, settingSpan } from "../../model/spans.ts";
+import { durationOf, formatTime, serverTiming } from "../../model/timing.ts";
+import { usesEnsemble } from "../../model/clients/zk-uses.ts";
+
+export default declareCheck({
+  code: "zk-timing",
+  severity: "warning",
+  title: "inconsistent ensemble timeouts",
+  why: `\`tickTime\` is the basic time unit of an ensemble. A member has \`initLimit\` ticks to connect to the leader and copy its data. After that, it is dropped if it is silent for \`syncLimit\` ticks. If \`syncLimit\` is greater than \`initLimit\`, the two numbers are usually swapped. If the limit is below a second, a single slow disk write or JVM pause drops a healthy member. If it is hours, usually because ticks were mistaken for milliseconds, a failed member is detected only hours later.
+
+A client requests a session timeout, and the server silently clamps it to the range it allows, by default 2 to 20 ticks. Mesos requests 10 seconds, which is how long it can take to detect a failed master. With a tick of 10 seconds, it takes at least 20 seconds. With a tick of 200 ms, the session lasts only 4 seconds, and a pause of 5 seconds makes the leading master lose its leadership.`,
+  bad: `
+ensemble main on m[1..3] { initLimit = 5  syncLimit = 10 }
+                                                      ^^ greater than initLimit (5)`,
+  good: ["5  syncLimit = 10", "10  syncLimit = 5"],
+  contracts: [
+    {
+      option: "minSessionTimeout",
+      of: "ensemble",
+      others: "masters, agents, frameworks",
+      need: "a session timeout that is not shorter",
+    },
+    {
+      option: "maxSessionTimeout",
+      of: "ensemble",
+      others: "masters, agents, frameworks",
+      need: "a session timeout that is not longer",
+    },
+  ],
+  *run(cluster) {
+    for (const ensemble of cluster.ensembles) {
+      const problem = limitProblem(ensemble);
+      if (problem !== undefined) yield problem;
+      yield* sessionProblems(ensemble, cluster);
+    }
+  },
+});
+
+/** A problem with `syncLimit`, `initLimit` and `tickTime`. There is only one, since these settings belong together. */
+function limitProblem(ensemble: Ensemble): Finding | undefined {
+  const written = ["syncLimit", "initLimit", "tickTime"].flatMap((key) => writtenSettings(ensemble.members, key));
+  for (const { span, members } of written) {
+    const [member] = members;
+    const timing = serverTiming(member);
+    if (timing?.syncLimit === undefined) continue;
+    const { tickTime, syncLimit, initLimit } = timing;
+    if (initLimit !== undefined && syncLimit > initLimit) {
+      return {
+        span,
+        message: `syncLimit (${syncLimit} ticks) is greater than initLimit (${initLimit} ticks)`,
+        label: `greater than initLimit (${initLimit})`,
+        help: "common values are initLimit = 10 and syncLimit = 5",
+      };
+    }
+    const tick = `tickTime ${formatTime(tickTime)}`;
+    // Longer limits are never useful: even a snapshot of several gigabytes is copied within an hour.
+    for (const [key, limit, longest, usual] of [
+      ["initLimit", initLimit ?? 0, 3_600_000, "20s"],
+      ["syncLimit", syncLimit, 600_000, "10s"],
+    ] as const) {
+      const total = formatTime(limit * tickTime);
+      if (limit * tickTime <= longest) continue;
+      return {
+        span: settingSpan(settingOf(member, key), ensemble),
+        message: `${key} is ${total} (${limit} × ${tick})`,
+        label: `${total} in total`,
+        help: `${key} counts ticks, not milliseconds; a duration works too: \`${key} = ${usual}\``,
+      };
+    }
+    const total = formatTime(syncLimit * tickTime);
+    if (syncLimit * tickTime >= 1000) continue;
+    return {
+      span,
+      message: `members are dropped after only ${total} without contact (syncLimit ${syncLimit} × ${tick})`,
+      label: `${total} in total`,
+      help: "common values are tickTime = 2000 and syncLimit = 5, which is 10 seconds",
+    };
+  }
+  return undefined;
+}
+
+const sessionKey = "zk_session_timeout";
+
+/** Clients that get a different session timeout than they request, if either side was set explicitly. */
+function* sessionProblems(ensemble: Ensemble, cluster: Cluster): Generator<Finding> {
+  const [server] = ensemble.members;
+  if (server === undefined) return;
+  const granted = serverTiming(server);
+  // Contradictory limits are reported by `zk-session-timeouts`.
+  if (granted === undefined || granted.shortest > granted.longest) return;
+  const { shortest, longest } = granted;
+  const problemAt = (span: Span, asked: number | undefined, role: Role): readonly Finding[] => {
+    if (asked === undefined || (shortest <= asked && asked <= longest)) return [];
+    const [time, least, most] = [asked, shortest, longest].map(formatTime);
+    const client = roleWithVerb(roleTitle(role), "request");
+    return [
+      {
+        span,
+        message: `${client} a session timeout of ${time}, but ensemble ${ensemble.name} only allows ${least} to ${most}`,
+        label: `${time} becomes ${asked < shortest ? least : most}`,
+        help: "the default limits are 2 and 20 ticks; change them with minSessionTimeout and maxSessionTimeout",
+      },
+    ];
+  };
+  const [cause] = ["minSessionTimeout", "maxSessionTimeout", "tickTime"]
+    .map((key) => settingOf(server, key))
+    .filter((setting) => isWritten(setting));
+  // The ensemble's setting is reported once, no matter how many roles it affects.
+  let implied: readonly Finding[] = [];
+  for (const role of cluster.roles) {
+    if (role.kind === "ensemble" || !usesEnsemble(role, ensemble, cluster)) continue;
+    const { written, usual } = sessionsOf(role);
+    for (const { span, members } of written) yield* problemAt(span, durationOf(members[0], sessionKey), role);
+    // Ignore a framework's default, which is up to half an hour in some versions.
+    if (written.length > 0 || cause === undefined || role.kind === "framework" || implied.length > 0) continue;
+    implied = problemAt(settingSpan(cause, ensemble), usual, role);
+    yield* implied;
+  }
+}
+
+/** The session timeouts that a role's members request: the explicit ones, and the first member's effective one. */
+const sessionsOf = memoize(({ members }: Role) => ({
+  written: writtenSettings(members, sessionKey),
+  usual: members[0] && durationOf(members[0], sessionKey),
+}));

@@ -1,0 +1,120 @@
+// The options that a service's JVM receives from all sources, in the order in which later ones override earlier ones.
+import type { Text } from "../../../support/secret.ts";
+import type { ScriptJvmOptions } from "../../targets/facts/layout-facts.ts";
+import type { Span } from "../../text/source.ts";
+import type { EnvironmentVariable, Member, Role } from "../cluster.ts";
+import { applies } from "../conditions.ts";
+import { parseAssignment } from "./java-options.ts";
+import { javaRuntimeOf } from "./java-runtime.ts";
+import { layoutOf } from "../layout-of.ts";
+import { isPassed } from "../secret-settings.ts";
+import { jvmArguments } from "../service-settings.ts";
+import { isWritten, settingSpan, wordSpan } from "../spans.ts";
+
+export interface JvmOption {
+  /** A secret stands for any number of unknown options. */
+  readonly word: Text;
+  /** For messages: `the start script`, or the name of a setting or variable in backticks. */
+  readonly source: string;
+  /** Undefined unless the cluster file sets the option. */
+  readonly span: Span | undefined;
+  /** For an option of the start script: the variable that changes it. */
+  readonly variable?: string | undefined;
+  /** The daemon's option that this is a system property for. */
+  readonly option?: string;
+}
+
+/** The role's members whose JVMs get options from the cluster file. */
+export function membersWithJvmOptions({ target, members }: Role): readonly Member[] {
+  const runsOnJava = (member: Member): boolean => target.java.length > 0 || member.jvm.size > 0;
+  return members.filter((member) => member.jvm.size + member.environment.length > 0 && runsOnJava(member));
+}
+
+export function jvmCommandLine(member: Member): readonly JvmOption[] {
+  const script = (layoutOf(member)?.scriptJvmOptions ?? []).filter((facts) => applies(facts, member));
+  const fromScript = (isLast: boolean): readonly JvmOption[] =>
+    script.filter(({ last = false }) => last === isLast).flatMap((facts) => scriptOptions(facts, member));
+  const readsLauncherVariable = (javaRuntimeOf(member)?.version ?? 0) >= 9;
+  return [
+    ...variableOptions(variableOf(member, "JAVA_TOOL_OPTIONS")),
+    ...(readsLauncherVariable ? variableOptions(variableOf(member, "JDK_JAVA_OPTIONS")) : []),
+    ...fromScript(false),
+    ...sectionOptions(member),
+    ...settingProperties(member, "command-line"),
+    ...fromScript(true),
+    ...variableOptions(variableOf(member, "_JAVA_OPTIONS")),
+    ...settingProperties(member, "file"),
+  ];
+}
+
+function sectionOptions(member: Member): readonly JvmOption[] {
+  const { jvm, role } = member;
+  const [heap, options] = [jvm.get("heap"), jvm.get("options")];
+  return jvmArguments(member).map((word, index) =>
+    options === undefined || (index === 0 && heap !== undefined)
+      ? { word, source: "`heap`", span: settingSpan(heap, role) }
+      : { word, source: "`options`", span: wordSpan(options, role, String(word).replace(/=.*/s, "")) },
+  );
+}
+
+/** The daemon's options as system properties. A daemon with a `propertyPrefix` sets one for each key of its file. */
+function settingProperties({ settings, role }: Member, from: "command-line" | "file"): readonly JvmOption[] {
+  const { propertyPrefix } = role.target;
+  return [...settings.values()].flatMap((setting) => {
+    const { name, facts } = setting.option;
+    const property = facts.systemProperty ?? (propertyPrefix && propertyPrefix + name);
+    const isFromFile = facts.systemProperty === undefined;
+    const isKnown = setting.secret === undefined && setting.value.kind !== "content";
+    if (property === undefined || isFromFile !== (from === "file") || !isKnown || !isPassed(setting)) return [];
+    const span = isWritten(setting) ? setting.valueSpan : undefined;
+    const source = span === undefined ? `mesosc's default for \`${name}\`` : `\`${name}\``;
+    return [{ word: `-D${property}=${setting.text}`, source, span, option: name }];
+  });
+}
+
+const reference = /\$\{(\w+)(?::-([^}]*))?\}/;
+
+function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Member): readonly JvmOption[] {
+  const replacement = variableOf(member, variable);
+  if (replacement !== undefined) return variableOptions(replacement);
+  return options.map((option) => {
+    const [, name = variable, fallback = ""] = reference.exec(option) ?? [];
+    const own = variableOf(member, name);
+    const value = own?.text ?? layoutOf(member)?.service.environment?.[name ?? ""] ?? fallback;
+    const word = typeof value === "string" ? option.replace(reference, () => value) : value;
+    if (own === undefined) return { word, source: "the start script", span: undefined, variable: name };
+    return { word, source: `\`${own.name}\``, span: own.keySpan };
+  });
+}
+
+function variableOptions(variable: EnvironmentVariable | undefined): readonly JvmOption[] {
+  if (variable === undefined) return [];
+  const { name, text, keySpan } = variable;
+  const words = typeof text === "string" ? (text.match(/\S+/g) ?? []) : [text];
+  return words.map((word) => ({ word, source: `\`${name}\``, span: keySpan }));
+}
+
+/** Start scripts treat an empty variable as unset. */
+function variableOf({ environment }: Member, name: string | undefined): EnvironmentVariable | undefined {
+  return environment.find((variable) => variable.name === name && variable.text !== "");
+}
+
+/** An option that sets one value, which a later option with the same `name` replaces. */
+export interface JvmAssignment extends JvmOption {
+  readonly word: string;
+  readonly name: string;
+  readonly value: string;
+}
+
+/** Omits secrets, and options that accumulate, such as `-javaagent`. */
+export function assignmentsIn(options: readonly JvmOption[]): readonly JvmAssignment[] {
+  return options.flatMap(({ word, ...option }) => {
+    const assignment = typeof word === "string" ? parseAssignment(word) : undefined;
+    return assignment === undefined ? [] : [{ ...option, ...assignment, word: String(word) }];
+  });
+}
+
+/** The assignments that take effect, by name. */
+export function effectiveAssignments(options: readonly JvmOption[]): ReadonlyMap<string, JvmAssignment> {
+  return new Map(assignmentsIn(options).map((assignment) => [assignment.name, assignment]));
+}

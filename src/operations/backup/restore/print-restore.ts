@@ -1,0 +1,42 @@
+// Prints the plan of a restore as text: the backup, the steps and their consequences.
+import type { Palette } from "../../../compiler/diagnostics/palette.ts";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
+import { alignColumns } from "../../../compiler/text/columns.ts";
+import { formatAgo, formatSize } from "../amounts.ts";
+import type { RestoreJson } from "./restore-json.ts";
+
+export function printRestore(restore: RestoreJson, palette: Palette): string {
+  const { cluster, ensemble, backup, steps, clients } = restore;
+  const origin = restore.clone ? ` of ensemble ${backup.ensemble} in cluster ${backup.cluster}` : "";
+  const facts = [
+    ["archive", `${backup.archive} (${formatSize(backup.bytes)}, checksums verified)`],
+    ["taken", `${formatAgo(backup.ageSeconds)}, at ${backup.time} (${backup.reason})`],
+    ["server", `${backup.node}${origin}, version ${backup.version}, last zxid ${backup.zxid}`],
+  ];
+  const loss = restore.clone
+    ? `All data of ensemble ${ensemble} is replaced with that of a different ensemble.`
+    : `Ensemble ${ensemble} loses every write since ${backup.time} (${formatAgo(backup.ageSeconds)}).`;
+  const stale = `${backup.node} was stopped or had no quorum during the backup, so earlier writes may be lost too.`;
+  const stopped = `${backup.node} was stopped during the backup. If corrupt data stopped it, use an earlier backup.`;
+  const warnings = [loss, ...(backup.stale ? [stale] : []), ...(backup.stopped ? [stopped] : [])].map((line) =>
+    palette.warning(visible(line)),
+  );
+  const restarts = clients.map(({ service, nodes, effect }) => `${service} on ${joinNames(nodes)}: ${effect}`);
+  const declared = (restore.declaredClients ?? []).map(({ name, action }) => `${name}: ${action}`);
+  const paragraphs = [
+    [palette.strong(`Restore ensemble ${ensemble} in cluster ${cluster}:`), ...indented(alignColumns(facts))],
+    [palette.strong("Steps:"), ...indented(steps.map(({ text }, index) => `${index + 1}. ${text}`))],
+    [...warnings, restore.downtime],
+    [
+      ...(restarts.length === 0 ? [] : ["Afterwards, restart these services:", ...indented(restarts)]),
+      ...(declared.length === 0 ? [] : ["Afterwards, restart the declared clients:", ...indented(declared)]),
+      restore.otherClients,
+    ],
+  ];
+  return paragraphs.map((lines) => `${lines.join("\n")}\n`).join("\n");
+}
+
+function indented(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => `  ${visible(line)}`);
+}

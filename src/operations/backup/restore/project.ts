@@ -1,0 +1,87 @@
+// Adds the playbook of a restore to the Ansible project of a cluster, whose inventory, scripts and state file it shares.
+import type { AnsibleParts } from "../../../compiler/emit/ansible.ts";
+import type { Output } from "../../../compiler/emit/output.ts";
+import type { RestorePlan } from "./plan.ts";
+
+/** The playbook's name in the output directory. The next compile removes it. */
+export const restorePlaybook = "restore.yml";
+
+/** An archive on the controller that has been verified. The playbook reads it from there. */
+export interface RestoreArchive {
+  /** Absolute. */
+  readonly path: string;
+  /** Of the whole file, in hexadecimal. It identifies the archive when a restore is resumed. */
+  readonly sha256: string;
+  readonly bytes: number;
+}
+
+/** The playbook changes nothing without this variable. Its value is tied to one archive, so it can't be set permanently. */
+export function confirmation({ sha256 }: RestoreArchive): string {
+  return `mesosc_confirm_restore=${sha256.slice(0, 12)}`;
+}
+
+/** `project` is the result of `ansibleProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
+export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: RestoreArchive): AnsibleParts {
+  return { ...project, playbook: [...project.playbook, ...restoreFiles(plan, archive)] };
+}
+
+function restoreFiles(plan: RestorePlan, archive: RestoreArchive): readonly Output[] {
+  const files = {
+    [restorePlaybook]: playbookText(plan),
+    "restore.json": `${JSON.stringify({ ...plan, archive }, undefined, 1)}\n`,
+  };
+  return Object.entries(files).map(([path, content]) => ({ kind: "file", path, mode: 0o644, content, secret: false }));
+}
+
+/** The plays of a rollout, with the restore's steps in place of its own. */
+function playbookText({ ensemble, steps }: RestorePlan): string {
+  const nodes = "lookup('mesosc', 'nodes')";
+  const stepPlays = steps.map(({ text }, index) =>
+    play(
+      `Step ${String(index + 1)} of ${String(steps.length)}: ${text}`,
+      `query('mesosc', 'restore_hosts', ${String(index)})`,
+      task("Take the step", 'do: restore, step: "{{ mesosc_step }}"'),
+      `, mesosc_step: ${String(index)}`,
+    ),
+  );
+  return [
+    `# Restores ensemble ${ensemble} from the archive in restore.json. \`mesosc restore\` writes and runs this playbook.\n`,
+    play("Gather facts, and take the lock", nodes, imported("gather")),
+    play(
+      "Compare the files, and record the hosts",
+      "query('mesosc', 'prepare_hosts')",
+      task("Compare the new files with those on the host", "do: prepare"),
+    ),
+    play(
+      "Open firewall ports",
+      "query('mesosc', 'opening_hosts')",
+      task("Admit both the deployed and the new connections", "do: open_ports"),
+    ),
+    ...stepPlays,
+    play(
+      "Update node-level files",
+      "query('mesosc', 'bundle_hosts')",
+      task("Deliver or remove the files, without a restart", "do: update_bundles"),
+    ),
+    play("Release the lock", nodes, imported("finish")),
+  ].join("\n");
+}
+
+function play(name: string, hosts: string, tasks: string, variables = ""): string {
+  return `- name: ${JSON.stringify(name)}
+  hosts: "{{ ${hosts} }}"
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  tasks:
+    - ${tasks}
+      vars: { mesosc_playbook: restore${variables} }
+`;
+}
+
+function task(name: string, args: string): string {
+  return `name: ${name}\n      mesosc: { ${args} }`;
+}
+
+function imported(file: string): string {
+  return `ansible.builtin.import_tasks: tasks/${file}.yml # noqa: name[missing]`;
+}

@@ -1,0 +1,52 @@
+// The output of `mesosc restore --format json`. `npm run generate` derives its JSON Schema from these types.
+import type { BackupJson } from "../backup-json.ts";
+import type { DeclaredClient } from "./declared-clients.ts";
+import type { RestorePlan } from "./plan.ts";
+
+export interface RestoreJson {
+  readonly cluster: string;
+  /** The ensemble whose data is replaced. */
+  readonly ensemble: string;
+  /** Whether the backup was taken from a different cluster or ensemble. */
+  readonly clone: boolean;
+  readonly backup: BackupJson;
+  readonly steps: readonly StepJson[];
+  /** When the ensemble is unavailable, as a sentence. */
+  readonly downtime: string;
+  /** The services in the cluster file that must restart afterwards, in that order. */
+  readonly clients: readonly ClientJson[];
+  /** The declared clients of the ensemble, which must restart afterwards. Omitted if empty. */
+  readonly declaredClients?: readonly DeclaredClient[];
+  /** What the clients outside the cluster file must do, as a sentence. */
+  readonly otherClients: string;
+}
+
+interface StepJson {
+  readonly action: string;
+  readonly nodes: readonly string[];
+  readonly text: string;
+  readonly hasDowntime: boolean;
+}
+
+interface ClientJson {
+  readonly role: string;
+  readonly service: string;
+  readonly nodes: readonly string[];
+  /** What the restore and the restart mean for it. */
+  readonly effect: string;
+}
+
+export function restoreJson(cluster: string, plan: RestorePlan, backup: BackupJson): RestoreJson {
+  const { ensemble, downtime, declaredClients, otherClients } = plan;
+  return {
+    cluster,
+    ensemble,
+    clone: backup.cluster !== cluster || backup.ensemble !== ensemble,
+    backup,
+    steps: plan.steps.map(({ action, nodes, text, hasDowntime }) => ({ action, nodes, text, hasDowntime })),
+    downtime,
+    clients: plan.clients.map(({ role, service, nodes, effect }) => ({ role, service, nodes, effect })),
+    ...(declaredClients && { declaredClients }),
+    otherClients,
+  };
+}

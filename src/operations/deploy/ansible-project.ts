@@ -1,0 +1,170 @@
+// Generates the Ansible project that deploys a cluster's files to its hosts, in the order of `mesosc plan`.
+import type { AnsibleParts, PhaseFiles } from "../../compiler/emit/ansible.ts";
+import { sha256 } from "../../compiler/emit/digest.ts";
+import type { Output } from "../../compiler/emit/output.ts";
+import { generateNode } from "../../compiler/generate/generate.ts";
+import { render } from "../../compiler/targets/render.ts";
+import { membersOn, type CheckedCluster, type Node } from "../../compiler/model/cluster.ts";
+import { withNewNames } from "../../compiler/record/compare.ts";
+import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
+import { serviceLine } from "../../compiler/record/stored.ts";
+import type { Policy } from "../preflight/allows.ts";
+import { playbookView } from "./ansible-playbook.ts";
+import { bundleNames } from "../plan/changes/bundle-changes.ts";
+import { playbookPlan } from "./playbook-plan.ts";
+import { playbookPreflight } from "./playbook-preflight.ts";
+import { groupOfMember, serviceName } from "../plan/groups.ts";
+import { interimCluster } from "../plan/strategy/interim.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { Phase } from "../plan/strategy/phase.ts";
+import { groupName, serviceGroups } from "./service-groups.ts";
+import { serviceScripts } from "./service-script.ts";
+
+/** The deployed state, and the plan that leads from it to the cluster file. */
+export interface PreviousState {
+  readonly record: ClusterRecord;
+  readonly plan: Plan;
+}
+
+/** The parts of each service's script, from `ansibleFiles`. The last part runs a command. */
+const scriptNames = [
+  "mounts",
+  "process",
+  "init",
+  "predecessor",
+  "launchers",
+  "handover",
+  "logs",
+  "requests",
+  "health",
+  "masters",
+  "lock",
+  "probe",
+  "gather",
+  "files",
+  "data",
+  "move",
+  "compare",
+  "await",
+  "retire",
+  "backup",
+  "change",
+  "rollback",
+  "bundles",
+  "firewall",
+  "restore-epoch",
+  "restore-stage",
+  "restore",
+  "commands",
+];
+
+export function hostScript(files: ReadonlyMap<string, string>): string {
+  return scriptNames.map((name) => files.get(`tasks/${name}.sh`) ?? "").join("\n");
+}
+
+/** `files` are keyed by path: static files that all clusters share, and templates. */
+export function ansibleProject(
+  cluster: CheckedCluster,
+  files: ReadonlyMap<string, string>,
+  previous?: PreviousState,
+  policy?: Policy,
+): AnsibleParts {
+  const nodes = cluster.nodes.map(({ name, address }) => ({ name, address: address?.text ?? name }));
+  const known = withNewNames(
+    previous?.record.nodes ?? [],
+    nodes.map((node) => ({ ...node, services: [] })),
+  );
+  const groups = serviceGroups(cluster);
+  const hostList = nodes.map(({ name, address }) => `${name} ${address}\n`).join("");
+  const plan = playbookPlan(groups, previous?.plan);
+  // Several inventories can be passed at once, and their cluster and group names can collide.
+  const own = `${groupName(cluster.name)}_${sha256(hostList).slice(0, 8)}`;
+  const values = {
+    cluster: cluster.name,
+    own,
+    nodes,
+    groups: groups.map(({ name, members }) => ({ name, nodes: members.map(({ node }) => node.name) })),
+    ...playbookView(plan, bundleNames(cluster, known)),
+  };
+  const facts = {
+    cluster: cluster.name,
+    inventory: own,
+    nodes: Object.fromEntries(nodes.map(({ name, address }) => [name, address])),
+    left: removedHosts(known, nodes),
+    ...plan,
+  };
+  const scripts = hostScript(files);
+  const copied = [...files].filter(([name]) => !scriptNames.some((script) => name === `tasks/${script}.sh`));
+  const byName = new Map(cluster.nodes.map((node) => [node.name, node]));
+  return {
+    playbook: [
+      ...copied.map(([name, text]) =>
+        name.endsWith(".hbs")
+          ? outputFile(name.replace(/\.hbs$/, ""), render({ name, text }, values))
+          : outputFile(name, text),
+      ),
+      outputFile("tasks/host.sh", scripts),
+      outputFile("plan.json", `${JSON.stringify(facts, undefined, 1)}\n`),
+    ],
+    scripts: serviceScripts(cluster, scripts),
+    phases: phaseFiles(cluster, previous?.plan, scripts),
+    preflight(name) {
+      const node = byName.get(name);
+      return node === undefined ? "" : playbookPreflight(cluster, node, { deployed: previous?.record, policy });
+    },
+    previous: previousLines(previous?.record.cluster, known),
+  };
+}
+
+function outputFile(path: string, content: string): Output {
+  return { kind: "file", path, mode: 0o644, content, secret: false };
+}
+
+/** The addresses of the hosts that were removed from the cluster file, keyed by the names that the steps use. */
+function removedHosts(
+  known: readonly NodeRecord[],
+  nodes: readonly { readonly name: string }[],
+): Record<string, string> {
+  const names = new Set(nodes.map(({ name }) => name));
+  const left = known.filter(({ name }) => !names.has(name));
+  return Object.fromEntries(left.map(({ name, address = name }) => [name, address]));
+}
+
+function previousLines(cluster: string | undefined, known: readonly NodeRecord[]): AnsibleParts["previous"] {
+  const nodes = new Map(known.map((node) => [node.name, node]));
+  return (name, digestOf) => {
+    const node = nodes.get(name);
+    if (node === undefined) return [];
+    return node.services.map((service) => serviceLine(cluster, node, service, digestOf));
+  };
+}
+
+/** A node's files for each phase. */
+function phaseFiles(cluster: CheckedCluster, plan: Plan | undefined, common: string): AnsibleParts["phases"] {
+  if (plan === undefined) return () => [];
+  const filesByPhase = phasesSideBySide(plan.strategies).map((phases) => {
+    const interim = interimCluster(cluster, phases, plan.changes);
+    const scripts = serviceScripts(interim, common);
+    return (node: Node): PhaseFiles => {
+      const members = membersOn(interim, node).filter((member) => phases.has(groupOfMember(member)));
+      return { tree: generateNode(interim, node), services: members.map(serviceName), scripts };
+    };
+  });
+  const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
+  return (name) => {
+    const node = nodes.get(name);
+    return node === undefined ? [] : filesByPhase.map((filesOf) => filesOf(node));
+  };
+}
+
+/** The first phase of every group, then the second phase of every group that has one, and so on. */
+function phasesSideBySide(strategies: Plan["strategies"]): readonly ReadonlyMap<string, Phase>[] {
+  const all: Map<string, Phase>[] = [];
+  for (const [group, { phases }] of strategies) {
+    for (const [index, phase] of phases.entries()) {
+      all[index] ??= new Map<string, Phase>();
+      all[index].set(group, phase);
+    }
+  }
+  return all;
+}

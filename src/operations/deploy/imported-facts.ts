@@ -1,0 +1,87 @@
+// Facts about imported services, for the scripts in targets/runtime/host/rollout. Their hosts have no stored facts yet.
+import type { Predecessor, ServiceRecord } from "../../compiler/record/record.ts";
+import { defaultOf } from "../../compiler/record/value.ts";
+import type { DaemonTarget } from "../../compiler/targets/target.ts";
+import { commandNames } from "../hosts/layouts/layouts.ts";
+import { describePredecessor, manualBootFiles } from "../../compiler/record/predecessor.ts";
+import { movedDirectories, type PlannedChange } from "../plan/changes/planned-change.ts";
+
+type Fact = readonly [name: string, value: string | undefined];
+
+/** By node: lines of the form `SERVICE NAME VALUE`, which predecessor.sh documents. */
+export function importedFacts(changes: readonly PlannedChange[]): Record<string, string> {
+  const byNode = new Map<string, string>();
+  for (const change of changes) {
+    const { node, service, previous, target } = change;
+    if (previous === undefined || previous.files !== undefined) continue;
+    const { predecessor } = previous;
+    if (predecessor === undefined && movedDirectories(change).length === 0) continue;
+    const facts = [
+      ...deployedFacts(previous, target),
+      ...(predecessor ? predecessorFacts(predecessor, previous, target) : []),
+    ];
+    const lines = facts.flatMap(([name, value]) =>
+      value === undefined ? [] : `${service.name} ${name} ${value.replaceAll("\n", " ")}\n`,
+    );
+    byNode.set(node, (byNode.get(node) ?? "") + lines.join(""));
+  }
+  return Object.fromEntries(byNode);
+}
+
+function deployedFacts(record: ServiceRecord, target: DaemonTarget): readonly Fact[] {
+  const { drained, data } = target.rollout;
+  const valueOf = (name: string): string | undefined =>
+    optionOf(record, name) ?? textOf(defaultOf(target, record.release ?? target.defaultRelease, name));
+  const options = drained === true ? [] : target.stateDirectories;
+  const directories = options.map((name) => valueOf(name) ?? valueOf(data?.[name]?.unset ?? ""));
+  return [
+    ["user", record.user],
+    ["port", portOf(record, target)],
+    ...(directories.includes(undefined) ? [] : directories).map((path): Fact => ["directory", path]),
+  ];
+}
+
+function predecessorFacts(predecessor: Predecessor, record: ServiceRecord, target: DaemonTarget): readonly Fact[] {
+  const { kind, name, image, entryPoint, configuration, bootFiles } = predecessor;
+  // Names such as `start` also occur in the command lines of other products.
+  const commands = commandNames(target).filter((each) => each.includes(target.program));
+  const manual = manualBootFiles(predecessor);
+  return [
+    ["kind", kind],
+    ["name", name],
+    ["title", describePredecessor(predecessor)],
+    ["image", image],
+    ["definition", bootFiles.find((file) => !manual.includes(file))],
+    ["configuration", configuration],
+    ["has_tasks", target.rollout.drained === true ? "yes" : undefined],
+    ...[...new Set([entryPoint, ...commands])].map((each): Fact => ["entry_point", each]),
+    ...target.stateDirectories.map((option): Fact => {
+      const path = optionOf(record, option);
+      return ["setting", path && `${option}=${path}`];
+    }),
+    ...manual.map((file): Fact => ["boot_file", file]),
+    ...(manual.length === 0 ? [] : startWords(target)).map((word): Fact => ["mention", word]),
+  ];
+}
+
+function startWords(target: DaemonTarget): readonly string[] {
+  return [target.program, ...commandNames(target).filter((name) => name.includes("."))];
+}
+
+/** The first port that the daemon listens on. */
+function portOf(record: ServiceRecord, { ports }: DaemonTarget): string | undefined {
+  const open = ports.filter(
+    ({ unless = [] }) => ![unless].flat().some(({ option = "", is = "" }) => optionOf(record, option) === is),
+  );
+  const numbers = open.map(({ setting, fallback }) => optionOf(record, setting) ?? String(fallback));
+  return numbers.find((port) => /^[1-9]\d*$/.test(port));
+}
+
+function optionOf({ options, environment }: ServiceRecord, name: string): string | undefined {
+  return textOf(options[name] ?? environment[name]);
+}
+
+/** A value from a private file is a secret, and counts as unknown. */
+function textOf(value: unknown): string | undefined {
+  return typeof value === "string" ? value : undefined;
+}

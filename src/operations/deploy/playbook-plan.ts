@@ -1,0 +1,241 @@
+// `plan.json` beside the playbook: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
+import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
+import { backupStepsOn } from "../plan/steps/backup-steps.ts";
+import { backupFacts, changeId, type BackupFacts } from "./playbook-backups.ts";
+import { watchedOwnSettings, watchedSettings } from "../plan/strategy/transition-rules.ts";
+import { clientChangeText } from "../plan/clients/client-change.ts";
+import { groupOf } from "../plan/groups.ts";
+import { importedFacts } from "./imported-facts.ts";
+import { blockingDecisions, type Plan } from "../plan/plan.ts";
+import { nodesOf } from "../plan/changes/planned-change.ts";
+import { identityFiles, mayDisconnect, taskProtection, type TaskProtection } from "./playbook-tasks.ts";
+import type { ServiceGroup } from "./service-groups.ts";
+import type { Step } from "../plan/steps/step.ts";
+import { drains, kindOf } from "../plan/steps/step-kinds.ts";
+import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
+import { stepText } from "../plan/steps/step-text.ts";
+import { hasVoters } from "../plan/strategy/membership.ts";
+
+/** The playbook's input, which alone determines the order of a rollout. */
+export interface PlaybookPlan {
+  /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the playbook uses the steps in `groups`. */
+  readonly isKnown: boolean;
+  readonly steps: readonly PlaybookStep[];
+  /** See `changeId`. */
+  readonly change: string;
+  /** The group whose leader lists the registered agents; "" if there is none. */
+  readonly registrar: string;
+  /** See `mayDisconnect`. */
+  readonly mayDisconnect: boolean;
+  /** Why the steps are unsafe. */
+  readonly problems: readonly string[];
+  /** Omitted if no declared client changes. */
+  readonly clientChanges?: readonly PlaybookClientChange[];
+  /** See `importedFacts`. */
+  readonly imported: Readonly<Record<string, string>>;
+  /** In start order. */
+  readonly groups: readonly PlaybookGroup[];
+}
+
+interface PlaybookStep extends Pick<
+  Step,
+  "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"
+> {
+  /** The sentence that `mesosc plan` prints. */
+  readonly text: string;
+  /** For a step planned in advance: the sentence if it applies to only one node. */
+  readonly textForOne: string;
+  /** For `copy`: the node that has the data. Otherwise, "". */
+  readonly source: string;
+  /** Whether to allow time for a leader election first. After some steps, no leader can be elected. */
+  readonly settles: boolean;
+  /** Whether the nodes join as new members, which must not use any state left on the host. */
+  readonly joins: boolean;
+  /** The subdirectory of a node's services directory that has the step's files; "" for the final files. */
+  readonly files: string;
+  /** Whether the daemon may be missing or have a different version. No other change installs anything. */
+  readonly mayInstall: boolean;
+  readonly movesData: boolean;
+  /** Whether the nodes are agents that must be drained first. */
+  readonly drains: boolean;
+  /** See `identityFiles`. */
+  readonly identityFiles: Readonly<Record<string, string>>;
+  /** Set if clients must be updated before the next step: what the step makes possible for them. */
+  readonly clients: string;
+}
+
+interface PlaybookClientChange {
+  readonly client: string;
+  /** The sentence that `mesosc plan` prints. */
+  readonly text: string;
+  /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
+  readonly stop: number;
+  /** The operator confirms a required change: at the `start`, or `later` if it needs some steps first. */
+  readonly confirm: "start" | "later" | "";
+  /** The position of the step that cuts the client off; 0 if there is none, or if the firewall does that. */
+  readonly blocks: number;
+}
+
+interface PlaybookGroup extends TaskProtection, BackupFacts {
+  readonly name: string;
+  readonly service: string;
+  readonly inventoryGroup: string;
+  readonly members: readonly string[];
+  /** The members that already have the service, according to the plan. */
+  readonly before: readonly string[];
+  /** Empty if the service has no quorum. */
+  readonly voters: readonly string[];
+  /** Whether a canary restarts first, and then batches of 10 %. */
+  readonly isBatched: boolean;
+  /** Whether the registrar has to list the members after their restart. */
+  readonly registers: boolean;
+  /** The health check in words: `it answers /ping`. */
+  readonly until: string;
+  /** How long the restarted members have to stay healthy before a step is done. */
+  readonly stableSeconds: number;
+  /** The directories with the files for each phase. */
+  readonly files: readonly string[];
+  /** Settings whose change needs more than a restart. */
+  readonly watched: readonly string[];
+  /** By node: additional watched settings, which count only if they differ on that node. */
+  readonly watchedOn: Readonly<Record<string, readonly string[]>>;
+  /** Keyed by the numbers of joining and leaving nodes (`1 0`), or `any`. The steps have placeholders such as `joining` for nodes. */
+  readonly inAdvance: Readonly<Record<string, readonly PlaybookStep[]>>;
+}
+
+export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undefined): PlaybookPlan {
+  const masters = groups.find(({ target }) => target.rollout.health?.members !== undefined);
+  return {
+    isKnown: plan !== undefined,
+    registrar: masters?.id ?? "",
+    mayDisconnect: mayDisconnect(plan),
+    steps: plan === undefined ? possibleBackups(groups) : plannedSteps(plan),
+    change: changeId(groups),
+    problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
+    ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
+    imported: importedFacts(plan?.changes ?? []),
+    groups: groups.map((group) => playbookGroup(group, groups, plan)),
+  };
+}
+
+function plannedSteps({ steps, strategies, changes }: Plan): readonly PlaybookStep[] {
+  return steps.flatMap((step, index) => {
+    if (kindOf(step).isNodeLevel) return [];
+    const text = `step ${String(index + 1)} of ${String(steps.length)}: ${stepText(step)}`;
+    const phases = strategies.get(step.group)?.phases ?? [];
+    return {
+      ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
+      files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
+      identityFiles: identityFiles(step, changes),
+    };
+  });
+}
+
+function clientChanges({ clients, steps }: Plan): readonly PlaybookClientChange[] {
+  const own = steps.filter((step) => !kindOf(step).isNodeLevel);
+  const stops = new Map(
+    own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
+  );
+  return clients.map((change) => {
+    const { client, urgency, after, before = 0 } = change;
+    const stop = stops.get(change) ?? 0;
+    const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
+    const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
+    const confirm = urgency === "must" && after < before ? when : "";
+    return { client, text: `${client} ${clientChangeText(change)}`, stop, confirm, blocks };
+  });
+}
+
+/** The playbook skips these steps unless it finds a risky change. */
+function possibleBackups(groups: readonly ServiceGroup[]): readonly PlaybookStep[] {
+  const servers = groups.filter(({ role }) => role.kind === "ensemble").flatMap(({ backedUp }) => backedUp);
+  return backupStepsOn(servers).map((step) => {
+    const text = stepText(step);
+    return playbookStep({ ...step, text, textForOne: text }, undefined);
+  });
+}
+
+function problemText(decision: Diagnostic): string {
+  const { help } = describe(decision);
+  return help === undefined ? `${messageOf(decision)}.` : `${messageOf(decision)}. To avoid that, ${help}.`;
+}
+
+function membersOf({ members }: ServiceGroup): readonly string[] {
+  return members.map(({ node }) => node.name);
+}
+
+function phaseDirectory(index: number): string {
+  return `round${String(index + 1)}/`;
+}
+
+function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlaybookGroup {
+  const { id, name, service, role, target, members } = group;
+  const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
+  return {
+    name: id,
+    service,
+    inventoryGroup: name,
+    members: membersOf(group),
+    before: plan === undefined ? [] : previousMembers(group, plan),
+    voters: hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [],
+    isBatched: restart === "batches",
+    registers: drained,
+    until,
+    stableSeconds,
+    ...taskProtection(group, all, plan?.downtime ?? group.downtime),
+    ...backupFacts(group, plan),
+    files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],
+    watched: watchedSettings(target, members),
+    watchedOn: Object.fromEntries(
+      members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
+    ),
+    inAdvance: advanceSteps(group, plan !== undefined),
+  };
+}
+
+function previousMembers(group: ServiceGroup, { changes }: Plan): readonly string[] {
+  const added = new Set(
+    nodesOf(changes.filter(({ kind, service }) => kind === "added" && groupOf(service) === group.id)),
+  );
+  return membersOf(group).filter((node) => !added.has(node));
+}
+
+/** With a plan, only drift can require an additional step: a restart of the existing nodes. */
+function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlaybookGroup["inAdvance"] {
+  const found: Record<string, readonly PlaybookStep[]> = {};
+  for (const { counts, steps: all } of stepsInAdvance(group)) {
+    if (hasPlan && counts !== "any" && counts !== "0 0") continue;
+    const steps = hasPlan ? all.filter((step) => kindOf(step).restartsInPlace) : all;
+    found[counts] = steps.map((step, index) => playbookStep(step, steps[index - 1]));
+  }
+  return found;
+}
+
+function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookStep {
+  const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs } = step;
+  const { adds = false, removes = false } = kindOf(step);
+  // After a copy, the new members have the data that they need.
+  const startsEmpty = step.rollout.data !== undefined && previous?.from === undefined;
+  return {
+    text,
+    textForOne,
+    action,
+    wait,
+    service,
+    group,
+    nodes,
+    needs,
+    isWhole,
+    installs,
+    source: step.from ?? "",
+    settles: previous?.wait !== "later",
+    joins: adds && (startsEmpty || isWhole || removes),
+    files: "",
+    mayInstall: (adds && !removes) || installs.length > 0,
+    movesData: step.moves.length > 0,
+    drains: drains(step),
+    identityFiles: {},
+    clients: step.awaitsClients ?? "",
+  };
+}

@@ -1,0 +1,53 @@
+// Records an option of a daemon, along with the contents of the file that it references.
+import { isPrintable } from "../../compiler/catalog/types/text.ts";
+import { nameOf } from "./files/node-files.ts";
+import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
+import type { GivenOption } from "./daemon-arguments.ts";
+import { addUnknown, noteSecret, resolveLayoutPath, type DaemonDraft } from "./daemon-draft.ts";
+import { unknownText } from "./syntax/shell-words.ts";
+
+/** `raw` is undefined for a flag without a value. */
+export function addOption(daemon: DaemonDraft, name: string, raw: string | undefined, file: string): void {
+  if (raw?.includes(unknownText) === true) return addUnknown(daemon, name, file);
+  if (hasOmittedKey(raw)) return addOmittedValue(daemon, name, file);
+  daemon.names.add(name);
+  const text = trimmed(daemon, name, raw);
+  // A default path to one of the daemon's own files isn't a cluster setting.
+  const defaultPath = daemon.found.layout.service.arguments?.defaults?.[name];
+  if (defaultPath !== undefined && resolveLayoutPath(daemon, defaultPath) === text) return;
+  const path = /^(?:file:(?:\/\/)?)?(\/.*)$/.exec(text ?? "")?.[1];
+  const given = { text, content: undefined, file };
+  daemon.options.set(name, path === undefined ? given : withContent(daemon, name, given, path));
+  noteSecret(daemon, name, file);
+  if (path !== undefined) noteSecret(daemon, name, path);
+}
+
+/** Whitespace around a number or a path is never intended. Some start scripts also strip it from the end of strings. */
+function trimmed(
+  { found: { target, layout } }: DaemonDraft,
+  name: string,
+  text: string | undefined,
+): string | undefined {
+  const { type = "string" } = target.options.get(name) ?? {};
+  if (type !== "string") return text?.trim();
+  return layout.transport?.[0]?.alters?.includes("white-space-at-end") === true ? text?.trimEnd() : text;
+}
+
+/** Reads the file at `path` if the option refers to its contents, or if the file holds the option's value. */
+function withContent(daemon: DaemonDraft, name: string, given: GivenOption, path: string): GivenOption {
+  const { found, files } = daemon;
+  const { type, file: isFile = false } = found.target.options.get(name) ?? {};
+  const usesContent = isFile || type === "credentials" || type === "whitelist";
+  // Given a path, Mesos reads JSON from the file even without `file://`.
+  const isValueInFile = type === "json" || (!usesContent && given.text?.startsWith("file://") === true);
+  const content = usesContent || isValueInFile ? files.read(path) : undefined;
+  if (hasOmittedKey(content)) {
+    // mesosc names the files that it deploys after their option.
+    if (nameOf(path).includes(name)) addOmittedFile(daemon, name, path);
+    return given;
+  }
+  // A binary file, such as a Java keystore, stays on the host.
+  if (content === undefined || !isPrintable(content) || content.includes("\uFFFD")) return given;
+  const reference = given.text;
+  return isValueInFile ? { ...given, text: content.trimEnd(), reference } : { ...given, content, reference };
+}

@@ -1,0 +1,154 @@
+// Records a variable from a daemon's environment or start script as an option, JVM arguments, a limit or a plain variable.
+import { variableFile } from "../../compiler/model/layout-of.ts";
+import type { DaemonTarget, ReservedVariable } from "../../compiler/targets/target.ts";
+import type { Candidate } from "./layouts/match-layout.ts";
+import { memoize, memoizeByText } from "../../support/memoize.ts";
+import { addOption } from "./add-option.ts";
+import { fillNames, meansJvmArguments } from "./layouts/layouts.ts";
+import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
+import { addUnknown, noteSecret, resolveLayoutPath, type DaemonDraft, type Variable } from "./daemon-draft.ts";
+import { unknownText } from "./syntax/shell-words.ts";
+
+export function addVariable(daemon: DaemonDraft, given: Variable): void {
+  const variable = { ...given, name: daemonVariableName(daemon, given.name) };
+  const { name, value, file } = variable;
+  const { target, layout } = daemon.found;
+  const isFirst = !daemon.names.has(name);
+  daemon.names.add(name);
+  if (isGenerated(daemon, variable)) return;
+  if (isSearchPathOfUnit(daemon, variable)) {
+    daemon.environment.set(name, value);
+    return;
+  }
+  const reservation = layout.reservedVariables?.find((each) => each.name === name);
+  if (reservation !== undefined) return addIfRead(daemon, variable, reservation, isFirst);
+  if (isForScripts(daemon, name)) return;
+  const option = optionOfVariable(target, name);
+  if (value.includes(unknownText)) return addUnknown(daemon, option ?? name, file);
+  if (option !== undefined) {
+    addOption(daemon, option, value, file);
+    daemon.optionVariables.set(option, variable);
+  } else if (!isInCommand(daemon, value)) addToEnvironment(daemon, variable);
+}
+
+/** A start script can pass variables on under a different prefix. */
+function daemonVariableName({ found: { layout, target } }: DaemonDraft, name: string): string {
+  const { startPrefix } = layout;
+  if (startPrefix === undefined || !name.startsWith(startPrefix)) return name;
+  return `${target.environmentPrefix ?? ""}${name.slice(startPrefix.length)}`;
+}
+
+/** Whether the generated service sets the variable to this value. Excludes the address, because a host can have several. */
+function isGenerated(daemon: DaemonDraft, { name, value }: Variable): boolean {
+  const generated = daemon.found.layout.service.environment?.[name] ?? "";
+  if (!generated.includes("{") || generated === "{ipv4}") return false;
+  if (generated === "{libmesos}") return /^\/usr\/(?:local\/)?lib(?:64)?\/[^/]+$/.test(value);
+  const filled = resolveLayoutPath(daemon, generated);
+  return filled.includes("{") || filled === value;
+}
+
+/** A unit's `PATH` determines where the daemon finds commands such as `docker`. Scripts set it only for their own use. */
+function isSearchPathOfUnit({ service }: DaemonDraft, { name, file }: Variable): boolean {
+  return name === "PATH" && service.init === "systemd" && service.isRunning !== true && file === service.file;
+}
+
+function isForScripts({ found: { layout } }: DaemonDraft, name: string): boolean {
+  const { scriptVariables = [], packagedVariables = [] } = layout;
+  return name === "PATH" || scriptVariables.includes(name) || packagedVariables.includes(name);
+}
+
+/** Whether the value is already on the command line, like `DAEMON_ARGS` in a script that passes it on. */
+function isInCommand({ found: { words, before } }: DaemonDraft, value: string): boolean {
+  return /^\s*-/.test(value) && wordsIn(value).every((word) => words.includes(word) || before.includes(word));
+}
+
+function addToEnvironment(daemon: DaemonDraft, { name, value, file }: Variable): void {
+  const key = `environment ${name}`;
+  if (hasOmittedKey(value)) return addOmittedValue(daemon, name, file);
+  const isInFile = value === variableFile(name, daemon.found);
+  const text = isInFile ? daemon.files.read(value)?.replace(/\n$/, "") : undefined;
+  if (hasOmittedKey(text)) addOmittedFile(daemon, name, value);
+  const content = hasOmittedKey(text) ? undefined : text;
+  daemon.environment.set(name, content ?? value);
+  noteSecret(daemon, key, file);
+  if (content !== undefined || secretWord.test(name)) daemon.secrets.add(key);
+}
+
+/** Detects secrets by name. Passwords appear in world-readable units, and a process's variables have no source file. */
+export const secretWord = /PASS|SECRET|TOKEN|CREDENTIAL|(?:API|PRIVATE|ACCESS)[_ ]?KEY/i;
+
+/** Records a variable that the start script interprets. `isFirst` is false if another script passed it on. */
+function addIfRead(daemon: DaemonDraft, variable: Variable, { instead }: ReservedVariable, isFirst: boolean): void {
+  const { name, value, file } = variable;
+  const { layout, command, before, target } = daemon.found;
+  // A running daemon's arguments already reflect these variables.
+  if (daemon.service.isRunning === true) return;
+  // A variable that only the package's init script reads takes effect only if it appears in the command.
+  const isForInit = layout.packagedVariables?.includes(name) === true && command !== undefined;
+  if (!isForInit || wordsIn(value).every((word) => before.includes(word))) addReserved(daemon, variable, instead);
+  else if (isFirst)
+    daemon.unused.push({ names: [name], file, reason: `the start script of ${target.title} doesn't read ${name}` });
+}
+
+/** `instead` is the cluster file's equivalent of the variable, such as `port` or `service { open_files = … }`. */
+export function addReserved(daemon: DaemonDraft, variable: Variable, instead = ""): void {
+  const { name, value, file } = variable;
+  if (meansJvmArguments(instead)) {
+    daemon.jvmVariables.set(name, wordsIn(value));
+    return noteSecret(daemon, "jvm", file);
+  }
+  if (instead.startsWith("service")) {
+    if (value.includes(unknownText)) addUnknown(daemon, name, file);
+    else daemon.behavior.set("open_files", value.replace(/^-n\s*/, ""));
+    return;
+  }
+  if (isForScripts(daemon, name) || isDefault(daemon, variable)) return;
+  const option = /^(\w+)(?: =|$)/.exec(instead)?.[1];
+  if (option === undefined) return reportNoSetting(daemon, variable);
+  const isLogLevel = daemon.found.target.options.get(option)?.values?.includes("INFO") === true;
+  if (!isLogLevel) return addOption(daemon, option, value, file);
+  // `INFO,ROLLINGFILE` is a log level followed by a destination.
+  const [level = "", destination = "CONSOLE"] = value.split(",");
+  addOption(daemon, option, level, file);
+  if (destination !== "CONSOLE") daemon.logDestinations.set(destination, file);
+}
+
+function reportNoSetting({ found, unused }: DaemonDraft, { name, file }: Variable): void {
+  // Scripts pass variables on to each other, so report each one only once.
+  if (unused.some(({ names }) => names.includes(name))) return;
+  unused.push({ names: [name], file, reason: `mesosc has no setting for ${name} of ${found.target.title}` });
+}
+
+/** Whether mesosc generates the same value, or the value only points to the package's installation and configuration. */
+function isDefault({ found, files }: DaemonDraft, { name, value }: Variable): boolean {
+  const isWritten = templatesOf(found).some((text) => text.includes(`${name}=${value}\n`));
+  const isPackagePath = (path: string): boolean =>
+    path.startsWith("/usr/") || (files.resolve(path) !== undefined && !path.endsWith(".jar"));
+  return isWritten || value.split(":").every(isPackagePath);
+}
+
+/** The source of a layout's templates, with the service's names filled in. */
+const templatesOf = memoize((found: Candidate): readonly string[] =>
+  found.layout.files.map(({ template = "" }) => {
+    const text = found.target.templates.get(template)?.text ?? "";
+    return fillNames(text.replaceAll(/\{(\{\w+\})\}/g, "$1"), found);
+  }),
+);
+
+function wordsIn(text: string): readonly string[] {
+  return text.split(/\s+/).filter((word) => word !== "");
+}
+
+/** `MESOS_WORK_DIR` is the option `work_dir`. */
+const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | undefined => {
+  const { environmentPrefix, freeVariables, options } = target;
+  const known = [...options.values()].find(({ environment }) => environment === name);
+  if (known !== undefined) return known.name;
+  if (environmentPrefix === undefined || !name.startsWith(environmentPrefix)) return undefined;
+  const isFree = freeVariables.some((free) =>
+    free.endsWith("*") ? name.startsWith(free.slice(0, -1)) : name === free,
+  );
+  if (isFree) return undefined;
+  const option = name.slice(environmentPrefix.length).toLowerCase();
+  return [...options.keys()].find((each) => each.toLowerCase() === option) ?? option;
+});

@@ -1,0 +1,147 @@
+// Translates the keys of a Compose service to `docker run` options. Unrecognized keys are reported.
+import type { NodeFiles } from "../../files/node-files.ts";
+import { resolvePath, type Layer, type Project } from "./project.ts";
+import { interpolate, parseVariables } from "./variables.ts";
+import { fieldsOf, listOf, textOf, textsOf } from "./yaml.ts";
+import { unknownText } from "../../syntax/shell-words.ts";
+
+export interface KeyContext {
+  readonly layer: Layer;
+  readonly project: Project;
+  readonly files: NodeFiles;
+  /** Collects the variables that the service uses but that are unset. */
+  readonly unset: Set<string>;
+}
+
+/** Keys that map directly to an option, which the `docker run` parser then handles. */
+const optionNames: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    cap_add: "cap-add",
+    cgroup: "cgroupns",
+    device_cgroup_rules: "device-cgroup-rule",
+    extra_hosts: "add-host",
+    "healthcheck.disable": "no-healthcheck",
+    hostname: "hostname",
+    ipc: "ipc",
+    log_driver: "log-driver",
+    log_opt: "log-opt",
+    "logging.driver": "log-driver",
+    "logging.options": "log-opt",
+    mem_limit: "memory",
+    net: "network",
+    network_mode: "network",
+    oom_kill_disable: "oom-kill-disable",
+    pid: "pid",
+    privileged: "privileged",
+    read_only: "read-only",
+    restart: "restart",
+    security_opt: "security-opt",
+    stop_grace_period: "stop-timeout",
+    stop_signal: "stop-signal",
+    user: "user",
+    userns_mode: "userns",
+    uts: "uts",
+    working_dir: "workdir",
+  }),
+);
+
+/** Keys that don't affect the daemon. */
+const withoutEffect = [
+  // Names and metadata.
+  /^(?:labels|label_file|annotations|expose|deploy\.labels)$/,
+  // How the image is pulled.
+  /^(?:pull_policy|pull_refresh_after|platform)$/,
+  // How Compose attaches to the container.
+  /^(?:attach|stdin_open|tty|init)$/,
+  // The start order is irrelevant, because the daemons wait for each other.
+  /^depends_on$/,
+  // `docker compose up` ignores these.
+  /^(?:develop$|x-|\w+\.x-)/,
+];
+
+/** Returns the options for a key such as `ports` or `ulimits.nofile`, or undefined if the key is unrecognized. */
+export function optionsFor(key: string, value: unknown, context: KeyContext): readonly string[] | undefined {
+  if (withoutEffect.some((pattern) => pattern.test(key))) return [];
+  const option = optionNames.get(key);
+  if (option !== undefined) return textsOf(value).map((text) => `--${option}=${expand(text, context)}`);
+  switch (key) {
+    case "environment":
+      return textsOf(value).flatMap((text) => variableOption(expand(text, context), context));
+    case "env_file":
+      return listOf(value).flatMap((item) => fileOptions(item, context));
+    case "ports":
+      return listOf(value).map((port) => `--publish=${expand(shortPort(port), context)}`);
+    case "volumes":
+      return listOf(value).flatMap((volume) => volumeOptions(volume, context));
+    case "devices":
+      return listOf(value).map((device) => `--device=${textOf(device) ?? textOf(fieldsOf(device)["source"]) ?? ""}`);
+    case "ulimits.nofile":
+      return [`--ulimit=nofile=${expand(textOf(value) ?? textOf(fieldsOf(value)["hard"]) ?? "", context)}`];
+    case "scale":
+    case "deploy.replicas":
+      return expand(textOf(value) ?? "", context) === "1" ? [] : undefined;
+    default:
+      return undefined;
+  }
+}
+
+export function expand(text: string, { layer, unset }: KeyContext): string {
+  const result = interpolate(text, layer.variables);
+  for (const name of result.unset) unset.add(name);
+  return result.text;
+}
+
+/** A name without a value passes on a variable of the project. */
+function variableOption(text: string, { layer, unset }: KeyContext): readonly string[] {
+  if (text.includes("=")) return [`--env=${text}`];
+  const value = layer.variables.get(text);
+  if (value !== undefined) return [`--env=${text}=${value}`];
+  unset.add(text);
+  return [];
+}
+
+/** Unlike `docker run`, Compose interprets quotes, comments and variables in these files, so the parsed values follow as `--env`. */
+function fileOptions(item: unknown, context: KeyContext): readonly string[] {
+  const { path: written = item, required, format } = fieldsOf(item);
+  const path = resolvePath(expand(textOf(written) ?? "", context), context.layer.folder);
+  const text = context.files.read(path);
+  if (text === undefined && required === false) return [];
+  if (format === "raw") return [`--env-file=${path}`];
+  const { variables, unset } = parseVariables(text ?? "", context.layer.variables);
+  for (const name of unset) context.unset.add(name);
+  return [`--env-file=${path}`, ...[...variables].map(([name, value]) => `--env=${name}=${value}`)];
+}
+
+/** Returns the short syntax, `127.0.0.1:2182:2181/tcp`, even for a port in the long syntax. */
+function shortPort(port: unknown): string {
+  const { host_ip: address, published, target = port, protocol } = fieldsOf(port);
+  const parts = [address, published, target].flatMap((part) => textOf(part) ?? []);
+  return parts.join(":") + (protocol === undefined ? "" : `/${textOf(protocol) ?? ""}`);
+}
+
+/** Only a path that the files spell out is known. The engine decides where a volume is. */
+function volumeOptions(volume: unknown, context: KeyContext): readonly string[] {
+  const { type, source, target, volume: details } = fieldsOf(volume);
+  if (textOf(type) === "tmpfs") return [`--tmpfs=${textOf(target) ?? ""}`];
+  const written = textOf(volume) ?? `${textOf(source) ?? ""}:${textOf(target) ?? ""}`;
+  const { text, unset } = interpolate(written, context.layer.variables);
+  const [from = "", to] = text.split(":");
+  // Without a source, the volume belongs to this one container.
+  if (unset.length === 0 && (to === undefined || from === "")) return [];
+  const path = type === "bind" || /^[./]/.test(from) ? from : boundDirectory(from, context);
+  const { folder } = context.layer;
+  if (fieldsOf(details)["subpath"] !== undefined) return [`--volume=${unknownText}:${to ?? from}`];
+  // A Compose file at the root of a backup was copied from an unknown directory.
+  const isKnown =
+    unset.length === 0 && path !== undefined && (path.startsWith("/") || (folder !== "/" && !path.startsWith("~")));
+  return [`--volume=${isKnown ? resolvePath(path, folder) : unknownText}:${to ?? from}`];
+}
+
+/** The directory of a named volume that only binds a directory of the host. */
+function boundDirectory(name: string, { project, layer }: KeyContext): string | undefined {
+  const { driver = "local", driver_opts: driverOptions } = project.volumes.get(name) ?? {};
+  const { o: mountOptions, device } = fieldsOf(driverOptions);
+  if (driver !== "local" || !/\br?bind\b/.test(textOf(mountOptions) ?? "")) return undefined;
+  const { text, unset } = interpolate(textOf(device) ?? "", layer.variables);
+  return unset.length === 0 ? text : undefined;
+}

@@ -1,0 +1,174 @@
+// Finds the files of a Compose project, and each file's definition of a service, including overrides, `extends` and `include`.
+import { normalize, type NodeFiles } from "../../files/node-files.ts";
+import type { Unused } from "../../daemon-arguments.ts";
+import type { ComposeCommand } from "./command.ts";
+import { interpolate, parseVariables, type Variables } from "./variables.ts";
+import { fieldsOf, listOf, parseYaml, Replacement, textOf, textsOf, type Fields } from "./yaml.ts";
+
+/** Compose uses the first one that exists, together with its override file. */
+export const composeFiles = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+const overrideFiles = composeFiles.map((name) => name.replace(".", ".override."));
+
+export interface Project {
+  readonly variables: Variables;
+  /** The project's Compose files in order, including those from `include`. */
+  readonly files: string[];
+  /** Later layers override earlier ones. */
+  readonly services: Map<string, readonly Layer[]>;
+  readonly volumes: Map<string, Fields>;
+  /** Files or parts of files that can't be read, and that could define any service. */
+  readonly problems: Unused[];
+  /** Project-level settings that aren't imported. They are reported with every service. */
+  readonly unused: Unused[];
+}
+
+/** One file's definition of a service. */
+export interface Layer extends Place {
+  readonly fields: Fields;
+}
+
+interface Place {
+  readonly file: string;
+  /** The base directory for relative paths. */
+  readonly folder: string;
+  readonly variables: Variables;
+}
+
+/** `networks`, `secrets`, `configs` and `models` affect only the services that reference them, and are reported there. */
+const understood = /^(?:version|name|include|services|volumes|networks|secrets|configs|models|x-.*)$/;
+
+/** Returns undefined if none of the project's files exist on the host. */
+export function readProject(command: ComposeCommand, files: NodeFiles): Project | undefined {
+  const paths = filesOf(command, files);
+  const [first] = paths;
+  if (first === undefined || paths.every((path) => files.resolve(path) === undefined)) return undefined;
+  const folder = pathsIn("--project-directory", command).at(-1) ?? folderOf(first);
+  const variableFiles = pathsIn("--env-file", command);
+  const variables = variablesOf(variableFiles, folder, command.environment, files);
+  const project: Project = {
+    variables,
+    files: [],
+    services: new Map(),
+    volumes: new Map(),
+    problems: [],
+    unused: variableFiles.filter((path) => files.resolve(path) === undefined).map(missingFile),
+  };
+  for (const file of paths) addFile({ file, folder, variables }, project, files);
+  return project;
+}
+
+/** Explicitly named files replace the default file and its override. */
+function filesOf(command: ComposeCommand, files: NodeFiles): readonly string[] {
+  const named = pathsIn("--file", command);
+  if (named.length > 0) return named;
+  const folder = pathsIn("--project-directory", command).at(-1) ?? command.folder;
+  const listed = variablesOf(pathsIn("--env-file", command), folder, command.environment, files).get("COMPOSE_FILE");
+  if (listed !== undefined) return listed.split(":").map((path) => resolvePath(path, command.folder));
+  const present = files.list(folder);
+  const main = composeFiles.find((name) => present.includes(name));
+  if (main === undefined) return [];
+  const override = overrideFiles.find((name) => present.includes(name));
+  return (override === undefined ? [main] : [main, override]).map((name) => resolvePath(name, folder));
+}
+
+function pathsIn(option: string, { options, folder }: ComposeCommand): readonly string[] {
+  return (options.get(option) ?? []).map((path) => resolvePath(path, folder));
+}
+
+/** Named files replace `.env`, and the environment overrides them all. */
+function variablesOf(named: readonly string[], folder: string, environment: Variables, files: NodeFiles): Variables {
+  const paths = named.length > 0 ? named : [resolvePath(".env", folder)];
+  const text = paths.map((path) => files.read(path) ?? "").join("\n");
+  // A value that depends on an unset variable, as in `DATA=$PWD/data`, is as uncertain as that variable.
+  const { variables, uncertain } = parseVariables(text, environment);
+  return new Map([...[...variables].filter(([name]) => !uncertain.has(name)), ...environment]);
+}
+
+/** Adds the services and volumes of a file. */
+function addFile(place: Place, project: Project, files: NodeFiles): void {
+  const { file } = place;
+  project.files.push(file);
+  const document = readDocument(file, project, files);
+  for (const name of Object.keys(servicesOf(document))) {
+    const isReplaced = servicesOf(document)[name] instanceof Replacement;
+    const earlier = isReplaced ? [] : (project.services.get(name) ?? []);
+    project.services.set(name, [...earlier, ...layersOf(name, document, place, project, files)]);
+  }
+  if (isFirstVersion(document)) return;
+  for (const included of listOf(document["include"])) addIncluded(included, place, project, files);
+  for (const [name, volume] of Object.entries(fieldsOf(document["volumes"])))
+    project.volumes.set(name, { ...project.volumes.get(name), ...fieldsOf(volume) });
+  const names = Object.keys(document).filter((key) => !understood.test(key));
+  project.unused.push({ names, file, reason: `mesosc has no setting for ${names.join(", ")}` });
+}
+
+/** An included file has its own directory and variables. */
+function addIncluded(included: unknown, parent: Place, project: Project, files: NodeFiles): void {
+  const { path = included, project_directory: ownFolder, env_file: variableFiles } = fieldsOf(included);
+  const resolveAll = (value: unknown): readonly string[] =>
+    textsOf(value).map((text) => resolvePath(interpolate(text, parent.variables).text, parent.folder));
+  const paths = resolveAll(path);
+  const folder = resolveAll(ownFolder)[0] ?? folderOf(paths[0] ?? parent.file);
+  const variables = variablesOf(resolveAll(variableFiles), folder, parent.variables, files);
+  for (const file of paths) if (!project.files.includes(file)) addFile({ file, folder, variables }, project, files);
+}
+
+/** Returns the layers of a service, with the services that it extends first. */
+function layersOf(name: string, document: Fields, place: Place, project: Project, files: NodeFiles): readonly Layer[] {
+  const layers: Layer[] = [];
+  const visited = new Set<string>();
+  let current = { name, document, place };
+  for (;;) {
+    const { extends: base, ...fields } = fieldsOf(servicesOf(current.document)[current.name]);
+    layers.unshift({ ...current.place, fields });
+    visited.add(`${current.place.file} ${current.name}`);
+    if (base === undefined) return layers;
+    const { file, folder, variables } = current.place;
+    const baseName = interpolate(textOf(base) ?? textOf(fieldsOf(base)["service"]) ?? "", variables).text;
+    const written = textOf(fieldsOf(base)["file"]);
+    if (written !== undefined) {
+      const path = resolvePath(interpolate(written, variables).text, folder);
+      const basePlace = { file: path, folder: folderOf(path), variables };
+      current = { name: baseName, document: readDocument(path, project, files), place: basePlace };
+    } else current = { ...current, name: baseName };
+    const isCycle = visited.has(`${current.place.file} ${baseName}`);
+    if (isCycle || !Object.hasOwn(servicesOf(current.document), baseName)) {
+      const why = isCycle ? "which creates a cycle" : `which isn't defined in ${current.place.file}`;
+      project.problems.push({ names: ["extends"], file, reason: `the service ${name} extends ${baseName}, ${why}` });
+      return layers;
+    }
+  }
+}
+
+function readDocument(file: string, { problems }: Project, files: NodeFiles): Fields {
+  const text = files.read(file);
+  if (text === undefined) {
+    problems.push(missingFile(file));
+    return {};
+  }
+  const parsed = parseYaml(text);
+  if ("fields" in parsed) return parsed.fields;
+  problems.push({ names: [file], file, reason: parsed.error });
+  return {};
+}
+
+function missingFile(file: string): Unused {
+  return { names: [file], file, reason: "Compose reads this file, but it is missing from the host's files" };
+}
+
+/** Version 1 of the file format has only services at the top level. */
+function isFirstVersion(document: Fields): boolean {
+  return !["services", "version", "include"].some((key) => Object.hasOwn(document, key));
+}
+
+function servicesOf(document: Fields): Fields {
+  return isFirstVersion(document) ? document : fieldsOf(document["services"]);
+}
+
+export function resolvePath(path: string, folder: string): string {
+  return normalize(path.startsWith("/") ? path : `${folder}/${path}`);
+}
+
+function folderOf(file: string): string {
+  return file.slice(0, file.lastIndexOf("/")) || "/";
+}

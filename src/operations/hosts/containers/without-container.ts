@@ -1,0 +1,196 @@
+// Converts a containerized daemon's configuration to host paths, and reports what is lost along with the container.
+import { optionIn } from "../../../compiler/catalog/option.ts";
+import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import type { Platform } from "../../../compiler/targets/target.ts";
+import { hostPathOf, type ContainedService } from "./contained-service.ts";
+import { imageName, versionOfImage } from "./container-images.ts";
+import type { GivenOption, DaemonArguments, Unused } from "../daemon-arguments.ts";
+
+interface ContainedDaemon extends ContainedService {
+  readonly daemon: DaemonArguments;
+  /** The file that starts the container. */
+  readonly file: string;
+  /** The image's version, or else the default. */
+  readonly version: Version;
+}
+
+/** Options that were mapped to host paths, and reports for those that have no host path. */
+interface MovedOptions {
+  readonly options: ReadonlyMap<string, GivenOption>;
+  readonly unused: readonly Unused[];
+}
+
+export function withoutContainer(
+  daemon: DaemonArguments,
+  contained: ContainedService,
+  platform: Platform | undefined,
+): DaemonArguments {
+  const { container, facts, service } = contained;
+  const { target, definedIn: file = "" } = daemon;
+  const { image } = container;
+  const version = versionOfImage(image, target);
+  const inside: ContainedDaemon = { ...contained, daemon, file, version: version ?? target.defaultRelease };
+  const given = moveGivenPaths(inside);
+  const defaults = moveDefaultPaths(inside);
+  const options = new Map([...given.options, ...defaults.options]);
+  const ofImage = variablesOfImage(inside);
+  const packaged = target.packagings[facts?.packaging ?? ""]?.find((each) => inVersionRange(each, inside.version));
+  const layout = packaged ?? daemon.layout;
+  return {
+    ...daemon,
+    layout,
+    service: service.name === "" ? layout.service.name : service.name,
+    options,
+    environment: new Map([...daemon.environment].filter(([name]) => !ofImage.names.includes(name))),
+    unused: [
+      ...daemon.unused.map((each) => ({ ...each, file: fileOnHost(each.file, inside) })),
+      ...(service.unused ?? []),
+      ...missingVariableFiles(inside),
+      ...lostSettings(inside),
+      replacedContainer(inside),
+      ...missingOnPlatform(inside, platform),
+      ...given.unused,
+      ...defaults.unused,
+      ...openedPort(options, inside),
+      ofImage,
+    ],
+    user: "root",
+    prefix: undefined,
+    container: {
+      image,
+      version,
+      packaging: facts?.packaging,
+      hosts: container.hosts,
+      isKnown:
+        daemon.process !== undefined ||
+        (facts !== undefined && (facts.ofAnybody !== true || facts.names.includes(imageName(image)))),
+    },
+  };
+}
+
+function fileOnHost(path: string, { container, file }: ContainedDaemon): string {
+  return container.environmentFiles.includes(path) ? path : (hostPathOf(path, container) ?? file);
+}
+
+function missingVariableFiles({ container, files, daemon }: ContainedDaemon): readonly Unused[] {
+  const reason = `${daemon.target.title} reads variables from this file, but it is missing from the host's files`;
+  const missing = container.environmentFiles.filter((path) => files.resolve(path) === undefined);
+  return missing.map((file) => ({ names: [file], file, reason }));
+}
+
+/** Reports the container settings that a cluster file can't express, under their names in the source files. */
+function lostSettings({ container, facts, service, daemon, file }: ContainedDaemon): readonly Unused[] {
+  const keys = service.compose?.keys ?? [];
+  const lost = keys.filter(({ option }) => option === undefined).map(({ name, file }) => ({ name, file }));
+  // The privileges are lost only if the daemon moves to another container.
+  const options =
+    facts?.packaging === "container" ? [...container.unsupported, ...container.privileges] : container.unsupported;
+  for (const text of options) {
+    const [option = ""] = text.split("=");
+    const key = keys.findLast((each) => each.option === option);
+    lost.push({ name: (key?.name ?? option) + text.slice(option.length), file: key?.file ?? file });
+  }
+  return [...groupBy(lost, (each) => each.file)].map(([path, own]) => {
+    const names = [...new Set(own.map(({ name }) => name))];
+    return { names, file: path, reason: `mesosc starts ${daemon.target.title} without ${names.join(", ")}` };
+  });
+}
+
+function replacedContainer({ container: { image }, facts, daemon, file }: ContainedDaemon): Unused {
+  const instead =
+    facts?.packaging === undefined
+      ? "it from a package; install the package and remove the container"
+      : `its own container (packaging = ${facts.packaging}); remove the old one`;
+  const reason = `${daemon.target.title} runs in a container of ${image}, but mesosc starts ${instead}`;
+  return { names: [image], file, reason };
+}
+
+function missingOnPlatform({ facts, file }: ContainedDaemon, platform: Platform | undefined): readonly Unused[] {
+  const packaging = facts?.packaging ?? "";
+  const missing = platform?.lacks?.[packaging];
+  if (platform === undefined || missing === undefined) return [];
+  const reason = `packaging = ${packaging} requires ${missing}, which ${platform.title} doesn't have; choose another packaging, or upgrade the operating system`;
+  return [{ names: [packaging], file, reason }];
+}
+
+/** Maps the paths in explicitly set options to the host. */
+function moveGivenPaths(inside: ContainedDaemon): MovedOptions {
+  const { container, facts, daemon, file } = inside;
+  const { target } = daemon;
+  const options = new Map<string, GivenOption>();
+  const unused: Unused[] = [];
+  const chosen = [...container.environment.values(), ...container.words];
+  for (const [name, given] of daemon.options) {
+    const { text = "" } = given;
+    const [, scheme = "", path] = /^(file:\/\/)?(\/[^]*)$/.exec(text) ?? [];
+    const outside = path === undefined ? undefined : hostPathOf(path, container);
+    if (path !== undefined && outside === undefined && target.stateDirectories.includes(name)) {
+      unused.push(lostState(name, path, inside));
+      // A path that the user chose can be kept on the host, unlike the image's default.
+      if (!chosen.some((each) => each.includes(text))) continue;
+    }
+    // The image's own log directory was lost with the old container too.
+    const isOfImage = path !== undefined && outside === undefined && !chosen.some((each) => each.includes(text));
+    if (isOfImage && name === "log_dir" && facts?.packaging === "container") continue;
+    // The generated container mounts only the daemon's own directories.
+    const isFile = target.options.get(name)?.file === true && given.content === undefined;
+    if (isFile && facts?.packaging === "container" && outside !== undefined) {
+      const reason = `${name} references ${outside}, which the new ${target.title} container doesn't mount; move the file into /etc/${daemon.layout.service.name}`;
+      unused.push({ names: [name], file, reason });
+    }
+    const moved = outside === undefined ? given.text : scheme + outside;
+    options.set(name, { ...given, text: moved, file: fileOnHost(given.file, inside) });
+  }
+  return { options, unused };
+}
+
+/** Handles unset options whose default path is either mounted from the host or lost with the container. */
+function moveDefaultPaths(inside: ContainedDaemon): MovedOptions {
+  const { container, daemon, file, version } = inside;
+  const options = new Map<string, GivenOption>();
+  const unused: Unused[] = [];
+  for (const facts of daemon.target.options.values()) {
+    const { name } = facts;
+    const path = optionIn(facts, version)?.default;
+    if (daemon.options.has(name) || typeof path !== "string" || !path.startsWith("/")) continue;
+    // Caches can be rebuilt.
+    if (!container.mounts.has(path) && !daemon.target.stateDirectories.includes(name)) continue;
+    const place = hostPathOf(path, container);
+    if (place === undefined) unused.push(lostState(name, path, inside));
+    else if (place !== path) options.set(name, { text: place, content: undefined, file });
+  }
+  return { options, unused };
+}
+
+function lostState(name: string, path: string, { daemon, file }: ContainedDaemon): Unused {
+  const [first = name] = daemon.target.stateDirectories;
+  const into = name === first ? `the new ${name}` : `the new ${name} (${first} if that is unset)`;
+  const question = {
+    ask: `Where should ${daemon.target.title} keep the data of ${name}`,
+    help: `Before the first rollout, copy ${path} from the container to ${into}.`,
+  };
+  return { names: [name], file, reason: "The directory isn't mounted from the host.", question };
+}
+
+/** Reports the daemon's port if the container doesn't publish it. */
+function openedPort(
+  options: ReadonlyMap<string, GivenOption>,
+  { container: { openPorts }, daemon: { target }, file, version }: ContainedDaemon,
+): readonly Unused[] {
+  const name = target.rollout.health?.port ?? "";
+  const facts = target.options.get(name);
+  const defaultPort = facts === undefined ? undefined : optionIn(facts, version)?.default;
+  const port = options.get(name)?.text ?? defaultPort;
+  if (port === undefined || openPorts === undefined) return [];
+  if (openPorts.some(({ first, last }) => first <= Number(port) && Number(port) <= last)) return [];
+  const reason = `port ${String(port)} of ${target.title} is reachable only from other containers, but will be open to all hosts; restrict it with a firewall`;
+  return [{ names: [`port ${String(port)}`], file, reason }];
+}
+
+function variablesOfImage({ facts, daemon, file }: ContainedDaemon): Unused {
+  const prefixes = facts?.ownVariables ?? [];
+  const names = [...daemon.environment.keys()].filter((name) => prefixes.some((prefix) => name.startsWith(prefix)));
+  return { names, file, reason: `mesosc has no setting for ${formatList(names)}, which only the image's scripts read` };
+}

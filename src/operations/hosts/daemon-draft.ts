@@ -1,0 +1,98 @@
+// The mutable state that accumulates while a daemon's files are read.
+import type { ServiceDefinition } from "./init/service-definition.ts";
+import { fillPath, isGeneratedFile } from "./layouts/layouts.ts";
+import type { Candidate } from "./layouts/match-layout.ts";
+import { withDefaults, type NodeFiles } from "./files/node-files.ts";
+import type { GivenOption, Unused } from "./daemon-arguments.ts";
+import { unknownDirectory, unknownValue } from "./unknown-values.ts";
+
+export interface Variable {
+  readonly name: string;
+  readonly value: string;
+  /** Where it is set. */
+  readonly file: string;
+}
+
+export interface DaemonDraft {
+  readonly found: Candidate;
+  readonly service: ServiceDefinition;
+  /** Where the service is defined, or else its name. */
+  readonly file: string;
+  /** The host's files. */
+  readonly hostFiles: NodeFiles;
+  /** The host's files, plus the package's defaults. */
+  readonly files: NodeFiles;
+
+  /** These become the fields of `DaemonArguments`. */
+  readonly options: Map<string, GivenOption>;
+  readonly environment: Map<string, string>;
+  readonly behavior: Map<string, string>;
+  readonly secrets: Set<string>;
+  readonly unused: Unused[];
+
+  /** The start script's variables. */
+  readonly variables: Map<string, string>;
+  /** JVM arguments, keyed by the variable that holds them. */
+  readonly jvmVariables: Map<string, readonly string[]>;
+  /** The variable that last set each option. */
+  readonly optionVariables: Map<string, Variable>;
+  /** Maps log destinations, such as `ROLLINGFILE`, to the files that set them. */
+  readonly logDestinations: Map<string, string>;
+  /** Files with more options, by the option that names them. */
+  readonly included: Map<string, string>;
+  /** The names of all settings and variables that were found, including those without an effect. */
+  readonly names: Set<string>;
+}
+
+export function createDraft(found: Candidate, service: ServiceDefinition, hostFiles: NodeFiles): DaemonDraft {
+  const behavior = new Map(service.behavior);
+  const openFiles = found.command?.openFiles;
+  if (openFiles !== undefined && !behavior.has("open_files")) behavior.set("open_files", openFiles);
+  return {
+    found,
+    service,
+    file: ownScriptOf(found) ?? service.file ?? service.name,
+    hostFiles,
+    files: found.layout.packaged === undefined ? hostFiles : withDefaults(hostFiles, found.layout.packaged),
+    options: new Map(),
+    environment: new Map(),
+    behavior,
+    secrets: new Set(),
+    unused: [],
+    variables: new Map(found.environment),
+    jvmVariables: new Map(),
+    optionVariables: new Map(),
+    logDestinations: new Map(),
+    included: new Map(),
+    names: new Set(),
+  };
+}
+
+/** The generated start script of the generic packaging, if the service runs it. It has all settings, and is private if one is secret. */
+export function ownScriptOf(found: Candidate): string | undefined {
+  const script = found.command?.file ?? "";
+  return found.launch !== undefined && isGeneratedFile(script, found) ? script : undefined;
+}
+
+/** Reports a value that only a command on the host can compute. */
+export function addUnknown(
+  { found: { target }, names, options, unused }: DaemonDraft,
+  name: string,
+  file: string,
+): void {
+  names.add(name);
+  if (target.stateDirectories.includes(name)) options.set(name, { text: unknownDirectory, content: undefined, file });
+  unused.push(
+    unknownValue(target, name, file, "depends on the output of a command, or on a variable that no file sets"),
+  );
+}
+
+/** Marks a value as secret if it comes from a file that only its owner can read. */
+export function noteSecret({ files, secrets }: DaemonDraft, name: string, file: string): void {
+  if (files.isPrivate(file)) secrets.add(name);
+}
+
+/** Maps one of the layout's paths to its location on this host. */
+export function resolveLayoutPath({ found }: DaemonDraft, path: string): string {
+  return found.moved.get(path) ?? fillPath(path, found);
+}

@@ -1,0 +1,48 @@
+// Caches results that are computed from a host's files, and shares them between hosts, most of which are identical.
+import { memoize } from "../../../support/memoize.ts";
+import { createNodeFiles, internalsOf, type FileStore, type Internals, type NodeFiles } from "./node-files.ts";
+
+interface RecordedRead {
+  readonly method: keyof FileStore;
+  readonly path: string;
+  readonly result: unknown;
+}
+
+/** Calls `make` once for all hosts whose stores return the same results for the reads that it performs. */
+export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (files: NodeFiles) => T {
+  let known: readonly { readonly value: T; readonly reads: readonly RecordedRead[]; readonly internals: Internals }[] =
+    [];
+  return memoize((files) => {
+    const own = internalsOf.get(files);
+    if (own === undefined) return make(files);
+    const { store } = own;
+    let match = known.find(({ reads }) => reads.every(({ method, path, result }) => store[method](path) === result));
+    if (match === undefined) {
+      const reads: RecordedRead[] = [];
+      const recorded = createNodeFiles(recording(store, reads));
+      match = { value: make(recorded), reads, internals: internalsOf.get(recorded) ?? own };
+      known = [match, ...known.slice(0, 3)];
+    }
+    const { value, internals } = match;
+    for (const [path, text] of internals.texts) own.texts.set(path, text);
+    for (const path of internals.seen) own.seen.add(path);
+    for (const [path, what] of internals.strayCharacters) own.strayCharacters.set(path, what);
+    return value;
+  });
+}
+
+/** Wraps a store to record every read and its result. */
+function recording(store: FileStore, reads: RecordedRead[]): FileStore {
+  const record =
+    <T>(method: keyof FileStore, read: (path: string) => T) =>
+    (path: string): T => {
+      const result = read(path);
+      reads.push({ method, path, result });
+      return result;
+    };
+  return {
+    entries: record("entries", store.entries),
+    read: record("read", store.read),
+    readLink: record("readLink", store.readLink),
+  };
+}

@@ -1,0 +1,48 @@
+// Private keys that the collector (targets/runtime/host/collect.sh) left on the host. Their values are unknown.
+import { isSameValue } from "../../../compiler/record/compare.ts";
+import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
+import { isSecret } from "../../../compiler/record/value.ts";
+import { Secret } from "../../../support/secret.ts";
+import type { DaemonArguments } from "../daemon-arguments.ts";
+import type { DaemonDraft } from "../daemon-draft.ts";
+
+/** Whether the collector replaced a key in the string, or the whole file, with its marker. */
+export function hasOmittedKey(text: string | undefined): boolean {
+  return text?.includes("MESOSC_OMITTED_PRIVATE_KEY") === true;
+}
+
+/** Reports a setting whose value contains a key. `file` is where it is set. */
+export function addOmittedValue({ names, unused }: DaemonDraft, name: string, file: string): void {
+  names.add(name);
+  const reason = `${name} contains a private key, which the collector left on the host; set it with \`secret("file:…")\``;
+  unused.push({ names: [name], file, reason, because: "omitted" });
+}
+
+/** Reports a setting that references a key file which mesosc deployed. */
+export function addOmittedFile({ unused }: DaemonDraft, name: string, path: string): void {
+  const reason = `the collector left this key on the host, so ${name} only has its path; set it to \`secret("file:…")\` if mesosc should deploy the key to new hosts too`;
+  unused.push({ names: [name], file: path, reason, because: "omitted" });
+}
+
+/** Marks each omitted key as unknown, unless `written`, the cluster file's record, only has the key's path. */
+export function withUnknownKeys(
+  record: ServiceRecord,
+  { unused, target }: DaemonArguments,
+  written: ServiceRecord | undefined,
+): ServiceRecord {
+  const omitted = unused.filter(({ because }) => because === "omitted").flatMap(({ names }) => names);
+  if (omitted.length === 0) return record;
+  const options = { ...record.options };
+  const environment = { ...record.environment };
+  for (const name of omitted) {
+    const section = target.options.has(name) ? "options" : "environment";
+    const values = section === "options" ? options : environment;
+    if (!isComparedByPath(values[name], written?.[section][name])) values[name] = Secret.missing("key on the host");
+  }
+  return { ...record, options, environment };
+}
+
+function isComparedByPath(path: RecordValue | undefined, written: RecordValue | undefined): boolean {
+  if (path === undefined) return false;
+  return written === undefined || !isSecret(written) || isSameValue(path, written) === true;
+}

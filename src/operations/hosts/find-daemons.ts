@@ -1,0 +1,175 @@
+// Finds the daemons that services start, on the host or in containers, and determines how each was installed.
+import type { Version } from "../../compiler/catalog/version.ts";
+import type { Platform, DaemonTarget, Targets } from "../../compiler/targets/target.ts";
+import { layoutsByDaemon, type BestLayouts } from "./layouts/best-layouts.ts";
+import { containedService, type ContainedService } from "./containers/contained-service.ts";
+import { versionOfImage } from "./containers/container-images.ts";
+import { containerIn, type Container } from "./containers/docker-run.ts";
+import { explainsProcess, fitsExactly, withoutMisfits } from "./layouts/exact-fit.ts";
+import type { ServiceDefinition } from "./init/service-definition.ts";
+import { commandNames, isGeneratedFile, layoutsOf, instanceLayout, daemonsIn } from "./layouts/layouts.ts";
+import { candidateFor, type Candidate } from "./layouts/match-layout.ts";
+import { nameOf, type NodeFiles } from "./files/node-files.ts";
+import { otherCommands } from "./init/other-commands.ts";
+import type { DaemonArguments, Unused } from "./daemon-arguments.ts";
+import { readDaemon } from "./read-daemon.ts";
+import type { FoundDaemon } from "./processes/running.ts";
+import { commandsOf, type StartCommand } from "./init/start-commands.ts";
+import { withoutContainer } from "./containers/without-container.ts";
+import { memoize } from "../../support/memoize.ts";
+import { memoizeFiles } from "./files/memoize-files.ts";
+import { matchCommand } from "./layouts/match-command.ts";
+import { withReportedSettings } from "./processes/reported-settings.ts";
+import { withoutUnknownPaths } from "./unknown-values.ts";
+
+/** Returns the version of a target's daemon in a service, if known. */
+export type KnownVersion = (target: DaemonTarget, service: string) => Version | undefined;
+
+/** A host's files, and the known facts about it. */
+export interface HostContext {
+  readonly files: NodeFiles;
+  readonly targets: Targets;
+  readonly version: KnownVersion;
+  readonly platform: Platform | undefined;
+}
+
+/** Where a service's commands run: directly on the host, or in a container with its own files. */
+interface Runtime {
+  readonly service: ServiceDefinition;
+  readonly files: NodeFiles;
+  readonly commands: readonly StartCommand[];
+  readonly contained: ContainedService | undefined;
+}
+
+/** A daemon that a service starts, before one of its layouts is chosen. */
+interface StartedDaemon {
+  readonly runtime: Runtime;
+  readonly layouts: BestLayouts;
+  /** The service's other commands. They are reported only with its first daemon. */
+  readonly others: readonly Unused[];
+}
+
+export function findDaemons(services: readonly ServiceDefinition[], context: HostContext): readonly FoundDaemon[] {
+  const all = services
+    .flatMap((service) => runtimesOf(service, context))
+    .flatMap((runtime) => startedOn(runtime, context));
+  // Some packagings are indistinguishable for a master, but the agent and master on a host come from the same package.
+  const packagings = new Map<string, string>();
+  for (const { layouts } of all) {
+    if (layouts.length === 1) packagings.set(layouts[0].target.program, layouts[0].packaging);
+  }
+  return all.map((started) => readStarted(started, packagings, context));
+}
+
+function runtimesOf(service: ServiceDefinition, { files, targets }: HostContext): readonly Runtime[] {
+  const inContainer = (container: Container): Runtime => {
+    const contained = containedService(container, service, files, targets);
+    const commands = commandsOf(contained.service, contained.files, targets);
+    return { service: contained.service, files: contained.files, commands, contained };
+  };
+  if (service.inspected !== undefined) return [inContainer(service.inspected.container)];
+  const onHost: StartCommand[] = [];
+  const containers: Runtime[] = [];
+  const all = commandsWith(targets)(service)(files);
+  for (const command of all) {
+    const container = containerIn(command.words, service.environment, files);
+    if (container === undefined) onHost.push(command);
+    else containers.push(inContainer(container));
+  }
+  if (containers.length === 0) return [{ service, files, commands: all, contained: undefined }];
+  if (onHost.length === 0) return containers;
+  return [{ service, files, commands: onHost, contained: undefined }, ...containers];
+}
+
+/** Hosts with the same service share one list of commands, and therefore the same candidates. */
+const commandsWith = memoize((targets: Targets) =>
+  memoize((service: ServiceDefinition) => memoizeFiles((files) => commandsOf(service, files, targets))),
+);
+
+function startedOn(runtime: Runtime, context: HostContext): readonly StartedDaemon[] {
+  const daemons = layoutsByDaemon(ofImage(candidatesOn(runtime, context), runtime), runtime.files);
+  const found = daemons.map(([first]) => first);
+  const left = runtime.commands.filter((command) => !found.some((daemon) => belongsTo(command, daemon)));
+  return daemons.map((layouts, index) => ({
+    runtime,
+    layouts,
+    others: index === 0 ? otherCommands(layouts[0], left) : [],
+  }));
+}
+
+/** A Java process fits several layouts. In a container, the image's start script determines which arguments it has added. */
+function ofImage(candidates: readonly Candidate[], { contained }: Runtime): readonly Candidate[] {
+  if (contained?.service.isRunning !== true) return candidates;
+  const started = candidates.filter((candidate) => matchCommand(contained.startCommand, candidate)?.exact === true);
+  return started.length > 0 ? started : candidates;
+}
+
+/** Whether a command starts the daemon, or is in one of its package's scripts. */
+function belongsTo(command: StartCommand, daemon: Candidate): boolean {
+  if (command === daemon.command) return true;
+  if (command.file === daemon.started && !isGeneratedFile(command.file, daemon)) return true;
+  return commandNames(daemon.target).includes(nameOf(command.words[0] ?? ""));
+}
+
+function candidatesOn({ service, files, commands, contained }: Runtime, context: HostContext): readonly Candidate[] {
+  const { targets, platform } = context;
+  const versionOf = (target: DaemonTarget): Version | undefined =>
+    contained === undefined ? context.version(target, service.name) : versionOfImage(contained.container.image, target);
+  const possible = daemonsIn(commands, targets)
+    .flatMap((target) => layoutsOf(target, versionOf(target)))
+    .filter(({ layout: { families } }) => platform === undefined || (families?.includes(platform.family) ?? true));
+  // `zookeeper-server` is a package's service, not an instance named `server`.
+  const isPackaged = possible.some(({ layout }) => layout.service.name === service.name);
+  const layouts = isPackaged ? possible : possible.map((layout) => instanceLayout(layout, service.name, files));
+  const candidates = layouts.flatMap((layout) => candidateFor(layout, service, commands) ?? []);
+  // The paths of an installation in a container don't exist on the host.
+  return contained === undefined ? withoutMisfits(candidates, files) : candidates.filter(({ launch }) => !launch);
+}
+
+/** `packagings` maps daemons to the packagings that are certain on this host. */
+function readStarted(
+  { runtime, layouts, others }: StartedDaemon,
+  packagings: ReadonlyMap<string, string>,
+  { platform, files: hostFiles }: HostContext,
+): FoundDaemon {
+  const { service, files, commands, contained } = runtime;
+  const fitting = layouts.find(({ target, packaging }) => packagings.get(target.program) === packaging);
+  const candidate = chooseVersionRange(fitting ?? layouts[0], layouts, runtime);
+  const isPackagingKnown = fitting !== undefined || layouts.every(({ packaging }) => packaging === candidate.packaging);
+  const read = (own: Candidate, isExact = fitsExactly(own, files)): DaemonArguments => {
+    const daemon = withReportedSettings(readDaemon(own, service, files), hostFiles);
+    return { ...daemon, unused: [...daemon.unused, ...others], isPackagingKnown, fitsExactly: isExact };
+  };
+  if (contained !== undefined) {
+    // A container has its own files, so the layout of a service on the host doesn't apply.
+    const daemon = withoutUnknownPaths(withoutContainer(read(candidate), contained, platform));
+    return { daemon, readAs: () => daemon };
+  }
+  const daemon = read(candidate);
+  return {
+    daemon,
+    readAs({ target, packaging, layout, instance, prefix, definedIn, home }) {
+      const known = { target, packaging, layout, instance };
+      const running = candidateFor(known, service, commands) ?? { ...candidate, ...known, ...withoutLaunch };
+      const isSamePlace = running.prefix === undefined || running.prefix === files.resolve(prefix ?? "");
+      const own = { ...running, prefix: isSamePlace ? prefix : running.prefix };
+      // The process is the truth, even if its service would start a different installation.
+      if (daemon.fitsExactly && !explainsProcess(own, { definedIn, home }, files)) return daemon;
+      return read(own, own.prefix !== undefined || layout.prefix === undefined);
+    },
+  };
+}
+
+const withoutLaunch = { launch: undefined, jvm: undefined, prefix: undefined, exact: false } as const;
+
+/** Picks the latest matching version range, unless only an earlier one reads the masters' location from a file on this host. */
+function chooseVersionRange(first: Candidate, layouts: BestLayouts, { service, files }: Runtime): Candidate {
+  const ranges = layouts.filter(({ target, packaging }) => target === first.target && packaging === first.packaging);
+  const last = ranges.at(-1) ?? first;
+  const finding = ranges.findLast(({ layout }) =>
+    layout.implied?.some(({ path }) => files.resolve(path) !== undefined),
+  );
+  if (finding === undefined || finding === last) return last;
+  const { options } = readDaemon(last, service, files);
+  return finding.layout.implied?.some(({ option }) => options.has(option)) === true ? last : finding;
+}

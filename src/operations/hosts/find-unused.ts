@@ -1,0 +1,127 @@
+// Finds the parts of a daemon's files and command that weren't imported, so that nothing is dropped silently.
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { launchersIn } from "./syntax/command-words.ts";
+import { fillPath, isGeneratedFile, startCommandsOf } from "./layouts/layouts.ts";
+import type { DaemonDraft } from "./daemon-draft.ts";
+import type { Unused } from "./daemon-arguments.ts";
+import { splitWords } from "./syntax/unit.ts";
+
+/** `words` are the unused words of the daemon's command, and `paths` are its files with settings and variables. */
+export function findUnused(daemon: DaemonDraft, words: readonly string[], paths: readonly string[]): readonly Unused[] {
+  const { found, service } = daemon;
+  const { title } = found.target;
+  const file = service.file ?? (service.name || found.layout.service.name);
+  const launchers = findLaunchers(daemon);
+  return [
+    ...unusedSettings(daemon, file),
+    ...differentLocation(daemon, file),
+    ...overriddenVariables(daemon),
+    { names: words, file, reason: `mesosc has no setting for ${words.join(" ")} in the command of ${title}` },
+    { names: launchers, file, reason: `mesosc starts ${title} without ${formatList(launchers)}` },
+    ...paths.map((path) => unconsumedNames(path, daemon)),
+  ];
+}
+
+/** Reports the settings that the service's reader didn't handle and that the generated service lacks. */
+function unusedSettings(daemon: DaemonDraft, file: string): readonly Unused[] {
+  const { found, service } = daemon;
+  const generated = found.layout.service;
+  const isLacking = (setting: string): boolean => {
+    // `KillMode` matters only for a daemon whose child processes outlive it.
+    if (setting.startsWith("KillMode=")) return generated.kill === "process";
+    if (setting.startsWith("RequiresMountsFor=")) return !coversOnlyState(setting.replace(/^\w+=/, ""), daemon);
+    return setting !== `WorkingDirectory=${workingDirectoryOf(daemon)}`;
+  };
+  const names = [...new Set(service.unhandled)].filter(isLacking);
+  const restart = names.some((name) => name.startsWith("Restart="))
+    ? ", and restarts the service after every failure"
+    : "";
+  const advice = restart + (adviceFor[service.init ?? ""] ?? "");
+  const unused = [{ names, file, reason: `mesosc has no setting for ${names.join(", ")}${advice}` }];
+  if (found.instance !== undefined || service.name === generated.name) return unused;
+  for (const dropIn of service.dropIns ?? []) {
+    const lost = [...new Set(dropIn.unhandled)].filter(isLacking);
+    const reason = `mesosc has no setting for ${lost.join(", ")}; move this to a drop-in for ${generated.name}.service`;
+    unused.push({ names: lost, file: dropIn.file, reason });
+  }
+  return unused;
+}
+
+/** Whether each path is above or inside one of the daemon's state directories, whose mounts the generated unit also requires. */
+function coversOnlyState(paths: string, { found, options }: DaemonDraft): boolean {
+  const withSlashes = (path: string): string => `/${path}/`.replaceAll(/\/(?:\.?\/)*/g, "/");
+  const directories = found.target.stateDirectories
+    .flatMap((option) => options.get(option)?.text ?? [])
+    .map(withSlashes);
+  return splitWords(paths)
+    .map(withSlashes)
+    .every((path) => directories.some((directory) => directory.startsWith(path) || path.startsWith(directory)));
+}
+
+const adviceFor: Readonly<Record<string, string>> = { systemd: "; use a drop-in", upstart: "; use an override file" };
+
+/** The working directory of the generated service. */
+function workingDirectoryOf({ found }: DaemonDraft): string {
+  return found.launch?.working_directory ?? fillPath(found.layout.service.workingDirectory ?? "", found);
+}
+
+/** Finds the commands before the daemon, excluding generated start scripts and the directory that they change to. */
+function findLaunchers(daemon: DaemonDraft): readonly string[] {
+  const { found } = daemon;
+  const directory = workingDirectoryOf(daemon);
+  const words = found.before.filter((word) => word !== directory && !isGeneratedFile(word, found));
+  return launchersIn(words, found.command?.user);
+}
+
+/** Reports a daemon that runs from a different path than the generated service uses. */
+function differentLocation(daemon: DaemonDraft, file: string): readonly Unused[] {
+  const { found, service, hostFiles } = daemon;
+  const { started, layout } = found;
+  const { title } = found.target;
+  if (started === undefined) return [];
+  // A package's start script doesn't appear in the command line of the process that it started.
+  if (service.isRunning === true && /^\/usr\/s?bin\//.test(started)) return [];
+  const starts = startCommandsOf(layout).map(([path = ""]) => fillPath(path, found));
+  const real = hostFiles.resolve(started);
+  if (starts.some((path) => path === started || (real !== undefined && hostFiles.resolve(path) === real))) return [];
+  return [{ names: [started], file, reason: `mesosc starts ${title} with ${starts[0] ?? ""} instead of ${started}` }];
+}
+
+/** Reports the variables that an option on the command line overrides. */
+function overriddenVariables({ found, optionVariables }: DaemonDraft): readonly Unused[] {
+  const unused: Unused[] = [];
+  for (const [option, { name, value, file }] of optionVariables) {
+    const word = found.words.findLast((each) => each.startsWith(`--${option}=`));
+    if (word === undefined || word === `--${option}=${value}`) continue;
+    unused.push({
+      names: [name],
+      file,
+      reason: `${name} has no effect, because --${option} on the command line overrides it`,
+    });
+  }
+  return unused;
+}
+
+/** Reports the names that a file sets and that no reader consumed. */
+function unconsumedNames(path: string, { found, service, hostFiles, names, included }: DaemonDraft): Unused {
+  const { scriptVariables = [], packagedVariables = [], reservedVariables = [] } = found.layout;
+  const text = hostFiles.read(path) ?? "";
+  const scripts = text + (hostFiles.read(service.file ?? "") ?? "");
+  const isForScripts = (name: string): boolean =>
+    scriptVariables.includes(name) ||
+    packagedVariables.includes(name) ||
+    reservedVariables.some((variable) => variable.name === name) ||
+    service.commandVariables?.has(name) === true ||
+    new RegExp(`\\$\\{?${name}\\b`).test(scripts);
+  const unconsumed = namesSetIn(text).filter((name) => !names.has(name) && !included.has(name) && !isForScripts(name));
+  return { names: unconsumed, file: path, reason: `${found.target.title} doesn't receive ${formatList(unconsumed)}` };
+}
+
+/**
+ * Finds the names in lines such as `NAME=value`, `export NAME=value` and `name = value`. This search is deliberately independent of
+ * the readers, so it also finds what they miss.
+ */
+export function namesSetIn(text: string): readonly string[] {
+  const lines = text.matchAll(/^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*\+?=/gm);
+  return [...new Set([...lines].map(([, name = ""]) => name))];
+}

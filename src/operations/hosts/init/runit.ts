@@ -1,0 +1,57 @@
+// Reads the services of runit and daemontools: directories with a `run` script.
+import { normalize, type NodeFiles } from "../files/node-files.ts";
+import { serviceWith, type ServiceDefinition, type StarterReader } from "./service-definition.ts";
+import { readStartScript } from "./start-script.ts";
+
+export const runit: StarterReader = { services: runitServices };
+
+/** Enabled services are linked from one of these directories. Backups of `/etc` may lack the links. */
+const started = ["/etc/service", "/var/service", "/service"];
+
+function runitServices(files: NodeFiles): readonly ServiceDefinition[] {
+  const services: ServiceDefinition[] = [];
+  for (const [folder, name] of serviceFolders(files)) {
+    const isEnabled = files.resolve(`${folder}/run`) !== undefined && files.resolve(`${folder}/down`) === undefined;
+    if (!isEnabled) continue;
+    const script = readStartScript(files, `${folder}/run`, folder);
+    const environment = new Map([...script.environment, ...variablesFromFiles(script.commands, folder, files)]);
+    services.push(serviceWith({ name, init: "other", ...script, environment }));
+  }
+  return services;
+}
+
+/** Maps directories to service names, because several links can point to the same directory. */
+function serviceFolders(files: NodeFiles): ReadonlyMap<string, string> {
+  const present = started.filter((parent) => files.resolve(parent) !== undefined);
+  const names = new Map<string, string>();
+  for (const parent of present.length > 0 ? present : ["/etc/sv"]) {
+    for (const name of files.list(parent)) {
+      const folder = files.resolve(`${parent}/${name}`);
+      if (folder !== undefined) names.set(folder, name);
+    }
+  }
+  return names;
+}
+
+/** `chpst -e env` and `envdir env`: each file in that directory is a variable. The script runs in `folder`. */
+function variablesFromFiles(
+  commands: ServiceDefinition["commands"],
+  folder: string,
+  files: NodeFiles,
+): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const word of commands.flatMap(variableFolders)) {
+    const directory = word.startsWith("/") ? word : normalize(`${folder}/${word}`);
+    for (const name of files.list(directory)) {
+      const [firstLine = ""] = (files.read(`${directory}/${name}`) ?? "").split("\n");
+      variables.set(name, firstLine);
+    }
+  }
+  return variables;
+}
+
+function variableFolders(words: readonly string[]): readonly string[] {
+  const hasChpst = words.some((word) => /(?:^|\/)chpst$/.test(word));
+  const namesFolder = (word = ""): boolean => /(?:^|\/)envdir$/.test(word) || (hasChpst && word === "-e");
+  return words.filter((_, index) => namesFolder(words[index - 1]));
+}

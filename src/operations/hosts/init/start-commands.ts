@@ -1,0 +1,142 @@
+// Lists the commands that a service runs, directly or through scripts, with their users and environments.
+import { memoize } from "../../../support/memoize.ts";
+import { runsGuard } from "../../../compiler/model/state-directories.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
+import type { ServiceDefinition } from "./service-definition.ts";
+import { openFilesIn } from "./start-script.ts";
+import { withArgumentFiles } from "../syntax/java-command.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import { unknownText } from "../syntax/shell-words.ts";
+import { environmentOf, readShell, type ShellScript } from "../syntax/shell.ts";
+
+export interface StartCommand {
+  readonly words: readonly string[];
+  /** The user that this command or one of its callers switches to. */
+  readonly user: string | undefined;
+  /** The variables that the calling scripts export. */
+  readonly environment: ReadonlyMap<string, string>;
+  /** The variables that the command's own script exports, if that script is among the host's files. */
+  readonly scriptEnvironment: ReadonlyMap<string, string>;
+  readonly openFiles: string | undefined;
+  /** The working directory, if known. */
+  readonly directory: string | undefined;
+  /** The file that contains the command. */
+  readonly file: string;
+  /** Whether the commands of its script follow it in the list. */
+  readonly startsScript: boolean;
+}
+
+/** The context that a command inherits from its callers. */
+type Inherited = Pick<StartCommand, "user" | "environment" | "openFiles" | "directory" | "file">;
+
+/** Enough for an init script that runs `su -c`, which runs a script, which runs another one. */
+const maxDepth = 3;
+
+/** If `targets` is given, omits the commands in the daemons' own scripts, which the layouts already describe. */
+export function commandsOf(service: ServiceDefinition, files: NodeFiles, targets?: Targets): readonly StartCommand[] {
+  const commands: StartCommand[] = [];
+  /** Scripts can call themselves and each other, as in `$0 stop`. */
+  const visited = new Set([service.file]);
+
+  function add(written: readonly string[], inherited: Inherited, depth: number): void {
+    const words = withArgumentFiles(written, inherited.directory ?? "/", files);
+    // The start guard isn't part of the daemon's configuration.
+    if (runsGuard(words)) return;
+    const user = userIn(words) ?? inherited.user;
+    const given = new Map([...service.environment, ...inherited.environment]);
+    const all = depth < maxDepth ? scriptsIn(words, given, files, visited) : [];
+    const isKnown = ({ file = "" }: FoundScript): boolean =>
+      targets !== undefined && daemonScripts(targets).has(endOfPath(file));
+    const scripts = all.filter((each) => !isKnown(each) && each.script.commands.length > 0);
+    const scriptEnvironment = all[0] === undefined ? nothing : environmentOf(all[0].script);
+    commands.push({ ...inherited, words, user, scriptEnvironment, startsScript: scripts.length > 0 });
+    for (const { file = inherited.file, script } of scripts) {
+      const environment = new Map([...inherited.environment, ...environmentOf(script)]);
+      const openFiles = openFilesIn(script.commands) ?? inherited.openFiles;
+      const directory = script.folder ?? inherited.directory;
+      for (const each of script.commands) add(each, { user, environment, openFiles, directory, file }, depth + 1);
+    }
+  }
+
+  const file = service.file ?? `service ${service.name}`;
+  for (const words of service.commands)
+    add(
+      words,
+      { user: undefined, environment: nothing, openFiles: undefined, directory: service.workingDirectory, file },
+      0,
+    );
+  return commands;
+}
+
+const nothing: ReadonlyMap<string, string> = new Map();
+
+/** The scripts that generated services run, such as `bin/zkServer.sh`. */
+const daemonScripts = memoize(({ daemons }: Targets): ReadonlySet<string> => {
+  const layouts = [...daemons.values()].flatMap(({ packagings }) => Object.values(packagings).flat());
+  return new Set(layouts.flatMap(({ service }) => service.command.filter((word) => word.includes("/")).map(endOfPath)));
+});
+
+interface FoundScript {
+  /** Undefined for an inline script after `sh -c`. */
+  readonly file: string | undefined;
+  readonly script: ShellScript;
+}
+
+/** The scripts that a command runs: inline with `sh -c "…"`, or from the host's files. */
+function scriptsIn(
+  words: readonly string[],
+  given: ReadonlyMap<string, string>,
+  files: NodeFiles,
+  visited: Set<string | undefined>,
+): readonly FoundScript[] {
+  const scripts: FoundScript[] = [];
+  if (words[0] === ">") return scripts;
+  for (const [index, word] of words.entries()) {
+    const rest = words.slice(index + 1);
+    if (/^-\w*c$/.test(words[index - 1] ?? "") && /\s/.test(word)) {
+      scripts.push({ file: undefined, script: readShell(word, files, { given }) });
+      continue;
+    }
+    const text = word.startsWith("/") ? files.read(word) : undefined;
+    const call = [word, ...rest].join(" ");
+    if (text === undefined || !/^#!.*sh\b/.test(text) || visited.has(word) || visited.has(call)) continue;
+    visited.add(call);
+    scripts.push({ file: word, script: readShell(text, files, { given, path: word, arguments: rest }) });
+  }
+  return scripts;
+}
+
+/** `chroot --userspec=NAME:`, `start-stop-daemon --chuid NAME`, `sudo -u NAME`, `su -s /bin/sh NAME -c …`, `setuidgid NAME`. */
+function userIn(words: readonly string[]): string | undefined {
+  const at = words.findIndex((word) => userSwitcher.test(word));
+  if (at < 0) return undefined;
+  const rest = words.slice(at + 1);
+  const isFirstWord = /(?:su|runuser|setuidgid|gosu|su-exec)$/.test(words[at] ?? "");
+  const user = isFirstWord ? firstPlainWord(rest) : userInOption(rest);
+  return user?.includes(unknownText) === true ? undefined : user?.split(":")[0];
+}
+
+/** The first word that is neither an option nor the value of `-s` or `-c`. */
+function firstPlainWord(words: readonly string[]): string | undefined {
+  return words.find((word, index) => !word.startsWith("-") && !/^-[sc]$/.test(words[index - 1] ?? ""));
+}
+
+function userInOption(words: readonly string[]): string | undefined {
+  for (const word of words) {
+    const attached = /^(?:--(?:userspec|chuid|user)=|-u(?=[a-z_]))(.+)/.exec(word)?.[1];
+    if (attached !== undefined) return attached;
+  }
+  return words.find((_, index) => /^(?:--chuid|--user|-u|-c)$/.test(words[index - 1] ?? ""));
+}
+
+export const userSwitcher =
+  /^(?:\/\S*\/)?(?:su|sudo|runuser|chroot|daemon|start-stop-daemon|supervise-daemon|chpst|setuidgid|gosu|su-exec)$/;
+
+/** The part of a path that doesn't depend on the installation directory, such as `bin/marathon`. */
+export function endOfPath(path: string): string {
+  return lastTwo(path).replace(/^sbin\//, "bin/");
+}
+
+export function lastTwo(path: string): string {
+  return path.split("/").slice(-2).join("/");
+}

@@ -1,0 +1,169 @@
+// Checks whether a service matches a layout, and locates the layout's files on the host.
+import type { FileFacts } from "../../../compiler/targets/target.ts";
+import { isJava } from "../syntax/command-words.ts";
+import type { ServiceDefinition } from "../init/service-definition.ts";
+import { fillNames, isGeneratedFile, variableIn, meansJvmArguments, type DaemonLayout } from "./layouts.ts";
+import { matchCommand, type CommandMatch } from "./match-command.ts";
+import { matchGeneric, type GenericMatch } from "./match-generic.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import type { InstalledDaemon } from "../daemon-arguments.ts";
+import { unknownText } from "../syntax/shell-words.ts";
+import type { StartCommand } from "../init/start-commands.ts";
+import { memoize } from "../../../support/memoize.ts";
+
+/** A layout that may match a service, with the words around its command. */
+export interface Candidate extends InstalledDaemon, CommandMatch {
+  /** Set only for the generic packaging. */
+  readonly launch?: GenericMatch["launch"] | undefined;
+  readonly jvm?: GenericMatch["jvm"] | undefined;
+  /** The command that starts the daemon. Undefined if the daemon was identified only by the service's name. */
+  readonly command: StartCommand | undefined;
+  /** The variables that the service sets. Some locate files, such as ZooKeeper's `ZOOCFGDIR`. */
+  readonly environment: ReadonlyMap<string, string>;
+  /** Whether the service has the same name as the package's service. */
+  readonly isNamed: boolean;
+}
+
+/** `commands` are the service's commands, from `commandsOf`. */
+export function candidateFor(
+  layout: DaemonLayout,
+  service: ServiceDefinition,
+  commands: readonly StartCommand[],
+): Candidate | undefined {
+  const known = candidatesOf(commands);
+  if (!known.has(layout)) known.set(layout, findCandidate(layout, service, commands));
+  return known.get(layout);
+}
+
+/** Cached, because many hosts have the same commands. Each list of commands belongs to one service. */
+const candidatesOf = memoize((_: readonly StartCommand[]) => new WeakMap<DaemonLayout, Candidate | undefined>());
+
+function findCandidate(
+  layout: DaemonLayout,
+  service: ServiceDefinition,
+  commands: readonly StartCommand[],
+): Candidate | undefined {
+  const isNamed = layout.layout.service.name === service.name;
+  if (layout.layout.launch !== undefined) return findGeneric(layout, service, commands, isNamed);
+  // The unit of a package is in /lib, which backups often leave out.
+  if (commands.length === 0 && isNamed)
+    return { ...withoutCommand, ...layout, environment: service.environment, isNamed };
+  for (const command of scriptsLast(commands, layout)) {
+    const match = matchCommand(command.words, layout);
+    if (match === undefined) continue;
+    const environment = new Map([
+      ...editedJvmArguments(command, layout),
+      ...service.environment,
+      ...command.environment,
+      ...assignmentsIn(match.before),
+    ]);
+    return { ...match, prefix: findPrefix(match, commands, layout), ...layout, command, environment, isNamed };
+  }
+  return undefined;
+}
+
+function findGeneric(
+  layout: DaemonLayout,
+  service: ServiceDefinition,
+  commands: readonly StartCommand[],
+  isNamed: boolean,
+): Candidate | undefined {
+  for (const command of commands) {
+    const environment = new Map([...service.environment, ...command.environment]);
+    const launchers = command.words.slice(0, Math.max(command.words.findIndex(isJava), 0));
+    const match = matchGeneric(
+      command,
+      assignmentsIn(launchers).get("CLASSPATH") ?? environment.get("CLASSPATH"),
+      layout,
+    );
+    if (match === undefined) continue;
+    for (const [name, value] of assignmentsIn(match.before)) environment.set(name, value);
+    // The class path is a setting.
+    if (match.launch.classpath !== undefined) environment.delete("CLASSPATH");
+    // Launchers such as `numactl` also affect a daemon that a script starts.
+    const caller =
+      commands.find(({ startsScript, words }) => startsScript && words.includes(command.file))?.words ?? [];
+    const before = [...caller.slice(0, Math.max(caller.indexOf(command.file), 0)), ...match.before];
+    return { ...match, before, ...layout, command, environment, isNamed };
+  }
+  return undefined;
+}
+
+const withoutCommand = {
+  words: [],
+  before: [],
+  started: undefined,
+  command: undefined,
+  moved: new Map<string, string>(),
+  prefix: undefined,
+  exact: false,
+} as const;
+
+/** Tries scripts last, because a recognized script can still add arguments. The layout describes generated scripts, so they are exempt. */
+function scriptsLast(commands: readonly StartCommand[], layout: DaemonLayout): readonly StartCommand[] {
+  const isScript = ({ startsScript, words }: StartCommand): boolean =>
+    startsScript && !words.some((word) => isGeneratedFile(word, layout));
+  return [...commands.filter((command) => !isScript(command)), ...commands.filter(isScript)];
+}
+
+/** `env ZOOCFGDIR=/etc/zookeeper zkServer.sh start` */
+function assignmentsIn(words: readonly string[]): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const word of words) {
+    const [, name, value = ""] = /^(\w+)=(.*)$/s.exec(word) ?? [];
+    if (name !== undefined) variables.set(name, value);
+  }
+  return variables;
+}
+
+/** Finds JVM arguments that were edited into the daemon's own start script. */
+function editedJvmArguments(
+  { scriptEnvironment }: StartCommand,
+  { layout }: DaemonLayout,
+): readonly (readonly [string, string])[] {
+  const { reservedVariables = [], startWords = [] } = layout;
+  const isForJava = (name: string): boolean =>
+    reservedVariables.some((variable) => variable.name === name && meansJvmArguments(variable.instead));
+  const isDefault = (word: string): boolean =>
+    word.includes(unknownText) || startWords.some((each) => each.includes(word));
+  return [...scriptEnvironment].filter(([name, value]) => isForJava(name) && !value.split(/\s+/).every(isDefault));
+}
+
+/** Locates an unpacked tarball from the executable's path or the class path. */
+function findPrefix(match: CommandMatch, commands: readonly StartCommand[], layout: DaemonLayout): string | undefined {
+  if (match.prefix !== undefined) return match.prefix;
+  const scriptWords = commands.filter(({ file }) => file === match.started).flatMap(({ words }) => words);
+  return prefixInClassPath([...match.before, ...scriptWords], layout);
+}
+
+/** Returns `/opt/marathon-1.8.222` for a class path with `/opt/marathon-1.8.222/lib/marathon.jar`. Ignores packages in `/usr`. */
+function prefixInClassPath(words: readonly string[], { layout }: DaemonLayout): string | undefined {
+  if (layout.prefix === undefined) return undefined;
+  const classPath = words.find((_, index) => /^-(?:cp|classpath)$/.test(words[index - 1] ?? "")) ?? "";
+  // ZooKeeper's script also adds its build directory: `/opt/zookeeper/bin/../build/lib/*.jar`.
+  const besideScripts = /(?:^|:)(\/[^:]*?)\/bin\/\.\.\//;
+  const withLibraries = /(?:^|:)(?!\/usr\/(?!local))(\/[^:]*?)(?:\/libs?\/\*|(?:\/libs?)?\/[^/:]*\.jar)/;
+  return (besideScripts.exec(classPath) ?? withLibraries.exec(classPath))?.[1];
+}
+
+/** Locates one of the layout's files on this host. */
+export function locateFile(facts: FileFacts, found: Candidate, files: NodeFiles): string {
+  const { usual: fallback, possible } = locationsFor(found)(facts);
+  return possible.find((path) => files.resolve(path) !== undefined) ?? fallback;
+}
+
+const locationsFor = memoize((found: Candidate) => memoize((facts: FileFacts) => locationsOf(facts, found)));
+
+/** The paths that the daemon searches for a file, in order, and the path to report if none of them exists. */
+function locationsOf({ path, elsewhere = [] }: FileFacts, found: Candidate) {
+  const named = found.moved.get(fillNames(path, found));
+  if (named?.startsWith("/") === true) return { possible: [], usual: named };
+  const fill = (each: string): string =>
+    fillNames(each, found)
+      .replaceAll("{prefix}", found.prefix ?? "{prefix}")
+      .replace(/\{([A-Z_]+)\}/g, (whole, name: string) => found.environment.get(name) ?? whole)
+      // `zkServer.sh start other.cfg` reads the file from the same directory.
+      .replace(/[^/]*$/, (name) => named ?? name);
+  const isInVariable = (each: string): boolean => found.environment.has(variableIn(each) ?? "");
+  return { possible: [...elsewhere.filter(isInVariable), path, ...elsewhere].map(fill), usual: fill(path) };
+}

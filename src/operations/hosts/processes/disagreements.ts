@@ -1,0 +1,149 @@
+// Finds where a daemon's start files disagree with its running process. The process wins, and each difference is a question.
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { isJava } from "../syntax/command-words.ts";
+import type { DaemonArguments, GivenOption, Unused } from "../daemon-arguments.ts";
+import { isReadByDaemon } from "./launcher-variables.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import { environmentOfProcess, wordsIn } from "./process-facts.ts";
+import { readLimits } from "../init/service-limits.ts";
+import { isSameOption } from "../daemon-record.ts";
+
+/** `written` and `running` are undefined if the setting is missing. */
+export function disagreement(
+  { target }: Pick<DaemonArguments, "target">,
+  name: string,
+  file: string,
+  written: string | undefined,
+  running: string | undefined,
+): Unused {
+  const isPublic = /^(?:integer|number|port|boolean|duration|size)$/.test(target.options.get(name)?.type ?? "");
+  const canShow = isPublic || target.stateDirectories.includes(name) || /^(?:server\b|open_files$|the )/.test(name);
+  const inFile = canShow ? (written ?? "no value") : written === undefined ? "no value" : "a value";
+  const other = written === undefined ? "a value" : "a different one";
+  const inProcess = running === undefined ? "none" : canShow ? running : other;
+  return {
+    names: [name],
+    file,
+    reason: `${file} has ${inFile}, but the running process has ${inProcess}. Imported what runs.`,
+    question: {
+      ask: `Which ${name.replace(/^the /, "")} should ${target.title} use`,
+      help: "If the file is right, make the same change in the cluster file.",
+    },
+  };
+}
+
+export function disagreementsBetween(
+  service: DaemonArguments,
+  running: DaemonArguments,
+  files: NodeFiles,
+): readonly Unused[] {
+  // The start files have no value to compare for these, or the daemon has already contradicted its own file.
+  const settled = [...service.unused, ...running.unused].filter(({ question }) => question !== undefined);
+  const names = new Set(settled.flatMap((each) => each.names));
+  const all = [
+    ...inOptions(service, running),
+    ...inJvm(service, running, files),
+    ...inVariables(service, running, files),
+    ...inService(service, running, files),
+  ];
+  return all.filter((each) => !each.names.some((name) => names.has(name)));
+}
+
+function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterable<Unused> {
+  const { definedIn, options } = service;
+  // Start scripts turn variables such as ZOO_LOG4J_PROP into options in their own ways.
+  const fromVariables = new Set(service.layout.reservedVariables?.map(({ instead = "" }) => /^\w+/.exec(instead)?.[0]));
+  const isImplicit = (name: string, { text }: GivenOption): boolean => {
+    const defaults = service.target.options.get(name)?.default ?? [];
+    return fromVariables.has(name) || (defaults.length > 0 && defaults.every(({ value }) => String(value) === text));
+  };
+  const textOf = (option: GivenOption | undefined): string | undefined => option && (option.text ?? "true");
+  for (const [name, written] of options) {
+    const given = running.options.get(name);
+    const differs =
+      given === undefined ? !isImplicit(name, written) : !isSameOption(service.target, name, written, given);
+    if (differs) yield disagreement(service, name, written.file, textOf(written), textOf(given));
+  }
+  if (definedIn === undefined || !isFullyKnown(service)) return;
+  for (const [name, given] of running.options) {
+    if (!options.has(name) && !isImplicit(name, given))
+      yield disagreement(service, name, definedIn, undefined, textOf(given));
+  }
+}
+
+/** The start files are incomplete without the service's definition or a file that it reads, or if only the host can compute a value. */
+function isFullyKnown({ definedIn, container, unused, missing, fitsExactly }: DaemonArguments): boolean {
+  const isComputed = unused.some(({ because, question }) => because === "unknown" && question !== undefined);
+  return definedIn !== undefined && container === undefined && fitsExactly && missing.length === 0 && !isComputed;
+}
+
+function* inJvm(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+  if (running.process === undefined) return;
+  const command = wordsIn(running.process, files);
+  if (command.some((word) => word.startsWith("@"))) return;
+  const about = (words: readonly string[], reason: string): Unused => {
+    // A value can be a password.
+    const names = words.map((word) => word.replace(/=.*/s, ""));
+    const question = {
+      ask: `Should ${service.target.title} run with ${formatList(names)}`,
+      help: "If the files are right, make the same change in `jvm { }`.",
+    };
+    return { names, file: service.definedIn ?? service.service, reason: `${reason} Imported what runs.`, question };
+  };
+  const notRunning = service.jvm.filter((word) => !command.includes(word));
+  if (notRunning.length > 0) yield about(notRunning, "Its start files have this, but the running process doesn't.");
+
+  // Another packaging has other start scripts, whose additions can't be distinguished from the owner's options.
+  if (!isFullyKnown(service) || service.packaging !== running.packaging) return;
+  const keyOf = (word: string): string => /^-X(?:m[nsx]|ss)/.exec(word)?.[0] ?? word.replace(/=.*/s, "");
+  const written = new Set(service.jvm.map(keyOf));
+  const ofScript = running.layout.scriptJvmOptions?.flatMap(({ options = [] }) => options) ?? [];
+  const notWritten = running.jvm.filter((word) => !written.has(keyOf(word)) && !ofScript.includes(word));
+  if (notWritten.length > 0) yield about(notWritten, "The running process has this, but its start files don't.");
+}
+
+function* inVariables(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+  if (running.process === undefined) return;
+  const { target, layout, definedIn: file = service.service } = service;
+  const actual = environmentOfProcess(running.process, files);
+  const missing: string[] = [];
+  for (const [name, written] of service.environment) {
+    const value = running.environment.get(name);
+    if (value !== undefined) {
+      if (value !== written) yield disagreement(service, name, file, written, value);
+      continue;
+    }
+    // A variable that only configures the start script doesn't have to be exported.
+    const isForScript = name.startsWith("JAVA") || layout.startWords?.some((word) => word.includes(name)) === true;
+    if (isForScript || actual.has(name)) continue;
+    if (isReadByDaemon(service, name)) yield disagreement(service, name, file, written, undefined);
+    else missing.push(name);
+  }
+  yield { names: missing, file, reason: `${target.title} is running without the variable ${formatList(missing)}` };
+
+  if (!isFullyKnown(service)) return;
+  for (const [name, value] of running.environment) {
+    // Start scripts export variables of their own, but not these.
+    const isSetting = target.variables.some(({ known }) => known.has(name));
+    if (isSetting && !service.environment.has(name)) yield disagreement(service, name, file, undefined, value);
+  }
+}
+
+function* inService(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+  const { definedIn: file = service.service, user = "root", container } = service;
+  const written = readLimits(service.behavior);
+  const isJvm = isJava(wordsIn(running.process ?? "", files)[0] ?? "");
+  for (const [name, value] of Object.entries(readLimits(running.behavior))) {
+    if (written[name] === undefined || written[name] === value) continue;
+    // A script may have set only the soft limit, which the JVM has raised.
+    const isRaised =
+      name === "open_files" && isJvm && service.init !== "systemd" && Number(value) > Number(written[name]);
+    if (!isRaised)
+      yield disagreement(service, name === "open_files" ? name : `the ${name}`, file, written[name], value);
+  }
+  // A script can switch from root to another user in ways that aren't recognized.
+  if (!/^(?:root|\d+)$/.test(user) && running.user !== undefined && running.user !== user)
+    yield disagreement(service, "the user", file, user, running.user);
+  if (container !== undefined && running.container !== undefined && container.image !== running.container.image)
+    yield disagreement(service, "the image", file, container.image, running.container.image);
+}

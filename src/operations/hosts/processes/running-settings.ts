@@ -1,0 +1,112 @@
+// Combines a running process, which has the daemon's settings and limits, with the service that starts it.
+import type { DaemonArguments, Unused } from "../daemon-arguments.ts";
+import { disagreementsBetween } from "./disagreements.ts";
+import { behaviorOf } from "../init/service-definition.ts";
+import { withOwnVariables } from "./launcher-variables.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import { loadedUnit, openFilesOf, processFact } from "./process-facts.ts";
+
+/** Takes the settings from the running process. The start files identify the service and the source of each setting. */
+export function withRunningSettings(
+  service: DaemonArguments,
+  process: DaemonArguments,
+  files: NodeFiles,
+): DaemonArguments {
+  const own = confirmed(process, files, service.environment);
+  const running = {
+    ...own,
+    jvm: hasFallbackJvm(own, service) ? [] : own.jvm,
+    behavior: new Map([...loadedBehavior(service, files), ...own.behavior]),
+  };
+  const fromFiles = service.unused.filter((each) => each.because !== "unknown" && !isAnswered(each, running));
+  const listed = new Set(fromFiles.flatMap(({ names }) => names));
+  return {
+    ...running,
+    service: service.service,
+    init: service.init,
+    definedIn: service.definedIn,
+    behavior: new Map([...service.behavior, ...running.behavior]),
+    isPackagingKnown: service.isPackagingKnown,
+    options: withSourceFiles(running.options, service.options),
+    secrets: new Set([...service.secrets, ...running.secrets]),
+    id: running.id ?? service.id,
+    unused: [
+      ...fromFiles,
+      ...running.unused.filter(
+        ({ names, question }) => question !== undefined || names.some((name) => !listed.has(name)),
+      ),
+      ...disagreementsBetween(service, running, files),
+    ],
+  };
+}
+
+/** The process shows where a container's data is, so it answers or repeats every such question about the start files. */
+function isAnswered({ names, question }: Unused, { target }: DaemonArguments): boolean {
+  return question !== undefined && names.some((name) => target.stateDirectories.includes(name));
+}
+
+/** Marks a daemon as running, and removes what its launchers added. `written` has the variables from its start files. */
+export function confirmed(
+  process: DaemonArguments,
+  files: NodeFiles,
+  written?: ReadonlyMap<string, string>,
+): DaemonArguments {
+  const running = withOwnVariables(process, files, written);
+  const unused = [...running.unused, ...outdatedFile(running, files), ...lowerSoftLimit(running, files)];
+  return { ...running, state: "running", unused };
+}
+
+export function outdatedFile({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly Unused[] {
+  const file = processFact(process, "changed", files);
+  if (file === undefined) return [];
+  const question = {
+    ask: `Does ${file} still match ${target.title}`,
+    help: "Undo any change that shouldn't take effect in the first rollout.",
+  };
+  const reason =
+    "The file changed after the process started. Imported it, except for the settings that the process reported.";
+  return [{ names: [file], file, reason, because: "outdated", question }];
+}
+
+function lowerSoftLimit({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly Unused[] {
+  const { soft, hard } = openFilesOf(process, files) ?? {};
+  // Go stays one below the hard limit.
+  if (!(Number(soft) < Number(hard) - 1)) return [];
+  const reason = `${target.title} has a soft limit of ${String(soft)} open files; mesosc raises it to the hard limit`;
+  return [{ names: ["open_files"], file: process, reason }];
+}
+
+/** The settings of `systemctl show`, each with the name in a cluster file and systemd's default. */
+const unitSettings = [
+  ["Restart", "restart", "no"],
+  ["RestartUSec", "restart_delay", "100ms"],
+  ["TimeoutStopUSec", "stop_timeout", "1min 30s"],
+] as const;
+
+/** How systemd supervises the service now, even if its files have changed. Omits the defaults that the files don't override. */
+export function loadedBehavior(
+  { service, init, behavior, container }: DaemonArguments,
+  files: NodeFiles,
+): DaemonArguments["behavior"] {
+  const unit = init === "systemd" && container === undefined ? loadedUnit(service, files) : undefined;
+  if (unit === undefined || unit.get("SourcePath")?.includes("/init.d/") === true) return new Map();
+  const loaded = unitSettings.filter(([key, name, fallback]) => behavior.has(name) || unit.get(key) !== fallback);
+  return behaviorOf(Object.fromEntries(loaded.map(([key, name]) => [name, unit.get(key)])));
+}
+
+/** Whether the JVM's arguments are only the start script's fallback, which is not a setting. */
+function hasFallbackJvm({ jvm }: DaemonArguments, service: DaemonArguments): boolean {
+  return service.jvm.length === 0 && jvm.join(" ") === service.layout.fallbackJvmWords?.join(" ");
+}
+
+type Options = DaemonArguments["options"];
+
+/** Attributes each option to the start file that has the same value. */
+function withSourceFiles(running: Options, written: Options): Options {
+  const options = new Map(running);
+  for (const [name, { text, file }] of written) {
+    const given = running.get(name);
+    if (given !== undefined && given.text === text) options.set(name, { ...given, file });
+  }
+  return options;
+}

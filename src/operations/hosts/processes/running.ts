@@ -1,0 +1,163 @@
+// Pairs running processes with services. A process's arguments are authoritative, whereas start files need interpretation.
+import { imageName } from "../containers/container-images.ts";
+import type { DaemonArguments } from "../daemon-arguments.ts";
+import { systemd } from "../init/systemd.ts";
+import { undescribedContainer } from "../containers/inspected-containers.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import { otherCommands } from "../init/other-commands.ts";
+import { ownUnitOf } from "./process-facts.ts";
+import { runningProcesses } from "./processes.ts";
+import { confirmed, loadedBehavior, withRunningSettings } from "./running-settings.ts";
+import { commandsOf } from "../init/start-commands.ts";
+
+export interface FoundDaemon {
+  readonly daemon: DaemonArguments;
+  /** Reads the process again with the layout of the given service. */
+  readAs(service: DaemonArguments): DaemonArguments;
+}
+
+/** Returns the services' daemons, updated from their processes, followed by the processes that have no service. */
+export function withProcesses(
+  services: readonly DaemonArguments[],
+  processes: readonly FoundDaemon[],
+  files: NodeFiles,
+): readonly DaemonArguments[] {
+  const pairs = pairUp(services, processes, files);
+  const daemons = services.map((service) => {
+    const running = pairs.get(service);
+    if (running === undefined) return service;
+    return { ...withProcess(service, running, files), runsAs: running.daemon.definedIn };
+  });
+  const paired = new Set(pairs.values());
+  for (const running of processes) {
+    const { daemon } = running;
+    if (paired.has(running) || services.some((service) => canBePartOf(daemon, service, pairs.has(service)))) continue;
+    daemons.push({ ...withUnit(daemon, files), runsAs: daemon.definedIn });
+  }
+  return daemons.map(withoutKeptDirectory);
+}
+
+/** A unit is read before its process shows that the generic packaging applies, which keeps the working directory. */
+function withoutKeptDirectory(daemon: DaemonArguments): DaemonArguments {
+  if (daemon.launch?.working_directory === undefined) return daemon;
+  const kept = `WorkingDirectory=${daemon.launch.working_directory}`;
+  const unused = daemon.unused.map((each) => {
+    const names = each.names.filter((name) => name !== kept);
+    return { ...each, names, reason: each.reason.replace(each.names.join(", "), () => names.join(", ")) };
+  });
+  return { ...daemon, unused };
+}
+
+function withProcess(service: DaemonArguments, found: FoundDaemon, files: NodeFiles): DaemonArguments {
+  const running = found.daemon;
+  if (!isComplete(running)) return service;
+  // Without the engine's description, the paths of a containerized process can't be mapped to the host.
+  if (service.container !== undefined && (running.container === undefined || isUndescribed(running))) return service;
+  if (!isGeneratedContainer(service)) return withRunningSettings(service, found.readAs(service), files);
+  const changes = confirmed(running, files).unused.filter(({ because }) => because === "outdated");
+  return { ...service, state: "running", unused: [...service.unused, ...changes] };
+}
+
+/** The process of each service that has one. */
+function pairUp(
+  services: readonly DaemonArguments[],
+  processes: readonly FoundDaemon[],
+  files: NodeFiles,
+): ReadonlyMap<DaemonArguments, FoundDaemon> {
+  const isStartedBy = (daemon: DaemonArguments, { service }: DaemonArguments): boolean =>
+    unitOf(daemon, files) === service || containerNames(daemon, files).includes(service);
+  // A process in a unit of its own doesn't belong to any other service, and a process on the host isn't a container.
+  const isFree = (daemon: DaemonArguments, service: DaemonArguments): boolean => {
+    if (service.container !== undefined) return daemon.container !== undefined || !showsContainers(files);
+    return unitOf(daemon, files) === undefined || service.init === "other";
+  };
+  const isFreeOnSamePort = (daemon: DaemonArguments, service: DaemonArguments): boolean =>
+    isFree(daemon, service) && isOnSamePort(daemon, service);
+  const pairs = new Map<DaemonArguments, FoundDaemon>();
+  const left = new Set(processes);
+  // Try the most reliable criterion first, because a service may have changed since its process started.
+  for (const belongsTo of [isStartedBy, isFreeOnSamePort, isFree]) {
+    for (const service of services) {
+      if (pairs.has(service)) continue;
+      const running = [...left].find(({ daemon }) => isSameDaemon(daemon, service) && belongsTo(daemon, service));
+      if (running === undefined) continue;
+      pairs.set(service, running);
+      left.delete(running);
+    }
+  }
+  return pairs;
+}
+
+/** Whether an unpaired process may belong to the service. Without its environment, its port is unknown. */
+function canBePartOf(running: DaemonArguments, service: DaemonArguments, isPaired: boolean): boolean {
+  return isPaired && isSameDaemon(running, service) && (!isComplete(running) || isOnSamePort(running, service));
+}
+
+/** Whether the archive has the process's complete configuration. Older archives lack the environment. */
+function isComplete({ process, container }: DaemonArguments): boolean {
+  return process !== undefined || container !== undefined;
+}
+
+/** Whether the archive says which processes run in containers. */
+function showsContainers(files: NodeFiles): boolean {
+  return files.resolve("/mesosc/contained") !== undefined;
+}
+
+function unitOf({ definedIn = "" }: DaemonArguments, files: NodeFiles): string | undefined {
+  return ownUnitOf(definedIn, files);
+}
+
+function containerNames({ definedIn }: DaemonArguments, files: NodeFiles): readonly string[] {
+  return runningProcesses(files).find(({ file }) => file === definedIn)?.inspected?.names ?? [];
+}
+
+/** Reads a process that matches no service. If it has a unit whose command isn't recognized, the unit's other settings still apply. */
+function withUnit(process: DaemonArguments, files: NodeFiles): DaemonArguments {
+  const service = unitOf(process, files);
+  const unit = service === undefined ? undefined : systemd.read(files, service);
+  const daemon = isComplete(process) ? confirmed(process, files, unit?.environment) : process;
+  if (service === undefined) return daemon;
+  const named = { ...daemon, service, init: "systemd" };
+  const written = unit?.behavior ?? new Map<string, string>();
+  const behavior = new Map([...written, ...loadedBehavior({ ...named, behavior: written }, files), ...daemon.behavior]);
+  if (unit?.file === undefined) return { ...named, behavior };
+  const unhandled = [{ file: unit.file, unhandled: unit.unhandled }, ...(unit.dropIns ?? [])].map(
+    ({ file, unhandled: names }) => ({
+      names,
+      file,
+      reason: `mesosc has no setting for ${names.join(", ")}; use a drop-in`,
+    }),
+  );
+  const unused = [...daemon.unused, ...unhandled, ...otherCommands(daemon, commandsOf(unit, files))];
+  return { ...named, behavior, unused };
+}
+
+/** Whether two entries can be the same daemon. A container of a different image is a separate daemon. */
+export function isSameDaemon(daemon: DaemonArguments, other: DaemonArguments): boolean {
+  const { target, container } = daemon;
+  if (target !== other.target) return false;
+  if (container === undefined) return true;
+  if (isGeneratedContainer(other)) return isUndescribed(daemon) || container.packaging === other.packaging;
+  if (other.container === undefined) return false;
+  return isUndescribed(daemon) || imageName(container.image) === imageName(other.container.image);
+}
+
+/** Whether mesosc generated the service, and its layout describes the container completely. */
+function isGeneratedContainer({ layout, container }: DaemonArguments): boolean {
+  return layout.isImage === true && container === undefined;
+}
+
+export function isUndescribed({ container }: DaemonArguments): boolean {
+  return container?.image === undescribedContainer.container.image;
+}
+
+function isOnSamePort(daemon: DaemonArguments, other: DaemonArguments): boolean {
+  return portOf(daemon) === portOf(other);
+}
+
+/** The daemon's first port. Undefined if its target declares no ports. */
+export function portOf({ target, options }: DaemonArguments): string | undefined {
+  const [port] = target.ports;
+  if (port === undefined) return undefined;
+  return options.get(port.setting)?.text ?? String(port.fallback);
+}

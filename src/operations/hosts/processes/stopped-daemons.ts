@@ -1,0 +1,46 @@
+// Determines whether the collector's results prove that a daemon doesn't run. Finding no process is not enough.
+import type { DaemonTarget } from "../../../compiler/targets/target.ts";
+import type { DaemonArguments } from "../daemon-arguments.ts";
+import type { NodeFiles } from "../files/node-files.ts";
+import { gapIn, loadedUnit } from "./process-facts.ts";
+import { runningProcesses } from "./processes.ts";
+import { isUndescribed } from "./running.ts";
+
+/** Marks the daemons that are known not to run. */
+export function withStopped(daemons: readonly DaemonArguments[], files: NodeFiles): readonly DaemonArguments[] {
+  return daemons.map((daemon) => (isStopped(daemon, daemons, files) ? { ...daemon, state: "stopped" } : daemon));
+}
+
+function isStopped(daemon: DaemonArguments, all: readonly DaemonArguments[], files: NodeFiles): boolean {
+  const { runsAs, target, service } = daemon;
+  if (runsAs !== undefined || !hasAllProcesses(target, all, files)) return false;
+  if (isContained(daemon) && gapIn(files, "containers") !== undefined) return false;
+  // A start script can still be preparing the start.
+  return loadedUnit(service, files)?.get("SubState") !== "running";
+}
+
+/** Whether the collector searched for the daemon's processes, could inspect them all, and `daemons` accounts for each of them. */
+export function hasAllProcesses(
+  { name, program }: Pick<DaemonTarget, "name" | "program">,
+  daemons: readonly DaemonArguments[],
+  files: NodeFiles,
+): boolean {
+  const sought = files.read("/mesosc/programs")?.trim().split(" ") ?? [];
+  if (!sought.includes(name) || gapIn(files, "processes") !== undefined) return false;
+  const recognized = new Set(daemons.map(({ runsAs }) => runsAs));
+  return runningProcesses(files).every(({ file, commands, inspected }) => {
+    const words = [...commands.flat(), inspected?.container.image ?? ""];
+    return recognized.has(file) || !words.some((word) => word.includes(program));
+  });
+}
+
+/** Why the collector couldn't see everything. An engine that doesn't respond matters only if a container is unaccounted for. */
+export function gapOn(files: NodeFiles, daemons: readonly DaemonArguments[]): string | undefined {
+  const isUnseen = (daemon: DaemonArguments): boolean =>
+    isContained(daemon) && (daemon.state !== "running" || isUndescribed(daemon));
+  return gapIn(files, "processes") ?? (daemons.some(isUnseen) ? gapIn(files, "containers") : undefined);
+}
+
+function isContained({ container, layout }: DaemonArguments): boolean {
+  return container !== undefined || layout.isImage === true;
+}

@@ -1,0 +1,159 @@
+// Reads a daemon's arguments from the files of its layout, as its start script does.
+import type { FileFacts } from "../../compiler/targets/target.ts";
+import { clientOf, parseServerLine } from "../../compiler/record/server-line.ts";
+import { addOption } from "./add-option.ts";
+import { addVariable } from "./add-variable.ts";
+import { isJava, readWords } from "./syntax/command-words.ts";
+import { findUnused, namesSetIn } from "./find-unused.ts";
+import type { ServiceDefinition } from "./init/service-definition.ts";
+import { fillNames } from "./layouts/layouts.ts";
+import { locateFile, type Candidate } from "./layouts/match-layout.ts";
+import type { NodeFiles } from "./files/node-files.ts";
+import type { DaemonArguments } from "./daemon-arguments.ts";
+import { createDraft, ownScriptOf, type DaemonDraft } from "./daemon-draft.ts";
+import { parseProperties } from "./syntax/properties.ts";
+import { unresolvedLogs, readJava } from "./read-java.ts";
+import { launchToKeep, resolveRelativePaths } from "./read-launch.ts";
+import { hasVariables, readSettingsFile } from "./read-settings.ts";
+import { siblingPath } from "../../compiler/generate/overrides.ts";
+
+/** Later sources take precedence: the environment, then the files, then the command. */
+export function readDaemon(
+  found: Candidate,
+  service: ServiceDefinition,
+  hostFiles: NodeFiles,
+): Omit<DaemonArguments, "isPackagingKnown" | "fitsExactly"> {
+  const daemon = createDraft(found, service, hostFiles);
+  const { environmentFiles = [], isRunning = false } = service;
+  readEnvironment(daemon);
+  const located = filesToRead(daemon);
+  for (const { facts, path } of located) readSettingsFile(facts, path, daemon);
+  const command = readWords(found.words);
+  for (const { name, value } of command.options) addOption(daemon, name, value, daemon.file);
+  resolveRelativePaths(daemon);
+  if (!isRunning) addImplied(daemon);
+  const id = readId(daemon);
+  addClientPort(daemon, id);
+  const jvm = readJava(daemon, command.jvm);
+
+  const withNames = located.filter(({ facts }) => hasVariables(facts) || facts.reader === "properties");
+  const paths = [...environmentFiles, ...withNames.map(({ path }) => path)].concat(ownScriptOf(found) ?? []);
+  const unused = findUnused(daemon, command.others, paths);
+  const { target, layout, packaging, instance, prefix } = found;
+  const user = userOf(daemon);
+  const { options, environment, behavior, secrets } = daemon;
+  return {
+    target,
+    packaging,
+    layout,
+    instance,
+    service: service.name === "" ? layout.service.name : service.name,
+    init: service.init,
+    definedIn: service.file,
+    process: isRunning ? service.file : undefined,
+    prefix,
+    launch: launchToKeep(daemon, user),
+    home: /^(\/.+)\/s?bin\/[^/]*$/.exec(found.started ?? "")?.[1],
+    user,
+    options,
+    environment,
+    absentVariables: Object.keys(layout.service.environment ?? {}).filter((name) => !daemon.names.has(name)),
+    jvm,
+    secrets,
+    id,
+    behavior,
+    unused: [...daemon.unused, ...unresolvedLogs(daemon), ...unused],
+    missing: missingFiles(daemon, located),
+  };
+}
+
+function userOf({ found, service }: DaemonDraft): string {
+  // If the service's definition is available and names no user, the service runs as root.
+  const isDefined = service.commands.length > 0 && (service.name !== "" || service.init !== undefined);
+  const usual = isDefined ? undefined : found.layout.service.user;
+  return found.command?.user ?? service.user ?? usual ?? "root";
+}
+
+function missingFiles({ files, included }: DaemonDraft, located: readonly LocatedFile[]): readonly string[] {
+  const needed = located.filter(({ facts }) => facts.reader === "properties").map(({ path }) => path);
+  return [...needed, ...included.values()].filter((path) => parseProperties(files.read(path) ?? "").size === 0);
+}
+
+interface LocatedFile {
+  readonly facts: FileFacts;
+  readonly path: string;
+}
+
+/** The files of the layout that this service reads. */
+function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFile[] {
+  // Without a start script, only the files that the daemon reads itself apply.
+  const isDirect = service.isRunning === true || found.before.some(isJava);
+  const located: LocatedFile[] = [];
+  for (const facts of found.layout.files) {
+    if (isDirect && facts.reader !== "properties" && facts.reader !== "json") continue;
+    const path = locateFile(facts, found, files);
+    // The daemon has positional arguments instead.
+    if (path === "{config_file}") continue;
+    // The generated service references this file. If a different service does too, its reader has already read it.
+    // A start script that sources the file does so for every service.
+    const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
+    if (isOfService && facts.exportsAll !== true && !files.seen.has(files.resolve(path) ?? "")) continue;
+    located.push({ facts, path });
+    if (facts.thenReads === undefined) continue;
+    const next = siblingPath(path, facts.thenReads);
+    if (next !== path) located.push({ facts, path: next });
+  }
+  return located;
+}
+
+/** The variables that the service sets. */
+function readEnvironment(daemon: DaemonDraft): void {
+  const { environmentFiles = [], commandVariables } = daemon.service;
+  const variableFiles = environmentFiles.map((path) => ({
+    path,
+    names: namesSetIn(daemon.hostFiles.read(path) ?? ""),
+  }));
+  for (const [name, value] of daemon.found.environment) {
+    if (commandVariables?.has(name) === true) continue;
+    const file = variableFiles.findLast(({ names }) => names.includes(name))?.path ?? daemon.file;
+    addVariable(daemon, { name, value, file });
+  }
+}
+
+/** Adds the options that the start script takes from other daemons' files, such as `/etc/mesos/zk`. */
+function addImplied(daemon: DaemonDraft): void {
+  const { found, files, options } = daemon;
+  for (const { option, path, as = "" } of found.layout.implied ?? []) {
+    const text = options.has(option) ? "" : (files.read(path)?.trim() ?? "");
+    const hosts = /^zk:\/\/([^/]+)/.exec(text)?.[1] ?? text;
+    if (text !== "") addOption(daemon, option, as === "" ? text : as.replace("{hosts}", hosts), path);
+  }
+}
+
+/** A server's own line can include the client port: `server.1=zk1:2888:3888;2181`. */
+function addClientPort(daemon: DaemonDraft, id: number | undefined): void {
+  const { options } = daemon;
+  const { text = "", file = "" } = options.get(`server.${String(id)}`) ?? {};
+  const { host, port } = clientOf(parseServerLine(text));
+  if (port !== undefined && !options.has("clientPort")) addOption(daemon, "clientPort", port, file);
+  // ZooKeeper listens at the address in the line, even if `clientPort` is set.
+  if (host !== undefined && !options.has("clientPortAddress")) addOption(daemon, "clientPortAddress", host, file);
+}
+
+/** ZooKeeper reads `myid` in its data directory. */
+function readId({ found, options, files }: DaemonDraft): number | undefined {
+  const layoutFiles = found.layout.files;
+  const hostFiles = layoutFiles.find(({ view = {} }) => Object.values(view).includes("member.id"));
+  if (hostFiles === undefined) return undefined;
+  const links = layoutFiles.filter(({ link }) => link === hostFiles.path).map(({ path }) => path);
+  for (const path of [...links, hostFiles.path]) {
+    const real = fillNames(path, found).replace(
+      /\{setting:([\w.]+)\}/,
+      (_, name: string) => options.get(name)?.text ?? "",
+    );
+    // Debian's package ships a placeholder sentence in this file.
+    const digits = /^\W*(\d+)\W*$/.exec(files.read(real) ?? "")?.[1];
+    if (digits !== undefined) return Number(digits);
+  }
+  return undefined;
+}

@@ -1,0 +1,75 @@
+// Determines which daemons run on a host, and with which arguments, by reading its files as the start scripts do.
+import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
+import type { Platform, Targets } from "../../compiler/targets/target.ts";
+import { configuredServices } from "./init/configured-services.ts";
+import { findDaemons, type KnownVersion, type HostContext } from "./find-daemons.ts";
+import type { ServiceDefinition } from "./init/service-definition.ts";
+import { fillPath } from "./layouts/layouts.ts";
+import type { NodeFiles } from "./files/node-files.ts";
+import { runningProcesses } from "./processes/processes.ts";
+import type { DaemonArguments } from "./daemon-arguments.ts";
+import { isSameDaemon, withProcesses } from "./processes/running.ts";
+import { definedServices, hasBootInformation, servicesOn } from "./init/services.ts";
+import { withStopped } from "./processes/stopped-daemons.ts";
+
+/** Returns the daemons that start at boot or, if the files don't show that, the daemons that are configured. */
+export function readDaemons(
+  files: NodeFiles,
+  targets: Targets,
+  version: KnownVersion,
+  platform?: Platform,
+): readonly DaemonArguments[] {
+  const context = { files, targets, version, platform };
+  const isComplete = hasBootInformation(files);
+  const atBoot = daemonsOf(servicesOn(files, platform), context);
+  const services = isComplete ? atBoot : withOthers(atBoot, definedServices(files), context);
+  const running = withProcesses(services, findDaemons(runningProcesses(files), context), files);
+  const hidden = isComplete ? usedServers(running, context) : configuredServices(files, targets.daemons.values());
+  return withStopped(withoutGeneratedLibrary(withOthers(running, hidden, context)), files);
+}
+
+function daemonsOf(services: readonly ServiceDefinition[], context: HostContext): readonly DaemonArguments[] {
+  return findDaemons(services, context).map(({ daemon }) => daemon);
+}
+
+/** Adds the daemons of these services that haven't been found yet. */
+function withOthers(
+  known: readonly DaemonArguments[],
+  services: readonly ServiceDefinition[],
+  context: HostContext,
+): readonly DaemonArguments[] {
+  const others = daemonsOf(services, context).filter((daemon) => !known.some((each) => isSameDaemon(daemon, each)));
+  return [...known, ...others];
+}
+
+/** Finds local ZooKeeper servers that the host's daemons use. They must be running, even if no file shows what starts them. */
+function usedServers(daemons: readonly DaemonArguments[], context: HostContext): readonly ServiceDefinition[] {
+  const files = context.files.untracked();
+  const targets = [...context.targets.daemons.values()].filter(({ role }) => role === "ensemble");
+  return configuredServices(files, targets).filter((service) =>
+    daemonsOf([service], { ...context, files }).some((server) => isUsedBy(daemons, server, files)),
+  );
+}
+
+function isUsedBy(daemons: readonly DaemonArguments[], { options, id }: DaemonArguments, files: NodeFiles): boolean {
+  const valuesOf = (name: string): readonly string[] => daemons.flatMap((each) => each.options.get(name)?.text ?? []);
+  const used = [...valuesOf("zk"), ...valuesOf("master")].flatMap((url) => splitZkUrl(url)?.servers ?? []);
+  const listed = [...options]
+    .filter(([name]) => /^server\.\d/.test(name))
+    .map(([, { text = "" }]) => text.split(":")[0]);
+  const own = [...valuesOf("ip"), ...valuesOf("hostname"), files.read("/etc/hostname")?.trim()];
+  const isServer = id !== undefined || listed.some((host) => own.includes(host));
+  return isServer && used.some((server) => listed.includes(server.replace(/:\d+$/, "")));
+}
+
+/** Drops the variable that points frameworks to a tarball's libmesos on the same host, because mesosc generates it. */
+function withoutGeneratedLibrary(daemons: readonly DaemonArguments[]): readonly DaemonArguments[] {
+  const owner = daemons.find(({ layout }) => layout.libmesos !== undefined);
+  if (owner === undefined) return daemons;
+  const library = fillPath(owner.layout.libmesos ?? "", owner);
+  return daemons.map((daemon) => {
+    const isOwn = (name: string, value: string): boolean =>
+      value === library && daemon.layout.service.environment?.[name] === "{libmesos}";
+    return { ...daemon, environment: new Map([...daemon.environment].filter((each) => !isOwn(...each))) };
+  });
+}

@@ -1,0 +1,54 @@
+// Reads the settings that depend on a daemon's working directory, and those of the generic packaging.
+import type { Version } from "../../compiler/catalog/version.ts";
+import { absolutePath, type Launch } from "../../compiler/model/launch.ts";
+import { addOption } from "./add-option.ts";
+import type { DaemonArguments } from "./daemon-arguments.ts";
+import type { DaemonDraft } from "./daemon-draft.ts";
+import { resolveOption } from "./given-option.ts";
+import { fillNames } from "./layouts/layouts.ts";
+import { normalize } from "./files/node-files.ts";
+
+/** Paths that don't survive a reboot, and a directory that was deleted while the process ran. */
+export const temporaryPath = /^\/(?:var\/)?run(?:\/|$)|^\/tmp(?:\/|$)| \(deleted\)$/;
+
+/** The settings for the cluster file. Undefined for other packagings. */
+export function launchToKeep(daemon: DaemonDraft, user: string): Launch | undefined {
+  const { found, hostFiles } = daemon;
+  if (found.launch === undefined) return undefined;
+  const start = fillNames(found.layout.service.command[0] ?? "", found);
+  if (hostFiles.resolve(start) !== undefined) return found.launch;
+  // The new service gets its own configuration file, so that the old installation stays intact.
+  const { config_file: _, ...launch } = found.launch;
+  const directory = launch.working_directory;
+  return directory === undefined || canStartIn(directory, user) ? launch : { ...launch, working_directory: "/" };
+}
+
+/** `sudo` keeps its caller's working directory, which a service of a different user can't enter. */
+function canStartIn(directory: string, user: string): boolean {
+  const [, owner = user] = /^\/(?:home\/)?((?<=home\/)[^/]+|root)\/?$/.exec(directory) ?? [];
+  return !temporaryPath.test(directory) && (owner === user || user === "root");
+}
+
+/** Resolves options such as Pulsar's `dataDir=data/zookeeper` against the working directory. */
+export function resolveRelativePaths(daemon: DaemonDraft): void {
+  const { found, options } = daemon;
+  const directory = found.command?.directory;
+  // A packaged start script may change the directory, so only its process shows the final one.
+  if (directory === undefined || (found.launch === undefined && daemon.service.isRunning !== true)) return;
+  for (const [name, { text = "", file }] of options) {
+    if (found.target.options.get(name)?.type !== "path" || /^(?:\/|\w+:|$)/.test(text)) continue;
+    addOption(daemon, name, normalize(absolutePath(text, directory)), file);
+  }
+}
+
+/** Keeps the system properties that aren't options in this version as JVM options, because a vendor may have backported them. */
+export function withVendorProperties(daemon: DaemonArguments, version: Version | undefined): DaemonArguments {
+  if (daemon.launch === undefined || version === undefined) return daemon;
+  const [jvm, options] = [[...daemon.jvm], new Map(daemon.options)];
+  for (const [name, given] of [...daemon.options].reverse()) {
+    if (given.property === undefined || resolveOption(daemon.target, version, name, given) !== undefined) continue;
+    jvm.splice(given.property.index, 0, given.property.word);
+    options.delete(name);
+  }
+  return { ...daemon, jvm, options };
+}

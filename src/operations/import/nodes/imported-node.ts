@@ -1,0 +1,181 @@
+// Reads a node from its files: facts about the host, and the daemons on it.
+import { createNodeFiles, type FileStore, type NodeFiles } from "../../hosts/files/node-files.ts";
+import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
+import { withVendorProperties } from "../../hosts/read-launch.ts";
+import { readDaemons } from "../../hosts/read-daemons.ts";
+import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
+import type { Predecessor } from "../../../compiler/record/record.ts";
+import type { Platform, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
+import { deployedBackupOf, unreadBackups, type DeployedBackup } from "../settings/backup-settings.ts";
+import { unreadFirewalls } from "../report/firewalls.ts";
+import { withImpliedOptions } from "../settings/implied-options.ts";
+import { linesWith } from "../report/lines-with.ts";
+import { addressesIn, javaVersionIn, knownAddress, platformIn, systemsIn } from "./node-facts.ts";
+import { overridingFiles } from "../report/overriding-files.ts";
+import {
+  isVersionOf,
+  movingTagOf,
+  packagedVersion,
+  versionOfPackage,
+  closestVersion,
+  versionOf,
+} from "./daemon-version.ts";
+import { predecessorOf } from "./predecessor.ts";
+import { separateInstances } from "../roles/separate-instances.ts";
+import { unknownServices } from "../report/unknown-services.ts";
+import { unreadFiles, reportStrayCharacters, type Unread } from "../report/unread-files.ts";
+import { platformNamed } from "../../../compiler/targets/newer-platform.ts";
+import { unsupportedProcesses } from "../report/unsupported-processes.ts";
+import { gapOn } from "../../hosts/processes/stopped-daemons.ts";
+
+/** The files of one node, plus facts from other sources, such as the manifest of a compile. */
+export interface NodeSource {
+  readonly name: string;
+  readonly files: FileStore;
+  readonly address?: string | undefined;
+  readonly os?: string | undefined;
+  /** Keyed by service name. */
+  readonly releases?: Readonly<Record<string, Version>>;
+}
+
+export interface ImportedDaemon extends DaemonArguments {
+  /** Undefined if the files don't state the version. */
+  readonly version: Version | undefined;
+  /** The installed version, if it is unsupported or incomplete, and `version` is only the closest match. */
+  readonly unknownVersion: string | undefined;
+  /** Whether the version matches the operating system's package. */
+  readonly hasPlatformVersion: boolean;
+  /** The major version of the `java` on the host's `PATH`. */
+  readonly hostJava: number | undefined;
+  /** The line numbers of the options that this version may not support. */
+  readonly lines: ReadonlyMap<string, readonly number[]>;
+  readonly predecessor: Predecessor | undefined;
+  /** Set if mesosc has deployed backups for this service. */
+  readonly backup: DeployedBackup | undefined;
+}
+
+export interface ImportedNode {
+  readonly name: string;
+  readonly address: string | undefined;
+  /** All of the host's addresses. */
+  readonly addresses: readonly string[];
+  /** The contents of `/etc/hosts`, plus the containers' own entries. */
+  readonly hostsFile?: string | undefined;
+  /** Names that resolve to a loopback address on this host and on another one, so that they identify no host. */
+  readonly localNames?: ReadonlySet<string>;
+  readonly platform: Platform | undefined;
+  /** The name of the operating system, if it is unsupported. */
+  readonly unknownSystem?: string | undefined;
+  readonly daemons: readonly ImportedDaemon[];
+  /** Servers of the same ensemble that share this host. */
+  readonly colocated: readonly ImportedDaemon[];
+  /** Whether the files are the output of a compile, and so describe no running host. */
+  readonly isCompiled?: boolean;
+  /** Why the collector couldn't see everything that runs. */
+  readonly gap?: string | undefined;
+  /** Files and services that import can't use. */
+  readonly unread: readonly Unread[];
+}
+
+/** Creates a node that is known only from other nodes' configuration. */
+export function nodeWithoutFiles(name: string, address: string | undefined): ImportedNode {
+  return { name, address, addresses: [], platform: undefined, daemons: [], colocated: [], unread: [] };
+}
+
+export function readNode(source: NodeSource, targets: Targets): ImportedNode {
+  const files = createNodeFiles(source.files);
+  const installedVersion = (target: DaemonTarget, service: string): string | undefined =>
+    source.releases?.[service] ?? packagedVersion(files, target);
+  const supportedVersion = (target: DaemonTarget, service: string): Version | undefined =>
+    closestVersion(target, installedVersion(target, service) ?? "");
+  const platform = platformNamed(targets.platforms, source.os ?? "") ?? platformIn(files, targets);
+  const services = readDaemons(files, targets, supportedVersion, platform).map((daemon) =>
+    withVersion(daemon, source.releases?.[daemon.service] ?? versionOfPackage(daemon, files), platform, files),
+  );
+  const { daemons, duplicates, colocated } = separateInstances(services);
+  return {
+    name: source.name,
+    address: source.address ?? knownAddress(files, daemons),
+    addresses: addressesIn(files),
+    hostsFile: hostsFileOf(daemons, files),
+    platform,
+    unknownSystem: platform === undefined ? systemsIn(files)[0]?.join(" ") : undefined,
+    daemons,
+    colocated,
+    isCompiled: source.releases !== undefined,
+    gap: gapOn(files, services),
+    unread: [
+      ...unknownServices(files, targets, services, platform),
+      ...unsupportedProcesses(files, targets),
+      ...duplicates.map((daemon) => ({
+        path: startLocationOf(daemon),
+        reason: `starts ${daemon.target.title} a second time on this node`,
+      })),
+      ...unusedSettings(daemons, files),
+      ...overridingFiles(files, targets, daemons, platform),
+      ...unreadFiles(files, targets, [...daemons, ...colocated]),
+      ...unreadBackups(daemons, files),
+      ...unreadFirewalls(files),
+      ...reportStrayCharacters(files),
+    ],
+  };
+}
+
+/** `installed` is the version of the daemon's package, if known. */
+function withVersion(
+  daemon: DaemonArguments,
+  installed: string | undefined,
+  platform: Platform | undefined,
+  files: NodeFiles,
+): ImportedDaemon {
+  const platformVersion = platform?.packages?.[daemon.target.program];
+  const stated = versionOf(daemon, files, installed, platformVersion);
+  const version = closestVersion(daemon.target, stated ?? "");
+  const isKnown = stated === undefined || version === undefined || isVersionOf(stated, version);
+  return {
+    ...withImpliedOptions({ ...withVendorProperties(daemon, version), version }, files),
+    unknownVersion: isKnown ? movingTagOf(daemon, files) : stated,
+    hasPlatformVersion: version === platformVersion,
+    hostJava: javaVersionIn(files),
+    lines: linesOfUnknown(daemon, version, files),
+    predecessor: predecessorOf(daemon, files, platform),
+    backup: deployedBackupOf(daemon, files),
+  };
+}
+
+function hostsFileOf(daemons: readonly ImportedDaemon[], files: NodeFiles): string {
+  const ofContainers = daemons.flatMap(({ container }) => container?.hosts ?? []);
+  return [files.read("/etc/hosts") ?? "", ...ofContainers].join("\n");
+}
+
+/** The file or service that starts a daemon, for messages. */
+export function startLocationOf({ definedIn, service }: ImportedDaemon): string {
+  return definedIn ?? `service ${service}`;
+}
+
+function unusedSettings(daemons: readonly ImportedDaemon[], files: NodeFiles): readonly Unread[] {
+  const unread: Unread[] = [];
+  for (const { unused, version } of daemons) {
+    for (const { names, file, reason, since, question } of unused) {
+      const applies = since === undefined || version === undefined || inVersionRange({ since }, version);
+      if (names.length === 0 || !applies || question !== undefined) continue;
+      unread.push({ path: file, lines: linesWith(names, files.untracked().read(file) ?? ""), reason });
+    }
+  }
+  return unread;
+}
+
+function linesOfUnknown(
+  { target, options }: DaemonArguments,
+  version: Version | undefined,
+  files: NodeFiles,
+): ImportedDaemon["lines"] {
+  const unknown = [...options].filter(
+    ([name]) => findOption(target, version ?? target.defaultRelease, name) === undefined,
+  );
+  if (unknown.length === 0) return noLines;
+  return new Map(unknown.map(([name, { file }]) => [name, linesWith([name], files.untracked().read(file) ?? "")]));
+}
+
+const noLines: ImportedDaemon["lines"] = new Map();

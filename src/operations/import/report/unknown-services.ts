@@ -1,0 +1,142 @@
+// Finds services that appear to start a supported daemon in an unrecognized way.
+import type { Platform, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
+import { imageName } from "../../hosts/containers/container-images.ts";
+import { containerIn } from "../../hosts/containers/docker-run.ts";
+import { startedByCompose } from "../../hosts/containers/compose/compose.ts";
+import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
+import { nameOf, type NodeFiles } from "../../hosts/files/node-files.ts";
+import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
+import { runningProcesses } from "../../hosts/processes/processes.ts";
+import { definedServices, hasBootInformation, servicesOn } from "../../hosts/init/services.ts";
+import { commandsOf } from "../../hosts/init/start-commands.ts";
+import { loadsFirewall } from "./firewalls.ts";
+import type { Unread } from "./unread-files.ts";
+
+interface NodeContext {
+  readonly files: NodeFiles;
+  readonly targets: Targets;
+  /** The daemons that import recognized. */
+  readonly daemons: readonly DaemonArguments[];
+  readonly services: readonly ServiceDefinition[];
+  /** Their images, plus those already reported. An image can appear both as a running container and in a service. */
+  readonly seenImages: Set<string>;
+}
+
+/** The words of a command. */
+type Words = readonly string[];
+
+export function unknownServices(
+  files: NodeFiles,
+  targets: Targets,
+  daemons: readonly DaemonArguments[],
+  platform: Platform | undefined,
+): readonly Unread[] {
+  const services = [...servicesOn(files, platform)];
+  if (!hasBootInformation(files)) services.push(...definedServices(files));
+  const seenImages = new Set(daemons.map(({ container }) => imageName(container?.image ?? "")));
+  const context = { files, targets, daemons, services, seenImages };
+  const found = [...services, ...runningProcesses(files)].flatMap((service) => unknownIn(service, context));
+  return firstOfEach(found, ({ path, reason }) => path + reason);
+}
+
+function unknownIn(service: ServiceDefinition, context: NodeContext): readonly Unread[] {
+  const { files, targets, daemons, services } = context;
+  const { name, file: path = name, commands } = service;
+  if (loadsFirewall(name, files)) return [];
+  if (service.inspected !== undefined)
+    return unknownImages([service.inspected.container.image], context).map((reason) => ({ path, reason }));
+  if (commands.length === 0) return unreadableParts(service);
+  const isKnown = daemons.some((each) => each.definedIn === path || each.service === name);
+  // A Compose file can define several services.
+  const hasOwnFile = services.every((other) => other === service || other.file !== service.file);
+  if (isKnown && commands.length === 1 && hasOwnFile) return [];
+
+  const started = commandsOf(service, files, targets).map(({ words }) => words);
+  const containers = unknownContainers(service, started, context).map((reason) => ({ path, reason }));
+  if (containers.length > 0 || service.isRunning !== undefined) return containers;
+
+  const composed = daemonsStartedByCompose(service, files, daemons);
+  if (composed.length > 0 && commands.length === 1) {
+    return composed.map(({ target }) => ({
+      path,
+      reason: `starts ${target.title} with Compose; remove this service, because mesosc generates its own`,
+    }));
+  }
+  return suspectedDaemons(service, started, isKnown, context).map(({ title }) => ({
+    path,
+    reason: `appears to start ${title}, but import doesn't recognize the command`,
+  }));
+}
+
+/** Returns a reason for each image that is named after a daemon. */
+function unknownContainers(
+  { environment }: ServiceDefinition,
+  started: readonly Words[],
+  context: NodeContext,
+): readonly string[] {
+  return unknownImages(
+    started.flatMap((words) => containerIn(words, environment, context.files)?.image ?? []),
+    context,
+  );
+}
+
+function unknownImages(images: readonly string[], { targets, seenImages }: NodeContext): readonly string[] {
+  const reasons: string[] = [];
+  for (const image of images.filter((each) => !seenImages.has(imageName(each)))) {
+    seenImages.add(imageName(image));
+    for (const { title } of daemonsNamed([image], targets))
+      reasons.push(`import doesn't recognize how the image ${image} starts ${title}`);
+  }
+  return reasons;
+}
+
+/** The daemons that a service's name and commands suggest. `isKnown` is true if import recognized one of its daemons. */
+function suspectedDaemons(
+  { name, commands }: ServiceDefinition,
+  started: readonly Words[],
+  isKnown: boolean,
+  { targets, daemons }: NodeContext,
+): readonly DaemonTarget[] {
+  const words = [name, ...started.flat()];
+  const named = daemonsNamed(words, targets);
+  const suspected = isKnown || named.length > 0 ? named : firstMentioned(words, targets);
+  // Other words can refer to a daemon that runs separately, and `rc.local` starts services that are defined elsewhere.
+  const ownWords = isKnown || name === "" ? [] : [name, ...commands.map(([executable = ""]) => executable)];
+  const certain = daemonsNamed(ownWords, targets);
+  return suspected.filter((target) => certain.includes(target) || !daemons.some((each) => each.target === target));
+}
+
+/** The first daemon whose name occurs in any word. */
+function firstMentioned(words: Words, { daemons }: Targets): readonly DaemonTarget[] {
+  const text = words.join(" ").toLowerCase();
+  return [...daemons.values()].filter(({ program }) => text.includes(program)).slice(0, 1);
+}
+
+function daemonsStartedByCompose(
+  service: ServiceDefinition,
+  files: NodeFiles,
+  daemons: readonly DaemonArguments[],
+): readonly DaemonArguments[] {
+  const started = startedByCompose(service, files);
+  return daemons.filter((daemon) =>
+    started.some(({ name, file }) => daemon.service === name && daemon.definedIn === file),
+  );
+}
+
+function unreadableParts({ unused = [] }: ServiceDefinition): readonly Unread[] {
+  return unused.filter(({ names }) => names.length > 0).map(({ file, reason }) => ({ path: file, reason }));
+}
+
+function daemonsNamed(words: readonly string[], { daemons }: Targets): readonly DaemonTarget[] {
+  // `./bin/mesos-master.sh`, `start-mesos-master` and the image `mesosphere/mesos-master:1.0.1` are `mesos-master`.
+  const names = new Set(words.map((word) => nameOf(word).replace(/^(?:start|run)-|[.:].*/gs, "")));
+  return [...daemons.values()].filter((target) => namesOf(target).some((each) => names.has(each)));
+}
+
+/** `mesos-agent` and `mesos-slave`. */
+const namesOf = memoize(({ name, packagings }: DaemonTarget): readonly string[] => {
+  const services = Object.values(packagings).flatMap((layouts) => layouts.map(({ service }) => service.name));
+  return [...new Set([name, ...services])];
+});

@@ -1,0 +1,153 @@
+// Finds daemon configuration files that import didn't use, so that nothing is dropped silently.
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { render } from "../../../compiler/targets/render.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
+import { nameOf, type NodeFiles } from "../../hosts/files/node-files.ts";
+import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
+import { memoizeFiles } from "../../hosts/files/memoize-files.ts";
+import { isStockFile } from "./stock-files.ts";
+
+/** Configuration on a host that isn't in the cluster file. */
+export interface Unread {
+  readonly path: string;
+  /** The line numbers, if known. */
+  readonly lines?: readonly number[];
+  readonly reason: string;
+}
+
+export function unreadFiles(
+  files: NodeFiles,
+  targets: Targets,
+  daemons: readonly DaemonArguments[],
+): readonly Unread[] {
+  const written = new Set(daemons.flatMap(({ layout }) => layout.files.map(({ path }) => nameOf(path))));
+  const untracked = files.untracked();
+  // Somebody may have sourced these files before starting a daemon manually.
+  const unreadDirectory = daemons.some(({ state, init }) => state === "running" && init === undefined)
+    ? "no service reads it; the settings come from the running process"
+    : "no service that starts at boot reads it";
+  const unread: Unread[] = [];
+  for (const daemon of daemons) {
+    for (const path of filesOfScripts(daemon, written, files)) {
+      const file = files.resolve(path);
+      if (file === undefined || files.seen.has(file)) continue;
+      if (written.has(nameOf(path))) unread.push({ path, reason: "mesosc generates its own copy of this file" });
+      else if (daemon.definedIn === undefined) unread.push({ path, reason: withoutStartScript(path, untracked) });
+      else unread.push({ path, reason: "no service reads it" });
+    }
+  }
+  for (const [directory, all] of daemonFiles(targets)(files)) {
+    const unused = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
+    if (unused.length === 0) continue;
+    const own = unused.filter((path) => !isStockFile(path, untracked, targets));
+    if (unused.length === all.length) {
+      if (own.length > 0) unread.push({ path: directory, reason: unreadDirectory });
+      continue;
+    }
+    for (const path of own) {
+      if (!written.has(nameOf(path))) unread.push({ path, reason: "no service reads it" });
+      else if (!isGenerated(path, untracked.read(path), daemons))
+        unread.push({ path, reason: "mesosc generates its own copy of this file" });
+    }
+  }
+  // Links can lead to one file by several paths.
+  return firstOfEach(unread, ({ path }) => untracked.resolve(path) ?? path);
+}
+
+/** Files that the start scripts of other versions read. `written` has the names of the generated files. */
+function filesOfScripts(daemon: DaemonArguments, written: ReadonlySet<string>, files: NodeFiles): readonly string[] {
+  const paths = [`/etc/default/${daemon.service}`, `/etc/sysconfig/${daemon.service}`];
+  // For example, `java.env` next to a relocated `zoo.cfg`.
+  for (const folder of foldersOutsideEtc(daemon)) {
+    for (const name of files.list(folder)) if (written.has(name)) paths.push(folder + name);
+  }
+  return paths;
+}
+
+/** Other directories with the daemon's configuration, including its tarball's defaults. Each ends with a slash. */
+function foldersOutsideEtc({ options, layout, prefix }: DaemonArguments): readonly string[] {
+  // Filter out /etc first: nearly all paths are there, and this runs for every node.
+  const paths = [...options.values()].map(({ file }) => file).filter((file) => !file.startsWith("/etc/"));
+  if (prefix !== undefined) {
+    for (const path of layout.files.flatMap(({ elsewhere = [] }) => elsewhere)) {
+      if (path.startsWith("{prefix}")) paths.push(path.replace("{prefix}", prefix));
+    }
+  }
+  const folders = new Set(paths.map((path) => path.replace(/[^/]*$/, "")));
+  return [...folders].filter((folder) => folder !== "" && !/^\/etc\/|^\/mesosc\//.test(folder));
+}
+
+/** Without the start script, import can't determine whether the file's settings reach the daemon. */
+function withoutStartScript(path: string, files: NodeFiles): string {
+  const names = settingsIn(path, files);
+  const lost = names.length === 0 ? "" : `, so the cluster file lacks ${formatList(names)}`;
+  return `the start script that would read it is missing${lost}; use \`mesosc import --collector\` to include the script`;
+}
+
+/** Whether a daemon's argument references the file, which then stays in use: `-Dcom.sun.management.jmxremote.password.file=…`. */
+function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
+  return daemons.some(({ jvm, environment }) => [...jvm, ...environment.values()].some((text) => text.includes(path)));
+}
+
+/** Whether mesosc generated the file, such as a log configuration whose template only tests whether settings are present. */
+function isGenerated(path: string, text: string | undefined, daemons: readonly DaemonArguments[]): boolean {
+  return daemons.some(({ target, layout, options }) =>
+    layout.files.some(({ path: own, template = "", view = {} }) => {
+      const found = nameOf(own) === nameOf(path) ? target.templates.get(template) : undefined;
+      const isSet = (source: string): boolean => options.has(source.replace("setting:", ""));
+      const values = Object.fromEntries(Object.entries(view).map(([name, source]) => [name, isSet(source)]));
+      return found !== undefined && render(found, values) === text;
+    }),
+  );
+}
+
+/** Reports stray characters from editors, wikis and chats, which import removes. */
+export function reportStrayCharacters({ strayCharacters }: NodeFiles): readonly Unread[] {
+  const unread: Unread[] = [];
+  for (const [path, what] of strayCharacters) {
+    // Java and JSON ignore them.
+    const isHarmless = what === "Windows line endings" && /\.(?:cfg|properties|json)$/.test(path);
+    if (!isHarmless) unread.push({ path, reason: `${what}, which services on the host read literally` });
+  }
+  return unread;
+}
+
+/** Matches a daemon's directory, such as `/etc/mesos-master`, at the start of a path. Excludes system directories and mesosc's own. */
+const daemonDirectory = /^\/etc\/(?!default|sysconfig|systemd|init|mesosc)[\w-]+(?=\/|$)/;
+
+/** The configuration directories of all daemons, sorted. */
+const directoriesOf = memoize(({ daemons }: Targets): readonly string[] => {
+  const layouts = [...daemons.values()].flatMap(({ packagings }) => Object.values(packagings).flat());
+  const paths = layouts.flatMap(({ files, service }) =>
+    files.map(({ path }) => path.replace("{service}", service.name).replace("{instance}", "")),
+  );
+  return [...new Set(paths.flatMap((path) => daemonDirectory.exec(path)?.[0] ?? []))].sort();
+});
+
+/** The files in each configuration directory. */
+const daemonFiles = memoize((targets: Targets) =>
+  memoizeFiles((files) => new Map(directoriesOf(targets).map((directory) => [directory, filesIn(directory, files)]))),
+);
+
+function filesIn(path: string, files: NodeFiles): readonly string[] {
+  const real = files.resolve(path);
+  if (real !== path) return [];
+  return files.isDirectory(path) ? files.list(path).flatMap((name) => filesIn(`${path}/${name}`, files)) : [path];
+}
+
+/** Returns names such as `-Xmx512m`, `-Djute.maxbuffer` and `LimitNOFILE`. Values are omitted because they can be secret. */
+export function settingsIn(path: string, files: NodeFiles): readonly string[] {
+  // A symbolic link can point to any file on the host.
+  if (files.resolve(path)?.endsWith(path) !== true) return [];
+  const names = new Set<string>();
+  for (const line of (files.read(path) ?? "").split("\n")) {
+    if (/^\s*[#;]/.test(line)) continue;
+    const jvmArguments = line.match(/-(?:X[\w:+-]+|D[\w.-]+)/g);
+    const variable = /^\s*(?:export\s+|env\s+|Environment=["']?)?([A-Za-z_][\w.-]*)\s*=/.exec(line)?.[1];
+    if (jvmArguments !== null) for (const name of jvmArguments) names.add(name);
+    else if (variable !== undefined) names.add(variable);
+  }
+  return [...names];
+}

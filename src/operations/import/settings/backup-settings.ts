@@ -1,0 +1,67 @@
+// Recovers the `backup` section from the backup script that mesosc has deployed on a host.
+import { readText } from "../../../compiler/catalog/types.ts";
+import { backupScriptPath } from "../../../compiler/generate/backup.ts";
+import { sectionOptions } from "../../../compiler/link/values/language-settings.ts";
+import { backupIntervals, formatInterval } from "../../../compiler/model/backup.ts";
+import { valueOf } from "../../../compiler/syntax/write-value.ts";
+import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
+import type { NodeFiles } from "../../hosts/files/node-files.ts";
+import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { readShell } from "../../hosts/syntax/shell.ts";
+import type { Setting } from "./setting-values.ts";
+import type { Unread } from "../report/unread-files.ts";
+
+/** The script assigns its settings first, ending with `after`, which can have several lines. */
+const assignments = /^[^]*?^after=(?:'[^']*'|\\'|[^\n'\\])*$/m;
+
+export interface DeployedBackup {
+  /** The settings of the `backup` section that differ from the defaults. */
+  readonly settings: readonly Setting[];
+  /** The names in the existing archives. With other names, those would count as another cluster's. */
+  readonly cluster: string;
+  readonly ensemble: string;
+}
+
+/** Undefined if the daemon has no backup script, or if its values are invalid. */
+export function deployedBackupOf(daemon: DaemonArguments, files: NodeFiles): DeployedBackup | undefined {
+  const script = hasSchedule(daemon) ? files.read(backupScriptPath(daemon.service)) : undefined;
+  const header = assignments.exec(script ?? "")?.[0];
+  if (header === undefined) return undefined;
+  const variables = new Map(readShell(header, files).variables);
+  const seconds = Number(variables.get("every"));
+  if (!backupIntervals.includes(seconds)) return undefined;
+  variables.set("every", formatInterval(seconds));
+
+  const settings: Setting[] = [];
+  for (const [name, option] of sectionOptions.backup) {
+    const text = variables.get(name) ?? "";
+    if (text === String(option.default) || (name === "after" && text === "")) continue;
+    if (text.includes(unknownText) || readText(text, option) === undefined) return undefined;
+    settings.push([`backup ${name}`, valueOf(text)]);
+  }
+  return { settings, cluster: variables.get("cluster") ?? "", ensemble: variables.get("ensemble") ?? "" };
+}
+
+/** Reports backups whose settings weren't recovered, so that they aren't dropped silently. */
+export function unreadBackups(
+  daemons: readonly (DaemonArguments & { readonly backup: DeployedBackup | undefined })[],
+  files: NodeFiles,
+): readonly Unread[] {
+  return daemons.flatMap((daemon) => {
+    if (!hasSchedule(daemon) || daemon.backup !== undefined) return [];
+    const name = `${daemon.service}-backup`;
+    const paths = [
+      backupScriptPath(daemon.service),
+      `/etc/systemd/system/${name}.service`,
+      `/etc/cron.d/mesosc-${name}`,
+    ];
+    const path = paths.find((each) => files.resolve(each) !== undefined);
+    const reason = "import can't read the settings of these backups; add `backup { … }` to the ensemble";
+    return path === undefined ? [] : { path, reason };
+  });
+}
+
+/** A master's script only repeats the settings of its ensemble. */
+function hasSchedule({ target }: DaemonArguments): boolean {
+  return target.role === "ensemble";
+}

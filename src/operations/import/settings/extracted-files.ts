@@ -1,0 +1,45 @@
+// Collects the files that are written next to an imported cluster file: secrets and daemon configuration.
+import { reveal, Secret, type Text } from "../../../support/secret.ts";
+import type { NewValue } from "../../../compiler/syntax/write-value.ts";
+
+export interface ExtractedFile {
+  /** Relative to the cluster file. */
+  readonly path: string;
+  readonly content: Text;
+}
+
+export interface ExtractedFiles {
+  readonly all: () => readonly ExtractedFile[];
+  /** Returns a file's contents, as the cluster file will read them. */
+  readonly read: (path: string) => string | undefined;
+  /** Returns the reference for the cluster file: `secret("file:secrets/main-credentials")`. */
+  readonly addSecret: (name: string, text: string) => NewValue;
+  /** Returns `file("files/masters-acls")`. */
+  readonly addFile: (name: string, text: string) => NewValue;
+}
+
+export function createExtractedFiles(): ExtractedFiles {
+  const files = new Map<string, Text>();
+  const read = (path: string): string | undefined => {
+    const content = files.get(path);
+    return content === undefined ? undefined : reveal(content);
+  };
+  /** Returns the file's path. Identical contents share a file, and different contents get a numbered name. */
+  const add = (start: string, text: string, content: Text): string => {
+    let path = start;
+    for (let number = 2; files.has(path) && read(path) !== text; number++) path = `${start}-${number}`;
+    if (!files.has(path)) files.set(path, content);
+    return path;
+  };
+  return {
+    all: () => [...files].map(([path, content]) => ({ path, content })),
+    read,
+    addSecret: (name, text) => callTo("secret", `file:${add(`secrets/${name}`, text, new Secret(text))}`),
+    addFile: (name, text) => callTo("file", add(`files/${name}`, text, text)),
+  };
+}
+
+function callTo(name: string, text: string): NewValue {
+  const argument = { kind: "string", parts: [{ kind: "text", text }] } as const;
+  return { kind: "call", callee: { kind: "word", text: name }, argument };
+}

@@ -1,0 +1,146 @@
+// Finds the settings that a cluster file needs for a service, omitting defaults and derived values.
+import { entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
+import { readText } from "../../../compiler/catalog/types.ts";
+import { languageSetting, sectionOptions, sectionsOf } from "../../../compiler/link/values/language-settings.ts";
+import type { Member } from "../../../compiler/model/cluster.ts";
+import {
+  optionsMissingFrom,
+  optionsVariable,
+  requiredJvmOptions,
+} from "../../../compiler/model/java/java-environment.ts";
+import { defaultLaunch, launchNames, launchSections } from "../../../compiler/model/launch.ts";
+import { limitsIn } from "../../../compiler/record/record-of.ts";
+import { parseServerLine } from "../../../compiler/record/server-line.ts";
+import { valueOf } from "../../../compiler/syntax/write-value.ts";
+import { customVariables, isSecretJvmOption } from "../../hosts/daemon-record.ts";
+import { readLimits } from "../../hosts/init/service-limits.ts";
+import type { ImportedDaemon } from "../nodes/imported-node.ts";
+import { keptDefaults } from "./kept-defaults.ts";
+import { optionSettings, type OptionContext } from "./option-settings.ts";
+import type { ExtractedFiles } from "./extracted-files.ts";
+import { limitText, listOf, sizeText, type Setting } from "./setting-values.ts";
+import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
+
+export interface SettingsContext extends OptionContext {
+  /** The cluster-wide version of each daemon. */
+  readonly versions: ReadonlyMap<string, Version>;
+}
+
+/** Finds how a service is deployed and what it depends on. `member` comes from a draft without any settings. */
+export function* findDeployment(daemon: ImportedDaemon, member: Member, context: SettingsContext): Iterable<Setting> {
+  // Until the packaging is set, the member has the version of the operating system's package.
+  const clusterVersion = context.versions.get(daemon.target.program) ?? member.version;
+  const { layout, prefix, init, user, version = clusterVersion, container } = daemon;
+  const packaging = container === undefined ? daemon.packaging : container.packaging;
+  if (version !== clusterVersion) yield ["version", valueOf(version)];
+  if (packaging !== undefined && packaging !== member.packaging) yield ["packaging", valueOf(packaging)];
+  // The platform's own init system also runs the SysV scripts of packages.
+  const isPossible = init !== undefined && Object.hasOwn(member.node.platform.inits, init);
+  if (isPossible && init !== member.init.name) yield ["init", valueOf(init)];
+  const defaultPrefix = entryForVersion(layout.prefix ?? [], version)?.path.replaceAll("{release}", version);
+  if (prefix !== undefined && prefix !== defaultPrefix) yield ["prefix", valueOf(prefix)];
+  if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", valueOf(user)];
+  const home = javaHomeOf(daemon);
+  if (home !== undefined) yield ["jvm home", valueOf(home)];
+  yield* launchSettings(daemon);
+  // The location of the masters also determines where frameworks store their state.
+  const isLanguageSetting = (name: string): boolean => languageSetting(name, member.role.kind) !== undefined;
+  for (const setting of settingsToWrite(daemon, member, context, isLanguageSetting))
+    if (isLanguageSetting(setting[0])) yield setting;
+}
+
+function* launchSettings({ launch = {}, layout }: ImportedDaemon): Iterable<Setting> {
+  const defaults = defaultLaunch(layout);
+  for (const name of launchNames) {
+    const text = launch[name];
+    if (!text || text === defaults[name]) continue;
+    const items = text.split(":").map((entry) => valueOf(entry));
+    yield [`${launchSections[name]} ${name}`, name === "classpath" ? { kind: "list", items } : valueOf(text)];
+  }
+}
+
+/** `member` comes from a draft that already has the deployment settings. */
+export function* settingsToWrite(
+  daemon: ImportedDaemon,
+  member: Member,
+  context: SettingsContext,
+  isWanted: (option: string) => boolean = () => true,
+): Iterable<Setting> {
+  yield* optionSettings(daemon, member, context, isWanted);
+  yield* serverLineSettings(daemon, member);
+  yield* keptDefaults(daemon, member);
+  yield* variableSettings(daemon, member, context.files);
+  yield* jvmSettings(daemon, member, context.files);
+  yield* javaVersionSettings(daemon, member);
+  yield* limitSettings(daemon, member);
+  yield* daemon.backup?.settings ?? [];
+}
+
+/** The settings for the server's own line of zoo.cfg: `server.1=zk1:2888:3888;2181`. */
+function* serverLineSettings({ options, id }: ImportedDaemon, member: Member): Iterable<Setting> {
+  const server =
+    member.role.kind === "ensemble" ? member.role.servers.find((each) => each.member === member) : undefined;
+  const { ports, others, client } = parseServerLine(options.get(`server.${String(id)}`)?.text ?? "");
+  const [, peer, election] = /^(\d+):(\d+)/.exec(ports) ?? [];
+  if (server === undefined || peer === undefined || election === undefined) return;
+  if (peer !== String(server.peerPort)) yield ["peerPort", valueOf(peer)];
+  if (election !== String(server.electionPort)) yield ["electionPort", valueOf(election)];
+  if (client !== undefined) yield ["advertiseClientPort", valueOf("true")];
+  const ownPorts = new RegExp(`^\\[?(.*?)\\]?:${peer}:${election}$`);
+  if (others !== undefined)
+    yield ["otherPeerAddresses", listOf(others.split("|").map((address) => address.replace(ownPorts, "$1")))];
+}
+
+/** `JAVA_HOME`, if `jvm { home }` can replace it. */
+function javaHomeOf({ target, layout, environment }: ImportedDaemon): string | undefined {
+  const home = environment.get("JAVA_HOME");
+  const option = sectionOptions.jvm.get("home");
+  if (home === undefined || option === undefined) return undefined;
+  if (layout.isImage === true || !sectionsOf(target).includes("jvm")) return undefined;
+  return readText(home, option) === undefined ? undefined : home;
+}
+
+/** Whether mesosc generates this variable itself. */
+function isJavaVariable(name: string, value: string, daemon: ImportedDaemon, member: Member): boolean {
+  if (name === "JAVA_HOME") return javaHomeOf(daemon) !== undefined;
+  return name === optionsVariable && value === optionsMissingFrom(daemon.jvm, requiredJvmOptions(member)).join(" ");
+}
+
+function* variableSettings(daemon: ImportedDaemon, member: Member, files: ExtractedFiles): Iterable<Setting> {
+  const { node, role } = member;
+  for (const [name, value] of customVariables(daemon, node.address?.text)) {
+    if (daemon.layout.service.environment?.[name] === value || isJavaVariable(name, value, daemon, member)) continue;
+    const key = `environment ${name}`;
+    // A library's variables aren't secrets, even if they share a file with a password. Checks need their values.
+    const isPublic = role.target.variables.some(({ known }) => known.has(name) && known.get(name)?.file !== true);
+    yield [key, daemon.secrets.has(key) && !isPublic ? files.addSecret(`${role.name}-${name}`, value) : valueOf(value)];
+  }
+}
+
+function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: ExtractedFiles): Iterable<Setting> {
+  const { jvm } = daemon;
+  // The last heap limit wins.
+  const heap = jvm.map((word) => /^-Xmx(\d+)([kmg])$/i.exec(word)).findLast((found) => found !== null);
+  const [, amount, unit = ""] = heap ?? [];
+  if (amount !== undefined) yield ["jvm heap", valueOf(sizeText(amount, unit))];
+
+  const others = amount === undefined ? jvm : jvm.filter((word) => !/^-Xmx\d/.test(word));
+  const items = others.map((word) =>
+    isSecretJvmOption(daemon, word) ? files.addSecret(`${role.name}-jvm`, word) : valueOf(word),
+  );
+  if (items.length > 0) yield ["jvm options", { kind: "list", items }];
+}
+
+/** Declares the version of the host's Java, if the service uses that Java and it isn't the operating system's default. */
+function* javaVersionSettings({ hostJava, target, container }: ImportedDaemon, member: Member): Iterable<Setting> {
+  if (hostJava === undefined || container !== undefined || !sectionsOf(target).includes("jvm")) return;
+  const assumed = inferredJavaRuntime(member);
+  if (assumed?.source === "platform" && assumed.version !== hostJava) yield ["jvm version", valueOf(String(hostJava))];
+}
+
+function* limitSettings({ behavior }: ImportedDaemon, member: Member): Iterable<Setting> {
+  const clusterVersion = limitsIn(member);
+  for (const [name, value] of Object.entries(readLimits(behavior))) {
+    if (clusterVersion[name] !== value) yield [`service ${name}`, valueOf(limitText(name, value))];
+  }
+}

@@ -1,0 +1,65 @@
+// Adds the options that a daemon wasn't configured with, but that describe how it runs.
+import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
+import { isWildcard } from "../../../compiler/model/network/loopback.ts";
+import { parseServerLine } from "../../../compiler/record/server-line.ts";
+import { replacementsOf } from "../../../compiler/targets/defaults.ts";
+import type { NodeFiles } from "../../hosts/files/node-files.ts";
+import type { DaemonArguments, GivenOption } from "../../hosts/daemon-arguments.ts";
+import { fillPath } from "../../hosts/layouts/layouts.ts";
+import { customLogging } from "./custom-logging.ts";
+import { stateOf } from "../nodes/node-facts.ts";
+
+type VersionedDaemon = DaemonArguments & { readonly version: Version | undefined };
+
+type Implied = readonly [option: string, text: string];
+
+/** An option that the daemon is configured with keeps its value. */
+export function withImpliedOptions<Daemon extends VersionedDaemon>(daemon: Daemon, files: NodeFiles): Daemon {
+  const file = daemon.definedIn ?? daemon.service;
+  const implied = [...runningName(daemon, files), ...taskUser(daemon), ...disabled(daemon, files), ...listener(daemon)];
+  const given = implied.map(([name, text]): readonly [string, GivenOption] => [
+    name,
+    { text, content: undefined, file, isImplied: true },
+  ]);
+  const added = [...given, ...customLogging(daemon, files)].filter(([name]) => !daemon.options.has(name));
+  return added.length === 0 ? daemon : { ...daemon, options: new Map([...daemon.options, ...added]) };
+}
+
+/** The host name that an agent looked up itself. Under a different name, it fails to start or loses its tasks. */
+function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied> {
+  const { target, options } = daemon;
+  if (!target.identity.some(({ option }) => option === "hostname")) return;
+  // If the cluster file sets `hostname_lookup`, mesosc doesn't derive a host name.
+  if (replacementsOf(target, "hostname").some((name) => options.has(name))) return;
+  const { hostname } = stateOf(daemon, files);
+  if (typeof hostname === "string") yield ["hostname", hostname];
+}
+
+/** Tasks run as their framework's user unless an option names a different one, and mesosc would derive that option. */
+function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<Implied> {
+  const option = target.contracts.registration?.user ?? "";
+  const derivation = target.derived[option];
+  if (typeof derivation !== "object") return;
+  // An unknown version may be one for which mesosc derives nothing.
+  if (version === undefined ? user !== "root" : inVersionRange(derivation, version)) yield [option, user];
+}
+
+/** Features that the package's own files can't start, but that the generated files could. */
+function* disabled(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied> {
+  const { layout, version } = daemon;
+  for (const feature of layout.disabled ?? []) {
+    if (version === undefined || !inVersionRange(feature, version)) continue;
+    const text = files.untracked().read(fillPath(feature.in, daemon)) ?? "";
+    if (!text.includes(feature.without)) yield [feature.option, "false"];
+  }
+}
+
+/** A server that lists itself as `0.0.0.0` listens on all addresses. The generated list has its address instead. */
+function* listener({ target, options, version = target.defaultRelease }: VersionedDaemon): Iterable<Implied> {
+  const option = target.rollout.health?.peers?.anyAddress;
+  if (option === undefined || findOption(target, version, option) === undefined) return;
+  const lines = [...options].filter(([name]) => /^server\.\d+$/.test(name));
+  if (lines.length > 1 && lines.some(([, { text = "" }]) => isWildcard(parseServerLine(text).host)))
+    yield [option, "true"];
+}

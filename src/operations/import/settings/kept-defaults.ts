@@ -1,0 +1,93 @@
+// Finds the settings that stop mesosc from adding an option or a variable that a daemon runs without.
+import type { Option } from "../../../compiler/catalog/option.ts";
+import { isIPv4 } from "../../../compiler/catalog/ip-address.ts";
+import type { Member, Setting as MemberSetting } from "../../../compiler/model/cluster.ts";
+import { isRequired } from "../../../compiler/model/conditions.ts";
+import { environmentOf, optionsVariable } from "../../../compiler/model/java/java-environment.ts";
+import { layoutOf } from "../../../compiler/model/layout-of.ts";
+import { optionOf } from "../../../compiler/model/member-settings.ts";
+import { isWritten } from "../../../compiler/model/spans.ts";
+import { unset, valueOf } from "../../../compiler/syntax/write-value.ts";
+import { replacementsOf } from "../../../compiler/targets/defaults.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { resolveOption } from "../../hosts/given-option.ts";
+import type { ImportedDaemon } from "../nodes/imported-node.ts";
+import type { ImportedMember } from "../roles/imported-role.ts";
+import { nodeNames, type Question } from "../report/question.ts";
+import { settingsFor, type Setting } from "./setting-values.ts";
+
+/** Nothing is known about the defaults of a daemon whose configuration file is missing. */
+export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<Setting> {
+  if (daemon.missing.length > 0) return;
+  for (const option of addedOptions(daemon, member)) yield* keptOption(option, member);
+  for (const name of addedVariables(daemon, member)) yield [`environment ${name}`, unset];
+}
+
+export interface LinkedMember extends ImportedMember {
+  /** The daemon as the cluster file describes it. */
+  readonly member: Member;
+}
+
+/** A daemon whose files lack a required option either gets it from somewhere else, or doesn't run. */
+export function aboutRequiredOptions(members: readonly LinkedMember[]): readonly Question[] {
+  const assumed = members.flatMap((each) => assumedOptions(each).map((setting) => ({ ...each, setting })));
+  const groups = groupBy(assumed, ({ daemon, setting }) => `${daemon.target.name} ${setting.option.name}`);
+  return [...groups.values()].map((own) => {
+    const [{ daemon, setting }] = own;
+    const { name } = setting.option;
+    return {
+      text: `Which ${name} does ${daemon.target.title} on ${nodeNames(own)} use? The option is required, but the files don't set it. Assumed ${setting.text}.`,
+      help: `If that is wrong, set \`${name}\` in its role.`,
+    };
+  });
+}
+
+function assumedOptions({ daemon, member }: LinkedMember): readonly MemberSetting[] {
+  // Other questions cover a missing file, and a directory inside a container.
+  if (daemon.missing.length > 0) return [];
+  const asked = new Set(daemon.unused.flatMap(({ names, question }) => (question === undefined ? [] : names)));
+  return addedOptions(daemon, member)
+    .filter((option) => option.default === undefined && isRequired(option, member) && !asked.has(option.name))
+    .flatMap(({ name }) => member.settings.get(name) ?? [])
+    .filter((setting) => !isWritten(setting));
+}
+
+/** The options that mesosc derives, and that the daemon runs without. */
+function addedOptions(daemon: ImportedDaemon, member: Member): readonly Option[] {
+  const added: Option[] = [];
+  for (const name of Object.keys(daemon.target.derived)) {
+    const isDerived = member.settings.has(name) || member.invalidOptions.has(name);
+    const option = isDerived ? optionOf(member, name) : undefined;
+    const replacements = replacementsOf(daemon.target, name);
+    if (option !== undefined && ![name, ...replacements].some((each) => isGiven(each, daemon, member)))
+      added.push(option);
+  }
+  return added;
+}
+
+/** Also recognizes other spellings, such as `--no-systemd_enable_support`. */
+function isGiven(name: string, { target, options }: ImportedDaemon, { version }: Member): boolean {
+  if (options.has(name)) return true;
+  for (const [key, given] of options) if (resolveOption(target, version, key, given)?.option.name === name) return true;
+  return false;
+}
+
+/** Prefers the daemon's default value to `unset`. A required option keeps mesosc's value. */
+function keptOption(option: Option, member: Member): readonly Setting[] {
+  const { name, facts } = option;
+  if (facts.omittedIf !== undefined) return [[name, valueOf(facts.omittedIf)]];
+  if (option.default === undefined) return isRequired(option, member) ? [] : [[name, unset]];
+  const text = String(option.default);
+  return text === member.settings.get(name)?.text ? [] : settingsFor(option, name, text);
+}
+
+/** Excludes the paths at which the generated service finds its own files. */
+function* addedVariables({ environment, absentVariables }: ImportedDaemon, member: Member): Iterable<string> {
+  const { environment: generated = {}, logVariable } = layoutOf(member)?.service ?? {};
+  for (const [name, value] of Object.entries(generated)) {
+    const isSetting = value === "{ipv4}" ? isIPv4(member.node.address?.text ?? "") : !value.includes("{");
+    if (name === logVariable ? absentVariables.includes(name) : isSetting && !environment.has(name)) yield name;
+  }
+  if (!environment.has(optionsVariable) && environmentOf(member).some(({ name }) => name === optionsVariable))
+    yield optionsVariable;
+}

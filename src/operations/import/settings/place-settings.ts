@@ -1,0 +1,111 @@
+// Decides where each setting of a role goes: in the role, in an `on` block for some of its nodes, or in the node blocks.
+import { plainText, writeValue, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import { groupBy, type Group } from "../../../support/group-by.ts";
+import type { ImportedDaemon } from "../nodes/imported-node.ts";
+import type { ImportedRole } from "../roles/imported-role.ts";
+import type { NodeSettings } from "./node-settings.ts";
+import { selectorText, type Selector } from "../nodes/node-names.ts";
+import { withReferences, type OnNode } from "./node-references.ts";
+import type { Setting } from "./setting-values.ts";
+
+/** Each daemon's settings, by name. */
+export type DaemonSettings = ReadonlyMap<ImportedDaemon, ReadonlyMap<string, NewValue>>;
+
+/** A setting of a role. The selector is empty if all its nodes have it. */
+export interface Placed {
+  readonly selector: string;
+  readonly setting: Setting;
+}
+
+interface RoleContext {
+  readonly role: ImportedRole;
+  /** The nodes of the role whose settings are known. */
+  readonly all: readonly string[];
+  readonly nodeSettings: NodeSettings;
+  readonly select: Selector;
+}
+
+/** Writes shared values once. A new node either inherits them, or must define the node setting that the role references. */
+export function placeSettings(
+  role: ImportedRole,
+  settings: DaemonSettings,
+  nodeSettings: NodeSettings,
+  select: Selector,
+): readonly Placed[] {
+  const all: string[] = [];
+  const valuesByName = new Map<string, OnNode[]>();
+  for (const { node, daemon } of role.members) {
+    const own = settings.get(daemon);
+    if (own === undefined) continue;
+    all.push(node.name);
+    for (const [name, value] of own) {
+      const values = valuesByName.get(name) ?? [];
+      valuesByName.set(name, values);
+      values.push([node, value]);
+    }
+  }
+  return [...valuesByName].flatMap(([name, values]) => placeSetting(name, values, { role, all, nodeSettings, select }));
+}
+
+function placeSetting(name: string, values: readonly OnNode[], context: RoleContext): readonly Placed[] {
+  const { role, all, nodeSettings } = context;
+  const place = (nodes: readonly OnNode[], value: NewValue): Placed => ({
+    selector: scopeOf(nodes, context).selector,
+    setting: [name, value],
+  });
+  const groups = [...groupBy(withReferences(values), ([, value]) => writeValue(value)).values()];
+  const [largest, ...smaller] = groups.sort((left, right) => right.length - left.length);
+  if (largest === undefined) return [];
+  // The majority value goes in the role, unless some nodes must not have the setting at all.
+  const hasMajority = values.length === all.length && largest.length * 2 > all.length;
+  const exceptions = hasMajority ? smaller : groups;
+
+  // An explicit list of nodes doesn't cover new nodes. A reference to a node setting forces new nodes to define it.
+  const needsList = exceptions.some((group) => !scopeOf(group, context).isOpen);
+  if (needsList && scopeOf(values, context).isOpen) {
+    const canShare = hasMajority && !isIdentity(name, largest, role);
+    const reference = nodeSettings.move(name, role.name, values, canShare ? "shared" : "any");
+    if (reference !== undefined) return [place(values, reference)];
+  }
+  const placed = exceptions.map((group) => place(group, valueIn(group)));
+  return hasMajority ? [place(values, valueIn(largest)), ...placed] : placed;
+}
+
+function valueIn([[, value]]: Group<OnNode>): NewValue {
+  return value;
+}
+
+/** A daemon can't change these settings later, so a new node must not silently inherit another group's value. */
+function isIdentity(name: string, majority: readonly OnNode[], { members }: ImportedRole): boolean {
+  const [section] = name.split(" ");
+  const identity = members[0]?.daemon.target.identity ?? [];
+  return (
+    identity.some(({ option }) => option === section) && majority.every(([, value]) => plainText(value) !== undefined)
+  );
+}
+
+/** A subset of a role's nodes. */
+interface Scope {
+  readonly selector: string;
+  /** Whether new nodes get the setting. True for `gpu*` and `a* except a7`, and false for `a[1..20]`. */
+  readonly isOpen: boolean;
+}
+
+/** The largest fraction of a role's nodes that is excluded with `except`. */
+const fewNodes = 1 / 4;
+
+function scopeOf(values: readonly OnNode[], { all, select }: RoleContext): Scope {
+  const selected = new Set(values.map(([node]) => node.name));
+  const others = all.filter((node) => !selected.has(node));
+  if (others.length === 0) return { selector: "", isOpen: true };
+
+  const terms = select([...selected]);
+  if (terms.every(({ isOpen }) => isOpen)) return { selector: selectorText(terms), isOpen: true };
+
+  if (others.length <= all.length * fewNodes) {
+    const whole = select(all);
+    if (whole.every(({ isOpen }) => isOpen))
+      return { selector: `${selectorText(whole)} except ${selectorText(select(others))}`, isOpen: true };
+  }
+  return { selector: selectorText(terms), isOpen: false };
+}

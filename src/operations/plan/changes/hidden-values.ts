@@ -1,0 +1,50 @@
+// Reports hidden values: secrets, and other values that records store only as digests, such as the contents of files.
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import type { Member, Setting } from "../../../compiler/model/cluster.ts";
+import { optionOf } from "../../../compiler/model/member-settings.ts";
+import type { Change, NotCompared } from "../../../compiler/record/compare.ts";
+import { Secret, SecretDigest } from "../../../support/secret.ts";
+import { secretWord } from "../../hosts/add-variable.ts";
+
+/** Records also hide the contents of files, and all values in a private file. These aren't printed, but they aren't secrets. */
+export function withHiddenValues(change: Change, member: Member): Change {
+  if (!isOrdinarySetting(change, member)) return change;
+  const [before, after] = [change.before, change.after].map((value) =>
+    value instanceof Secret || value instanceof SecretDigest ? "a hidden value" : value,
+  );
+  return { ...change, before, after };
+}
+
+function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
+  if (kind === "variable") {
+    const variable = member.environment.find((each) => each.name === name);
+    return !((variable?.content ?? variable?.text) instanceof Secret) && !secretWord.test(name);
+  }
+  const option = kind === "option" ? optionOf(member, name) : undefined;
+  if (option === undefined || option.facts.sensitive === true || option.type === "credentials") return false;
+  const value = member.settings.get(name)?.value;
+  if (value?.kind === "content" && value.sections !== undefined) return false;
+  return (sourceSetting(member, name) ?? member.settings.get(name))?.secret === undefined;
+}
+
+/** The setting that mesosc generates an option from, as it generates ZooKeeper's JAAS file from `users`. */
+export function sourceSetting({ role, settings }: Member, name: string): Setting | undefined {
+  if (!role.target.options.has(name)) return undefined;
+  return [...settings.values()].find(({ option }) => option.facts.systemProperty === name);
+}
+
+/** One sentence for each reason why values weren't compared. */
+export function describeNotCompared(all: readonly Omit<NotCompared, "node">[]): readonly string[] {
+  const sentence = (reason: string, settings: typeof all): readonly string[] => {
+    const names = [...new Set(settings.map(({ service, name }) => `${name} of ${service}`))];
+    return names.length === 0 ? [] : [visible(`Not compared, because ${reason}: ${names.join(", ")}.`)];
+  };
+  const secrets = [...new Set(all.flatMap(({ missing }) => missing))];
+  const withoutSecret = all.filter(({ missing }) => missing.length > 0);
+  const withoutKey = all.filter(({ missing }) => missing.length === 0);
+  return [
+    ...sentence(`${formatList(secrets)} ${secrets.length === 1 ? "is" : "are"} missing`, withoutSecret),
+    ...sentence(".mesosc.key is missing or doesn't match", withoutKey),
+  ];
+}

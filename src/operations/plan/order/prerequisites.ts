@@ -1,0 +1,145 @@
+// Constraints on the order of two groups that the checks can't detect in a mixed cluster.
+import { compareVersions, inVersionRange } from "../../../compiler/catalog/version.ts";
+import { areCompared } from "../../../compiler/checks/mesos/credentials-mismatch.ts";
+import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { missingAbility } from "../../../compiler/model/abilities.ts";
+import type { Member } from "../../../compiler/model/cluster.ts";
+import { roleTitle } from "../../../compiler/model/role-title.ts";
+import wayUnsafe from "../../../compiler/record/codes/way-unsafe.ts";
+import type { Change } from "../../../compiler/record/compare.ts";
+import { isSecret, isServerList } from "../../../compiler/record/value.ts";
+import { acceptsPreviousCredential, credentialChanges } from "../strategy/previous-credential.ts";
+import { beforeChange, type GroupState, type Sample } from "./mixed-cluster.ts";
+import type { Blocker } from "../strategy/blockers.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
+import { settingsIn } from "../strategy/phase.ts";
+import { changesPath } from "../strategy/strategy.ts";
+
+/** Why two groups must not be in these states at the same time. `first` precedes `second` in start order. */
+export function unmetPrerequisites(first: GroupState, second: GroupState): readonly Diagnostic[] {
+  const span = second.samples[0]?.member.role.span;
+  if (span === undefined) return [];
+  const isAhead = first.completed === 0 && second.completed > 0;
+  const rules = isAhead ? [startOrder, upgradeOrder, addressOrder, aclOrder, credentialOrder] : [credentialOrder];
+  return rules.flatMap((rule) => rule(first, second) ?? []).map((blocker) => diagnose(wayUnsafe, span, blocker));
+}
+
+/** Agents and frameworks only become healthy with a master. */
+function startOrder(first: GroupState, second: GroupState): Blocker | undefined {
+  const role = first.samples[0]?.member.role;
+  const added = first.group.changes.filter(({ kind }) => kind === "added");
+  if (role?.kind !== "masters" || added.length < role.members.length) return undefined;
+  return {
+    problem: `${titleOf(second)} would restart before any master is running`,
+    first: "roll out the masters separately",
+  };
+}
+
+/** Upstream upgrades masters before agents, and a framework can require the library in the package of either. */
+function upgradeOrder(first: GroupState, second: GroupState): Blocker | undefined {
+  const provider = first.samples.find(isUpgraded);
+  if (provider === undefined) return undefined;
+  const { program } = provider.change.target;
+  const requiresUpgrade = (sample: Sample): boolean => {
+    const { target } = sample.change;
+    if (target.program === program) return compareVersions(previousVersion(provider), sample.member.release) < 0;
+    const needs = target.rollout.needs?.filter((need) => need.comesWith === program) ?? [];
+    return needs.some(
+      (need) =>
+        inVersionRange(need, sample.member.version) && compareVersions(previousVersion(provider), need.release) < 0,
+    );
+  };
+  if (!second.samples.filter(getsNewVersion).some(requiresUpgrade)) return undefined;
+  return {
+    problem: `${titleOf(second)} would get a new version before ${titleOf(first)}`,
+    first: `roll out the upgrade of ${program} separately`,
+  };
+}
+
+function previousVersion({ change, member }: Sample): string {
+  return change.previous?.release ?? member.release;
+}
+
+function isUpgraded(sample: Sample): boolean {
+  return compareVersions(previousVersion(sample), sample.member.release) < 0;
+}
+
+function getsNewVersion(sample: Sample): boolean {
+  return sample.change.kind === "added" || isUpgraded(sample);
+}
+
+/** A mixed cluster has the final addresses of all ZooKeeper servers, and no check compares two generated URLs. */
+function addressOrder(first: GroupState, second: GroupState): Blocker | undefined {
+  const isEnsemble = first.group.changes[0].target.role === "ensemble";
+  const movesPath = ({ samples }: GroupState): boolean =>
+    samples.some(({ change }) => change.changes.some(changesPath));
+  const usesNewServers = ({ change }: Sample): boolean =>
+    change.kind === "added" || change.changes.some(({ after }) => isServerList(after));
+  if (isEnsemble ? !second.samples.some(usesNewServers) : !(movesPath(first) && movesPath(second))) return undefined;
+  return {
+    problem: `${titleOf(second)} would use a new ZooKeeper URL before the change of ${titleOf(first)}`,
+    first: "roll out the new ZooKeeper URL separately",
+  };
+}
+
+/** The state file has only a digest of the deployed ACLs. */
+function aclOrder(first: GroupState, second: GroupState): Blocker | undefined {
+  if (mastersChange(first, "acls")?.before === undefined) return undefined;
+  if (!second.samples.some(({ change }) => changesIdentity(change))) return undefined;
+  return {
+    problem: `it is unknown whether the deployed \`acls\` of masters allow the new settings of ${titleOf(second)}`,
+    first: "roll out `acls` that allow both the old and the new settings first",
+  };
+}
+
+function changesIdentity(change: PlannedChange): boolean {
+  const { role, user } = change.target.contracts.registration ?? {};
+  const changesRole = change.changes.some(({ name }) => name === role?.option || name === user);
+  return change.kind === "added" || changesRole || credentialChanges(change).length > 0;
+}
+
+/** The state file has only digests of the deployed credentials, so `credentials-mismatch` can't compare them. */
+function credentialOrder(first: GroupState, second: GroupState): Blocker | undefined {
+  const [masters, changed] = [first.samples[0], mastersChange(first, "credentials")];
+  if (masters === undefined || changed === undefined) return undefined;
+  const phase = first.group.strategy.phases[first.completed - 1];
+  const isKept = phase !== undefined && settingsIn(phase, masters.change).some(({ name }) => name === changed.name);
+  const hasPrevious = first.completed === 0 || isKept;
+  const clients = second.samples.filter(({ member }) => areCompared(member.role, first.members[0] ?? masters.member));
+  const advice = "roll out `credentials` with both the old and the new principals first, and remove the old ones last";
+  if (hasPrevious && second.completed > 0 && changed.before !== undefined && clients.some(presentsNewCredential)) {
+    const problem = `it is unknown whether the deployed \`credentials\` of masters include the new credential of ${titleOf(second)}`;
+    return { problem, first: advice };
+  }
+  // A changed password has a blocker with more specific advice.
+  if (hasPrevious || second.completed > 0 || second.group.strategy.blockers.length > 0) return undefined;
+  if (!clients.some((client) => losesCredential(client, masters.change))) return undefined;
+  return {
+    problem: `the new \`credentials\` of masters may lack the deployed credential of ${titleOf(second)}`,
+    first: advice,
+  };
+}
+
+function presentsNewCredential(sample: Sample): boolean {
+  if (!authenticates(sample.member)) return false;
+  const { change } = sample;
+  return change.kind === "added" || credentialChanges(change).length > 0 || !authenticates(beforeChange(sample));
+}
+
+function losesCredential(sample: Sample, masters: PlannedChange): boolean {
+  if (!credentialChanges(sample.change).some(({ before }) => isSecret(before))) return false;
+  return authenticates(beforeChange(sample)) && !acceptsPreviousCredential(masters, sample.change);
+}
+
+function authenticates(member: Member): boolean {
+  return missingAbility(member, "authentication") === undefined;
+}
+
+function mastersChange({ samples }: GroupState, option: string): Change | undefined {
+  const masters = samples.filter(({ member }) => member.role.kind === "masters");
+  return masters.flatMap(({ change }) => change.changes).find(({ name }) => name === option);
+}
+
+function titleOf({ samples: [sample] }: GroupState): string {
+  return sample === undefined ? "" : roleTitle(sample.member.role);
+}

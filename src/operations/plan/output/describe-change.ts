@@ -1,0 +1,125 @@
+// Summarizes the changed settings of a service.
+import { pluralize } from "../../../compiler/diagnostics/wording.ts";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import type { Change } from "../../../compiler/record/compare.ts";
+import type { Parts, RecordText, RecordValue, ServerList } from "../../../compiler/record/record.ts";
+import { isAddress, isList, isSecret, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
+import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import { sourceSetting } from "../changes/hidden-values.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
+import { describeStores, replacesStore } from "../certificates/store-changes.ts";
+
+/** A line for each setting: `quorum 2 → 3`, `zk +2 servers`, `resources.cpus 4 → 8`. */
+export function describeChanges(planned: PlannedChange): readonly string[] {
+  const { changes, target, member } = planned;
+  const linesOf = (change: Change): readonly string[] => {
+    const name = change.kind === "release" ? "version" : printSettingName(change, target);
+    const value = member?.settings.get(name)?.value;
+    if (value?.kind === "content" && value.sections !== undefined)
+      return describeSetting(`JAAS file (${value.sections.join(", ")})`, change);
+    return describeSetting((member && sourceSetting(member, name)?.option.name) ?? name, change);
+  };
+  const servers = changes.filter(({ before, after }) => isAddress(before ?? after));
+  const added = servers.filter(({ before }) => before === undefined);
+  const removed = servers.filter(({ after }) => after === undefined);
+  const moved = servers.filter(({ before, after }) => before !== undefined && after !== undefined);
+  const others = changes.filter((each) => !servers.includes(each) && !replacesStore(planned, each));
+
+  const lines: string[] = [];
+  if (added.length + removed.length > 0) lines.push(countServers(added.length, removed.length));
+  if (moved.length > 1) lines.push(`${String(moved.length)} servers with new addresses or ports`);
+  else lines.push(...moved.flatMap(linesOf));
+  lines.push(...describeStores(planned), ...others.flatMap(linesOf));
+  return lines.map((line) => visible(line));
+}
+
+export function describeSetting(name: string, { before, after }: Pick<Change, "before" | "after">): readonly string[] {
+  if (after === undefined) return [`${name} removed`];
+  if (before === undefined) return [isSecret(after) ? `${name} added` : `${name} = ${shorten(after)}`];
+  if (isSecret(before) || isSecret(after)) return [`${name} changed`];
+  if (isServerList(before) && isServerList(after)) return [`${name} ${changedServers(before, after)}`];
+  if (hasParts(before) && hasParts(after)) return changedParts(name, before, after);
+  if (isList(before) && isList(after)) return [`${name} ${changedWords(before, after)}`];
+  return [`${name} ${fromTo(before, after)}`];
+}
+
+function hasParts(value: RecordValue): value is Parts {
+  return typeof value === "object" && "parts" in value;
+}
+
+/** Shows only the JVM arguments that differ, because there can be many. */
+function changedWords(before: readonly RecordText[], after: readonly RecordText[]): string {
+  const removed = before.filter((word) => !after.includes(word));
+  const added = after.filter((word) => !before.includes(word));
+  if (removed.length + added.length === 0) return fromTo(before, after);
+  if (removed.length === 0) return `added ${shorten(added)}`;
+  return added.length === 0 ? `removed ${shorten(removed)}` : fromTo(removed, added);
+}
+
+function changedServers(before: ServerList, after: ServerList): string {
+  const ports = changedPort(before.servers, after.servers);
+  if (ports !== undefined) return ports;
+  const added = after.servers.filter((server) => !before.servers.includes(server)).length;
+  const removed = before.servers.filter((server) => !after.servers.includes(server)).length;
+  if (added + removed > 0) return countServers(added, removed);
+  return before.path === after.path ? "credentials changed" : `path ${fromTo(before.path ?? "", after.path ?? "")}`;
+}
+
+function countServers(added: number, removed: number): string {
+  const parts: string[] = [];
+  if (added > 0) parts.push(`+${pluralize(added, "server")}`);
+  if (removed > 0) parts.push(`−${pluralize(removed, "server")}`);
+  return parts.join(", ");
+}
+
+/** `port 2181 → 2182` if the port of all servers changed, and nothing else did. */
+function changedPort(old: readonly string[], now: readonly string[]): string | undefined {
+  const before = sharedPort(old);
+  const after = sharedPort(now);
+  if (before === undefined || after === undefined || before === after) return undefined;
+  return hostsOf(old) === hostsOf(now) ? `port ${before} → ${after}` : undefined;
+}
+
+/** Undefined if the servers have different ports. */
+function sharedPort(servers: readonly string[]): string | undefined {
+  const [port, ...others] = new Set(servers.map((server) => server.replace(/^.*:/, "")));
+  return others.length === 0 ? port : undefined;
+}
+
+function hostsOf(servers: readonly string[]): string {
+  const hosts = new Set(servers.map((server) => server.replace(/:\d+$/, "")));
+  return [...hosts].sort().join();
+}
+
+/** Only the resources or attributes that differ. */
+function changedParts(name: string, { parts: before }: Parts, { parts: after }: Parts): readonly string[] {
+  return [...new Set([...Object.keys(before), ...Object.keys(after)])]
+    .filter((entry) => before[entry] !== after[entry])
+    .flatMap((entry) => describeSetting(`${name}.${entry}`, { before: before[entry], after: after[entry] }));
+}
+
+/** The maximum number of characters shown of a value. */
+const width = 80;
+/** How many characters are shown before the first difference. */
+const context = 12;
+
+/** Long values are shown starting shortly before their first difference. */
+function fromTo(before: RecordValue, after: RecordValue): string {
+  const [old, now] = [lineOf(before), lineOf(after)];
+  let same = 0;
+  while (same < old.length && old[same] === now[same]) same++;
+  if (old === now) return `${shorten(old)} with different whitespace`;
+  const fit = Math.max(old.length, now.length) <= width;
+  if (fit || same < width - context) return `${shorten(old)} → ${shorten(now)}`;
+  const start = same - context;
+  return `${shorten(`…${old.slice(start)}`)} → ${shorten(`…${now.slice(start)}`)}`;
+}
+
+function shorten(value: RecordValue): string {
+  const line = lineOf(value);
+  return line.length > width ? `${line.slice(0, width - 1)}…` : line;
+}
+
+function lineOf(value: RecordValue): string {
+  return printRecordValue(value).replaceAll(/\s+/g, " ");
+}

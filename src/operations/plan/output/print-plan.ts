@@ -1,0 +1,186 @@
+// Prints a plan as text, as JSON, or as Markdown for pull requests.
+import { describe } from "../../../compiler/diagnostics/describe.ts";
+import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { codeCell, codeSpan, prose } from "../../../compiler/diagnostics/markdown.ts";
+import { pluralize } from "../../../compiler/diagnostics/wording.ts";
+import { describeNotCompared } from "../changes/hidden-values.ts";
+import { bundleRows } from "../changes/bundle-changes.ts";
+import { changeTable, type Row } from "./change-table.ts";
+import { clientChangeText } from "../clients/client-change.ts";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { planJson } from "./plan-json.ts";
+import { blockingDecisions, type Plan } from "../plan.ts";
+import { kindOf } from "../steps/step-kinds.ts";
+import { asCode, stepText } from "../steps/step-text.ts";
+
+export const planFormats = ["text", "json", "markdown"] as const;
+
+type Lines = readonly string[];
+
+export function printPlan(plan: Plan, format: (typeof planFormats)[number]): string {
+  if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
+  if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
+  const clients = format === "markdown" ? markdownClients(plan) : textClients(plan);
+  if (plan.notCompared.length === 0)
+    return paragraphs([["no changes: the configuration of every service is unchanged"], clients]);
+  const verdict = "possible changes: some secrets or file contents could not be compared; everything else is unchanged";
+  return paragraphs(
+    format === "markdown" ? [[verdict], ...markdownNotes(plan), clients] : [[verdict, ...notes(plan)], clients],
+  );
+}
+
+/** Omits the blockers, which are printed before the plan as diagnostics. */
+function printText(plan: Plan): string {
+  const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);
+  const outside = plan.outside.map(({ service, text }) => `   -  ${service}: ${text}`);
+  return paragraphs([
+    textTable(rowsOf(plan)),
+    section(["Steps"], steps),
+    textClients(plan),
+    section(["Manual actions outside the cluster file"], outside),
+    [totals(plan), ...notes(plan)],
+  ]);
+}
+
+function textClients({ clients }: Plan): Lines {
+  return section(
+    ["Clients"],
+    clients.map((each) => visible(`   -  ${each.client} ${clientChangeText(each)}`)),
+  );
+}
+
+function markdownClients({ clients }: Plan): Lines {
+  return section(
+    ["### Clients", ""],
+    clients.map((each) => `- ${codeSpan(each.client)} ${prose(clientChangeText(each))}`),
+  );
+}
+
+function rowsOf({ changes, bundles }: Plan): readonly Row[] {
+  return [...changeTable(changes), ...bundleRows(bundles, changes)];
+}
+
+/** The effect is in the first line of a row. */
+function textTable(rows: readonly Row[]): Lines {
+  const widthOf = (cell: (row: Row) => string): number => Math.max(...rows.map((row) => cell(row).length));
+  const nodesWidth = widthOf(({ nodes }) => nodes);
+  const serviceWidth = widthOf(({ service }) => service);
+  const changeWidth = widthOf(({ lines }) => lines[0] ?? "");
+  return rows.flatMap(({ nodes, service, lines: [first = "", ...more], effect }) => {
+    const start = `${nodes.padEnd(nodesWidth)}  ${service.padEnd(serviceWidth)}  `;
+    const indent = " ".repeat(start.length);
+    return [`${start}${first.padEnd(changeWidth)}  ${effect}`, ...more.map((line) => indent + line)];
+  });
+}
+
+function printMarkdown(plan: Plan): string {
+  const steps = plan.steps.map((step, index) => `${String(index + 1)}. ${stepText(step, asCode)}`);
+  const outside = plan.outside.map(({ service, text }) => `- ${codeSpan(service)}: ${text}`);
+  return paragraphs([
+    ...markdownDecisions(plan),
+    section(["### Changes", ""], markdownTable(rowsOf(plan))),
+    section(["### Steps", ""], steps),
+    markdownClients(plan),
+    section(["### Manual actions outside the cluster file", ""], outside),
+    [totals(plan)],
+    ...markdownNotes(plan),
+  ]);
+}
+
+function markdownDecisions(plan: Plan): readonly Lines[] {
+  const blocking = blockingDecisions(plan);
+  const others = plan.decisions.filter((decision) => !blocking.includes(decision));
+  return [
+    section(["### Blocked", ""], blocking.flatMap(markdownDecision)),
+    section(["### Warnings", ""], others.flatMap(markdownDecision)),
+  ];
+}
+
+function markdownDecision(decision: Diagnostic): Lines {
+  const { code, message, help } = describe(decision);
+  const item = `- **${code}**: ${prose(message)}`;
+  return help === undefined ? [item] : [item, `  - help: ${prose(help)}`];
+}
+
+function markdownTable(rows: readonly Row[]): Lines {
+  if (rows.length === 0) return [];
+  const cells = rows.map(({ nodes, service, lines, effect }) => [
+    codeCell(nodes),
+    codeCell(service),
+    lines.map(codeCell).join("<br>"),
+    effect,
+  ]);
+  const all = [["nodes", "service", "change", "effect"], ["---", "---", "---", "---"], ...cells];
+  return all.map((row) => `| ${row.join(" | ")} |`);
+}
+
+/** Empty if there is no content. */
+function section(heading: Lines, content: Lines): Lines {
+  return content.length === 0 ? [] : [...heading, ...content];
+}
+
+/** Joins paragraphs with blank lines. */
+function paragraphs(all: readonly Lines[]): string {
+  const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
+  return texts.join("\n");
+}
+
+const unknownFilesNote =
+  "Where the deployed files are unknown, the settings are unchanged: the playbook restarts the service unless it has already deployed the same files.";
+const secretsNote =
+  "These values may have changed. If the playbook finds a different value on a host, it stops unless you pass `-e mesosc_replace_secrets=true`.";
+
+const installNote =
+  "mesosc doesn't install packages: install them before the rollout, or set `mesosc_install` to a command that the playbook runs.";
+
+function notes({ changes, steps, notCompared }: Plan): Lines {
+  const lines = steps.some(({ installs }) => installs.length > 0) ? [installNote] : [];
+  if (changes.some(({ files }) => files === "unknown")) lines.push(unknownFilesNote);
+  return notCompared.length === 0 ? lines : [...lines, ...describeNotCompared(notCompared), secretsNote];
+}
+
+function markdownNotes(plan: Plan): readonly Lines[] {
+  return notes(plan).map((line) => [prose(line)]);
+}
+
+function totals(plan: Plan): string {
+  const { added, changed, removed } = plan.nodes;
+  const sentences = [
+    `${pluralize(added.length, "node")} to add, ${String(changed.length)} to change, ${String(removed.length)} to remove.`,
+  ];
+  const restarts = countRestarts(plan);
+  if (restarts > 0) sentences.push(`${pluralize(restarts, "restart")}.`);
+  else if (plan.changes.length === 0) sentences.push("No restarts.");
+  const clients = countClients(plan);
+  if (clients > 0) sentences.push(`${pluralize(clients, "client")} to update.`);
+  const blocked = blockingDecisions(plan).length;
+  if (blocked > 0) sentences.push(`${pluralize(blocked, "change is", "changes are")} blocked; see above.`);
+  return sentences.join(" ");
+}
+
+/** `2 nodes to add, 3 restarts` */
+export function summarizeChanges(plan: Plan): string {
+  const { nodes } = plan;
+  const parts = [
+    pluralize(nodes.added.length, "node to add", "nodes to add"),
+    pluralize(nodes.removed.length, "node to remove", "nodes to remove"),
+    pluralize(countRestarts(plan), "restart"),
+  ].filter((part) => !part.startsWith("0 "));
+  if (parts.length > 0) return parts.join(", ");
+  if (countChanges(plan) > 0) return pluralize(countChanges(plan), "change");
+  return plan.notCompared.length > 0 ? "possible changes" : "no changes";
+}
+
+export function countChanges(plan: Plan): number {
+  return plan.changes.length + plan.bundles.length + countClients(plan);
+}
+
+/** A client's unknown earlier settings don't count, because no rollout adds them to files that were collected from the hosts. */
+function countClients({ clients }: Plan): number {
+  return new Set(clients.filter(({ subject }) => subject !== "earlier-settings").map(({ client }) => client)).size;
+}
+
+function countRestarts({ steps }: Plan): number {
+  const restarts = steps.filter((step) => kindOf(step).stops && kindOf(step).starts);
+  return restarts.reduce((count, { nodes }) => count + nodes.length, 0);
+}

@@ -1,0 +1,99 @@
+// The backups that precede an upgrade, a data move or a membership change.
+import { backupOf } from "../../../compiler/model/backup.ts";
+import type { Cluster, Ensemble, Member, Role } from "../../../compiler/model/cluster.ts";
+import { stateDirectoriesOf } from "../../../compiler/model/state-directories.ts";
+import { usesEnsemble } from "../../../compiler/model/clients/zk-uses.ts";
+import { firstOfEach, groupBy } from "../../../support/group-by.ts";
+import { groupOf, groupOfMember, serviceName } from "../groups.ts";
+import { voterChange } from "../strategy/membership.ts";
+import { changeFinder, movedDirectories, needsInstallation, type PlannedChange } from "../changes/planned-change.ts";
+import { kindOf } from "./step-kinds.ts";
+import type { BackupPurpose, Risk, Step } from "./step.ts";
+import type { GroupChange } from "../strategy/strategy.ts";
+
+/** Undefined if the change leaves the stored data in its format, in its place, and with its voters. */
+export function riskOf({ changes, voters }: GroupChange): Risk | undefined {
+  if (changes.some(needsInstallation)) return "upgrade";
+  if (changes.some((change) => movedDirectories(change).length > 0)) return "data-move";
+  const { staying, joining, leaving } = voterChange(changes, voters);
+  return staying.length + leaving.length > 0 && joining.length + leaving.length > 0 ? "membership" : undefined;
+}
+
+/** Whether the member has a backup script. */
+export function takesBackups(member: Member, cluster: Cluster): boolean {
+  return backupOf(member, cluster) !== undefined && stateDirectoriesOf(member).length > 0;
+}
+
+/** The groups that keep state in the ensemble, in start order. A framework's upgrade can migrate that state. */
+export function protectedGroups(ensemble: Ensemble, cluster: Cluster): readonly string[] {
+  const isProtected = (role: Role): boolean =>
+    role === ensemble || (role.kind !== "agents" && usesEnsemble(role, ensemble, cluster));
+  return [...new Set(cluster.roles.filter(isProtected).flatMap(({ members }) => members.map(groupOfMember)))];
+}
+
+/** A step for each ensemble with `backup` whose data the change puts at risk. */
+export function backupSteps(groups: readonly GroupChange[], cluster: Cluster): readonly Step[] {
+  return cluster.ensembles.flatMap((ensemble) => {
+    const members = ensemble.members.filter((member) => takesBackups(member, cluster));
+    if (members.length === 0) return [];
+    const protects = protectedGroups(ensemble, cluster);
+    const [purpose] = groups.filter(({ group }) => protects.includes(group)).flatMap((group) => purposeOf(group) ?? []);
+    if (purpose === undefined) return [];
+    const changeOf = changeFinder(groups.flatMap(({ changes }) => changes.filter(isAdded)));
+    const holders = members.filter((member) => changeOf(member) === undefined);
+    return backupStepsOn(holders, purpose);
+  });
+}
+
+/** Marks the first step that stops each group of masters, if their change is risky. */
+export function withSavedLogs(
+  steps: readonly Step[],
+  groups: readonly GroupChange[],
+  cluster: Cluster,
+): readonly Step[] {
+  const masters = cluster.masters?.members.filter((member) => takesBackups(member, cluster)) ?? [];
+  const risky = groups.filter(
+    (each) => masters.some((member) => groupOfMember(member) === each.group) && riskOf(each) !== undefined,
+  );
+  const restarts = steps.filter((step) =>
+    risky.some(({ changes }) => kindOf(step).starts && changes.some((change) => isRestartedBy(step, change))),
+  );
+  const first = firstOfEach(restarts, ({ group }) => group);
+  return steps.map((step) => (first.includes(step) ? { ...step, savesLogs: true } : step));
+}
+
+function isRestartedBy({ group, nodes }: Step, change: PlannedChange): boolean {
+  return !isAdded(change) && groupOf(change.service) === group && nodes.includes(change.node);
+}
+
+function isAdded({ kind }: PlannedChange): boolean {
+  return kind === "added";
+}
+
+function purposeOf(group: GroupChange): BackupPurpose | undefined {
+  const risk = riskOf(group);
+  return risk && { risk, service: group.changes[0].service.name };
+}
+
+/** One for each group of the servers. */
+export function backupStepsOn(members: readonly Member[], purpose?: BackupPurpose): readonly Step[] {
+  return Array.from(groupBy(members, groupOfMember), ([group, own]): Step => {
+    const [member] = own;
+    return {
+      action: "backup",
+      wait: "each",
+      service: serviceName(member),
+      group,
+      nodes: own.map(({ node }) => node.name),
+      needs: { of: [], count: 0 },
+      isWhole: false,
+      installs: [],
+      phase: undefined,
+      final: undefined,
+      product: undefined,
+      moves: [],
+      purpose,
+      rollout: { ...member.role.target.rollout, until: "its archive is verified" },
+    };
+  });
+}

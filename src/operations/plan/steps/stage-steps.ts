@@ -1,0 +1,230 @@
+// The steps of one stage: the order of stops, starts and restarts, and the services that must be healthy meanwhile.
+import { inVersionRange } from "../../../compiler/catalog/version.ts";
+import { majority } from "../../../compiler/model/voters.ts";
+import { groupOf } from "../groups.ts";
+import {
+  movedDirectories,
+  needsInstallation,
+  nodesOf,
+  versionOf,
+  type PlannedChange,
+  productOf,
+} from "../changes/planned-change.ts";
+import { changesVoters, type Stage } from "../order/stages.ts";
+import { kindOf } from "./step-kinds.ts";
+import type { Step } from "./step.ts";
+import { dataVersion } from "../../../compiler/catalog/newer-version.ts";
+
+type Needs = Step["needs"];
+type Details = Partial<Pick<Step, "needs" | "wait" | "isWhole" | "from" | "becomes">>;
+
+export function stepsIn(stage: Stage): readonly Step[] {
+  const { before, after, staying, target } = stage;
+  if (after.length === 0) return withoutVoters(stage);
+  if (before.length === 1 && newVoters(stage).length > 0 && target.rollout.handover !== undefined)
+    return handOver(stage);
+  if (staying.length === 0) return startFromScratch(stage);
+  if (staying.length < majority(after.length)) return growFromOne(stage);
+  return allowsRollingRestart(stage) ? rollingRestart(stage) : fullRestart(stage);
+}
+
+/** For agents, frameworks, and groups that are removed entirely. */
+function withoutVoters(stage: Stage): readonly Step[] {
+  const { restarting, starting, target } = stage;
+  const { added, removed, restart: pace } = target.rollout;
+  // Agents are independent. A framework needs one other instance to take over during a restart.
+  const needs = { of: nodesOf(restarting), count: pace === "batches" ? 0 : Math.min(1, restarting.length - 1) };
+  const accepting = restarting.filter(({ kind }) => kind !== "refused" || !stage.isFirst);
+  const refusing = restarting.filter(({ kind }) => kind === "refused" && stage.isFirst);
+  const restart = [
+    ...makeStep("restart", accepting, stage, { needs }),
+    ...makeStep("replace", refusing, stage, { needs }),
+  ];
+  const start = makeStep("start", starting, stage);
+  const steps = added === "first" ? [...start, ...restart] : [...restart, ...start];
+  return removed === "first" ? [...stop(stage), ...steps] : [...steps, ...stop(stage)];
+}
+
+/** The new voters would outvote the only old one, so they receive a copy of its state. */
+function handOver(stage: Stage): readonly Step[] {
+  const joining = newVoters(stage);
+  return [
+    ...makeStep("copy", joining, stage, { from: stage.before[0] }),
+    // They have the state by now, so none of them joins empty.
+    ...makeStep("start", [...stage.restarting, ...joining], stage, { wait: "together", isWhole: false }),
+    ...stop(stage),
+  ];
+}
+
+/** No voter has data, and the new voters need each other to elect a leader. */
+function startFromScratch(stage: Stage): readonly Step[] {
+  const added = newVoters(stage).filter(({ kind }) => kind === "added");
+  return [
+    ...leave(stage),
+    ...promote(stage.promoting, stage, { wait: added.length > 0 ? "later" : "together" }),
+    ...makeStep("start", added, stage, { wait: "together" }),
+    ...makeStep("restart", stage.restarting, stage),
+    ...makeStep("start", newObservers(stage), stage),
+  ];
+}
+
+/** A single old voter isn't a majority of the new voters, so it is unavailable until the first new one starts. */
+function growFromOne(stage: Stage): readonly Step[] {
+  const joining = newVoters(stage);
+  return [
+    ...leave(stage),
+    ...makeStep("restart", stage.restarting, stage, { wait: "later" }),
+    ...enter(joining.slice(0, 1), stage, noPeers),
+    ...join(joining.slice(1), stage),
+  ];
+}
+
+/** Whether the other voters form a majority of both the old and the new voters while one restarts. */
+function allowsRollingRestart(stage: Stage): boolean {
+  if (stage.mustRestartTogether) return false;
+  const others = stage.staying.length - 1;
+  return others >= stage.quorum && others + earlyVoters(stage).length >= majority(stage.after.length);
+}
+
+function rollingRestart(stage: Stage): readonly Step[] {
+  const early = earlyVoters(stage);
+  const rest = newVoters(stage).filter((change) => !early.includes(change));
+  // The early voters must be healthy, because the others need their votes.
+  const required = [...stage.checkable, ...nodesOf(early)];
+  const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : stage.quorum };
+  return [
+    ...leave(stage),
+    ...enter(early, stage, allVoters(stage)),
+    ...makeStep("restart", stage.restarting, stage, { needs }),
+    ...join(rest, stage),
+  ];
+}
+
+function fullRestart(stage: Stage): readonly Step[] {
+  // Some may be unhealthy before the restart: too few remain, or others have already restarted with a different server list.
+  const canWork = stage.staying.length >= stage.quorum && stage.target.role !== "ensemble";
+  return [
+    ...leave(stage),
+    ...makeStep("restart", stage.restarting, stage, { needs: canWork ? allOthers(stage) : noPeers, wait: "together" }),
+    ...join(newVoters(stage), stage),
+  ];
+}
+
+/**
+ * The first server that restarts with the new list needs a majority of that list, which can require one new voter. Several new
+ * voters could form a majority with that server while the old servers still accept writes.
+ */
+function earlyVoters(stage: Stage): readonly PlannedChange[] {
+  const { staying, after, restarting, promoting, target } = stage;
+  const areEnough = staying.length - 1 >= majority(after.length);
+  if (areEnough || target.rollout.added !== "first") return [];
+  const accepted = newVoters(stage).filter(
+    (change) => promoting.includes(change) || restarting.every((old) => acceptsUnlisted(old, change)),
+  );
+  return accepted.slice(0, 1);
+}
+
+/** Whether a server with the old list accepts a new server. Some versions accept only a higher ID. */
+function acceptsUnlisted(old: PlannedChange, joining: PlannedChange): boolean {
+  const { late } = old.target.rollout;
+  if (late === undefined || !inVersionRange(late, dataVersion(old.target, old.previous?.release ?? versionOf(old))))
+    return true;
+  return (old.service.id ?? 0) < (joining.service.id ?? 0);
+}
+
+/** New members join once all remaining voters are healthy: two empty voters could form a majority with an outdated one. */
+function join(voters: readonly PlannedChange[], stage: Stage): readonly Step[] {
+  return enter([...voters, ...newObservers(stage)], stage, allVoters(stage));
+}
+
+/** A promoted observer restarts with its data. A new server starts without any. */
+function enter(changes: readonly PlannedChange[], stage: Stage, needs: Needs): readonly Step[] {
+  const promoted = changes.filter((change) => stage.promoting.includes(change));
+  const added = changes.filter((change) => !promoted.includes(change));
+  return [...promote(promoted, stage, { needs }), ...makeStep("start", added, stage, { needs })];
+}
+
+function promote(changes: readonly PlannedChange[], stage: Stage, details: Details): readonly Step[] {
+  return makeStep("restart", changes, stage, { ...details, becomes: "voter" });
+}
+
+/** Voters leave before the others get the new list: with the old one, they could form a second majority. */
+function leave(stage: Stage): readonly Step[] {
+  return [...stop(stage), ...demote(stage)];
+}
+
+function stop(stage: Stage): readonly Step[] {
+  const { before, after, staying, stopping, demoting } = stage;
+  const needs = allVoters(stage);
+  const keepsQuorum = after.length === 0 || staying.length + demoting.length >= stage.quorum;
+  if (keepsQuorum) return makeStep("stop", stopping, stage, { needs });
+  // Observers stop first: after the last of the voters, no server is healthy, so `needs` can't be met.
+  const voters = stopping.filter(({ node }) => before.includes(node));
+  const observers = stopping.filter((change) => !voters.includes(change));
+  return [
+    ...makeStep("stop", observers, stage, { needs }),
+    ...makeStep("stop", voters, stage, { needs, wait: "later" }),
+  ];
+}
+
+/**
+ * A demoted server only follows a leader that is a voter in the new list. Several restart together, because one of them could
+ * be the leader until its own restart.
+ */
+function demote(stage: Stage): readonly Step[] {
+  const { quorum, after, staying, demoting, mustRestartTogether } = stage;
+  const canFollow = !mustRestartTogether && staying.length >= Math.max(quorum, majority(after.length));
+  const pace = demoting.length > 1 ? "together" : "each";
+  const wait = canFollow ? pace : "later";
+  return makeStep("restart", demoting, stage, { needs: allVoters(stage), wait, becomes: "observer" });
+}
+
+/** Promoted observers come first, because they have the data. */
+function newVoters({ promoting, starting, after }: Stage): readonly PlannedChange[] {
+  return [...promoting, ...starting.filter(({ node }) => after.includes(node))];
+}
+
+function newObservers({ starting, after }: Stage): readonly PlannedChange[] {
+  return starting.filter(({ node }) => !after.includes(node));
+}
+
+const noPeers: Needs = { of: [], count: 0 };
+
+function allVoters({ checkable }: Stage): Needs {
+  return { of: checkable, count: checkable.length };
+}
+
+/** All voters except the one that restarts. */
+function allOthers({ checkable }: Stage): Needs {
+  return { of: checkable, count: Math.max(0, checkable.length - 1) };
+}
+
+/** Empty if there are no nodes. By default, the nodes change one at a time and require no healthy peers. */
+function makeStep(
+  action: Step["action"],
+  changes: readonly PlannedChange[],
+  stage: Stage,
+  details: Details = {},
+): readonly Step[] {
+  const [first] = changes;
+  if (first === undefined) return [];
+  const { starts, restartsInPlace } = kindOf({ action });
+  const firstStarts = stage.isFirst && starts ? changes : [];
+  const step: Step = {
+    action,
+    wait: "each",
+    service: first.service.name,
+    group: groupOf(first.service),
+    nodes: nodesOf(changes),
+    needs: noPeers,
+    isWhole: changesVoters(stage),
+    installs: [...new Set(firstStarts.filter(needsInstallation).map(versionOf))],
+    product: productOf(first),
+    moves: [...new Set(firstStarts.flatMap(movedDirectories))],
+    phase: stage.phase,
+    rotation: starts ? stage.rotation : undefined,
+    final: restartsInPlace ? stage.final : undefined,
+    rollout: first.target.rollout,
+  };
+  return [{ ...step, ...details }];
+}

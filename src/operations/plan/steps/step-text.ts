@@ -1,0 +1,48 @@
+// Describes a step in one sentence, for the plan and as the name of its play in the playbook.
+import { codeSpan } from "../../../compiler/diagnostics/markdown.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
+import { handoverText } from "./handovers.ts";
+import { kindOf } from "./step-kinds.ts";
+import type { Step } from "./step.ts";
+
+/** Formats the names of services and nodes. */
+export interface NameStyle {
+  readonly service: (name: string) => string;
+  readonly nodes: (names: readonly string[]) => string;
+}
+
+/** `zk[1..3]` */
+const plain: NameStyle = { service: (name) => name, nodes: joinNames };
+
+/** For Markdown. */
+export const asCode: NameStyle = { service: codeSpan, nodes: (names) => codeSpan(joinNames(names)) };
+
+export function stepText(step: Step, style: NameStyle = plain): string {
+  const details = [
+    savedLogsText(step),
+    predecessorText(step, style),
+    interruptionText(step, style),
+    clientsText(step, style),
+  ];
+  return `${style.service(step.service)}: ${kindOf(step).sentence(step, style.nodes)}${details.join("")}`;
+}
+
+function savedLogsText({ savesLogs }: Step): string {
+  return savesLogs ? "; each master's replicated log is backed up while it is stopped" : "";
+}
+
+function predecessorText({ handovers }: Step, style: NameStyle): string {
+  return handovers === undefined ? "" : `; handover: ${handoverText(handovers, style.nodes)}`;
+}
+
+function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
+  const services = interrupts.map(({ service, effect }) => `${style.service(service)} (${effect})`);
+  return services.length === 0 ? "" : `; this interrupts ${formatList(services)}`;
+}
+
+function clientsText({ awaitsClients, clientChanges = [] }: Step, style: NameStyle): string {
+  const names = [...new Set(clientChanges.map(({ client }) => style.service(client)))];
+  const clients = names.length === 0 ? "the clients" : `the clients (${names.join(", ")})`;
+  return awaitsClients === undefined ? "" : `; the playbook stops here: update ${clients}, then run it again`;
+}

@@ -1,0 +1,146 @@
+// Membership changes of masters and ZooKeeper servers: the voters after each phase, the quorum, and weighted votes.
+import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
+import { groupVotes, majority } from "../../../compiler/model/voters.ts";
+import type { ServiceRecord } from "../../../compiler/record/record.ts";
+import { printRecordValue } from "../../../compiler/record/value.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { groupOfMember } from "../groups.ts";
+import {
+  alreadyDemoted,
+  previousVoterCount,
+  isDemoted,
+  isPromoted,
+  wasObserver,
+  changesObservers,
+} from "../changes/observers.ts";
+import { nodesOf, type PlannedChange } from "../changes/planned-change.ts";
+
+/** Node names. A promoted observer joins the voters, and a demoted voter leaves them. */
+export interface VoterChange {
+  readonly staying: readonly string[];
+  readonly joining: readonly string[];
+  readonly leaving: readonly string[];
+}
+
+export function hasVoters(kind: RoleKind): boolean {
+  return kind === "ensemble" || kind === "masters";
+}
+
+/** The names of the voters, keyed by group. */
+export function votersByGroup({ roles }: Cluster): ReadonlyMap<string, readonly string[]> {
+  const members = roles.filter(({ kind }) => hasVoters(kind)).flatMap((role) => role.members);
+  const voters = members.filter(({ observer }) => !observer);
+  return new Map([...groupBy(voters, groupOfMember)].map(([group, own]) => [group, own.map(({ node }) => node.name)]));
+}
+
+/** `voters` are the group's voters after the change. */
+export function voterChange(changes: readonly PlannedChange[], voters: readonly string[]): VoterChange {
+  if (voters.length === 0) return { staying: [], joining: [], leaving: [] };
+  const joins = (change: PlannedChange): boolean =>
+    change.kind === "added" ? voters.includes(change.node) : isPromoted(change, voters);
+  const leaves = (change: PlannedChange): boolean =>
+    change.kind === "removed" ? !wasObserver(change) : isDemoted(change, voters);
+  const joining = nodesOf(changes.filter(joins));
+  const leaving = [...nodesOf(changes.filter(leaves)), ...alreadyDemoted(changes)];
+  return { staying: voters.filter((node) => !joining.includes(node)), joining, leaving };
+}
+
+/**
+ * The votes that the deployed settings require. After an interrupted membership change, they can count voters that were already
+ * removed, or never started.
+ */
+export function deployedQuorum(changes: readonly PlannedChange[], voters: readonly string[]): number {
+  const { staying, leaving } = voterChange(changes, voters);
+  const quorums = staying.map((node) => {
+    const change = changes.find((each) => each.node === node);
+    return change === undefined ? majority(voters.length) : previousQuorum(change);
+  });
+  return Math.max(majority(staying.length + leaving.length), ...quorums);
+}
+
+function previousQuorum(change: PlannedChange): number {
+  const option = quorumOption(change);
+  if (option === undefined) return majority(previousVoterCount(change));
+  return Number(printRecordValue(change.previous?.options[option] ?? "0"));
+}
+
+/** The option that sets the quorum size, if the daemon doesn't derive it itself. */
+export function quorumOption({ target: { derived } }: PlannedChange): string | undefined {
+  return Object.keys(derived).find((name) => derived[name] === "quorum");
+}
+
+/** Whether a single service of this group copies its state to all new members at once. */
+export function copiesState(changes: readonly PlannedChange[]): boolean {
+  return changes.some(({ target }) => target.rollout.handover !== undefined);
+}
+
+/** The voters after each phase; most changes need no phases. `voters` are the final voters. */
+export function votersByPhase(
+  changes: readonly PlannedChange[],
+  voters: readonly string[],
+): readonly (readonly string[])[] {
+  const { staying, joining, leaving } = voterChange(changes, voters);
+  if (staying.length + leaving.length === 1 && copiesState(changes)) return [];
+  // Each server of an ensemble has a list of its peers. Leaving servers keep the old list and could form a quorum among
+  // themselves, so they stop first. Masters are configured only with the quorum size.
+  const stopFirst = changes[0]?.target.role === "ensemble";
+  // An observer can't follow a leader that its list doesn't have as a voter. If it waited for its promotion while another server
+  // joined, that server could be elected, and the observer would stop serving.
+  const promotes = changes.some((change) => isPromoted(change, voters));
+  return incrementalPhases(
+    { staying, joining, leaving: stopFirst ? [] : leaving },
+    promotes ? 1 : maxPerPhase,
+    deployedQuorum(changes, voters),
+  );
+}
+
+/** The most voters that join or leave in one phase, so that the group still tolerates a failure. */
+const maxPerPhase = 2;
+
+/**
+ * In a phase with new voters, the staying voters are a majority both before and after it. The leader therefore has all data, even
+ * if a voter fails, starts late or comes back. A single voter can't be such a majority: up to two join it, one after the other.
+ */
+function incrementalPhases(
+  { staying, joining, leaving }: VoterChange,
+  mostJoins: number,
+  firstQuorum: number,
+): readonly (readonly string[])[] {
+  const phases: (readonly string[])[] = [];
+  const members = [...staying];
+  const toJoin = [...joining];
+  const toLeave = [...leaving];
+  while (toJoin.length > 0) {
+    const count = members.length + toLeave.length;
+    if (count === 0) break;
+    const spare = Math.max(0, count - (phases.length === 0 ? firstQuorum : majority(count)));
+    const leaves = Math.min(toLeave.length, maxPerPhase, spare);
+    const room = count === 1 ? maxPerPhase : Math.min(mostJoins, count - leaves - 1);
+    const joins = Math.min(toJoin.length, room);
+    // The last ones get the voters of the cluster file, which needs no phase.
+    if (joins === toJoin.length && leaves === toLeave.length) break;
+    members.push(...toJoin.splice(0, joins));
+    toLeave.splice(0, leaves);
+    phases.push([...members, ...toLeave]);
+  }
+  return phases;
+}
+
+/** The weights and groups that change, or all of them in a membership change. With these, a majority isn't a server count. */
+export function affectedWeights(changes: readonly PlannedChange[]): readonly string[] {
+  const changesServers = changes.some(
+    (each) => each.kind === "added" || each.kind === "removed" || changesObservers(each),
+  );
+  const names = changesServers
+    ? changes.flatMap(({ service, previous }) => Object.keys({ ...service.options, ...previous?.options }))
+    : changes.flatMap((change) => change.changes.map(({ name }) => name));
+  return [...new Set(names.filter((name) => /^(?:group|weight)\./.test(name)))].sort();
+}
+
+/** Whether restarting a single server can cause downtime. */
+export function needsAllServers({ options }: ServiceRecord): boolean {
+  if (!Object.keys(options).some((name) => name.startsWith("group."))) return false;
+  const texts = Object.entries(options).map(([name, value]) => [name, printRecordValue(value)] as const);
+  return groupVotes(texts).needed.length > 0;
+}

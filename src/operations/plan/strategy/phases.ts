@@ -1,0 +1,70 @@
+// Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
+import type { TransitionRule } from "../../../compiler/catalog/option.ts";
+import { majority } from "../../../compiler/model/voters.ts";
+import { readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
+import { printRecordValue } from "../../../compiler/record/value.ts";
+import { quorumOption, votersByPhase } from "./membership.ts";
+import { finalValue, hasReached, isFinal, type FinalSettings, type Phase, type RotationPhase } from "./phase.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
+
+/** Transition rules, a membership change and a CA rotation share phases. `changes` belong to one group; `voters` are its final voters. */
+export function phasesFor(
+  changes: readonly PlannedChange[],
+  rules: readonly TransitionRule[],
+  voters: readonly string[],
+  rotation: readonly RotationPhase[] = [],
+): readonly Phase[] {
+  const phaseVoters = votersByPhase(changes, voters);
+  const count = Math.max(phaseVoters.length, rotation.length, ...rules.map(({ rounds: phases = [] }) => phases.length));
+  const phases: Phase[] = [];
+  for (let index = 0; index < count; index++) {
+    const facts = rules.flatMap((rule) => atOrLast(rule.rounds ?? [], index) ?? []);
+    const voting = atOrLast(phaseVoters, index);
+    const settings = Object.fromEntries(facts.flatMap((each) => Object.entries(each.settings)));
+    phases.push({
+      facts,
+      voters: voting,
+      settings: { ...settings, ...quorumSetting(changes, voting) },
+      rotation: atOrLast(rotation, index),
+    });
+  }
+  return withoutRedundant(phases, changes);
+}
+
+/** A rule with fewer phases than the others stays in its last phase until all have finished. */
+function atOrLast<Item>(items: readonly Item[], index: number): Item | undefined {
+  return items[index] ?? items.at(-1);
+}
+
+/** Sets the quorum size, if the daemon doesn't derive it itself. */
+function quorumSetting([first]: readonly PlannedChange[], voters: readonly string[] | undefined): Phase["settings"] {
+  const option = first && quorumOption(first);
+  if (option === undefined || voters === undefined) return {};
+  return { [option]: String(majority(voters.length)) };
+}
+
+/** An interrupted rollout may have completed the first phases, and the last ones may equal the cluster file. */
+function withoutRedundant(phases: readonly Phase[], changes: readonly PlannedChange[]): readonly Phase[] {
+  const first = phases.findIndex((phase) => !changes.every((change) => hasReached(phase, change)));
+  const last = phases.findLastIndex((phase) => !changes.every((change) => isFinal(phase, change)));
+  return first === -1 ? [] : phases.slice(first, last + 1);
+}
+
+/** Undefined if no transition rule has phases. */
+export function finalSettings(
+  changes: readonly PlannedChange[],
+  rules: readonly TransitionRule[],
+): FinalSettings | undefined {
+  const facts = rules.flatMap(({ rounds: phases = [] }) => phases.slice(-1));
+  const change = changes.find(({ kind }) => kind === "changed" || kind === "stateless");
+  if (change === undefined || facts.length === 0) return undefined;
+  const settings: Record<string, string> = {};
+  const unset = new Set<string>();
+  for (const [name, interim] of facts.flatMap((each) => Object.entries(each.settings))) {
+    const value = finalValue(readOptionOrVariable(name), change);
+    if (value === undefined) unset.add(name);
+    else if (printRecordValue(value) !== interim) settings[name] = printRecordValue(value);
+  }
+  const dropped = new Set(facts.flatMap(({ keeps = [] }) => keeps));
+  return { settings, unset: [...unset], dropped: [...dropped] };
+}

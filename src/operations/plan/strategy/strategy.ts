@@ -1,0 +1,105 @@
+// The rollout strategy of a group: what its change requires beyond a rolling restart, which is usually nothing.
+import type { Change } from "../../../compiler/record/compare.ts";
+import { isAddress, isServerList } from "../../../compiler/record/value.ts";
+import type { ServerAddress } from "../../../compiler/record/record.ts";
+import type { Group } from "../../../support/group-by.ts";
+import { transitionRulesFor, waitsForOthers } from "./transition-rules.ts";
+import { blockersFor, type Blocker } from "./blockers.ts";
+import type { PlannedChange } from "../changes/planned-change.ts";
+import type { FinalSettings, Phase, RotationPhase, RotationStage } from "./phase.ts";
+import { finalSettings, phasesFor } from "./phases.ts";
+import { needsAllServers } from "./membership.ts";
+import type { Rotation } from "../certificates/rotation.ts";
+
+/** All changes to one group. */
+export interface GroupChange {
+  /** See `groupOf`. */
+  readonly group: string;
+  readonly changes: Readonly<Group<PlannedChange>>;
+  /** The voters after the change. */
+  readonly voters: readonly string[];
+  readonly strategy: Strategy;
+}
+
+export interface Strategy {
+  /** The interim restarts before the services get their final settings. */
+  readonly phases: readonly Phase[];
+  /** Undefined if no transition rule has phases. */
+  readonly final: FinalSettings | undefined;
+  /** Whether, in the default order, the last stage follows the other groups. */
+  readonly comesLast: boolean;
+  /** Whether all old services stop before the first new one starts. */
+  readonly pauses: boolean;
+  /** Whether restarted services can't communicate with the services that haven't restarted yet. */
+  readonly splitsGroup: boolean;
+  /** Whether there is no leader while any one service restarts. */
+  readonly needsEveryVote: boolean;
+  /** If the group takes part in a CA rotation: the purpose of each phase, and of the last restart. */
+  readonly rotation?: readonly RotationStage[] | undefined;
+  /** Why no order of steps is safe. */
+  readonly blockers: readonly Blocker[];
+}
+
+export const rollingStrategy: Strategy = {
+  phases: [],
+  final: undefined,
+  comesLast: false,
+  pauses: false,
+  splitsGroup: false,
+  needsEveryVote: false,
+  blockers: [],
+};
+
+/** `changes` belong to one group, and `all` to all groups. `voters` are the voters after the change. */
+export function strategyFor(
+  changes: readonly PlannedChange[],
+  all: readonly PlannedChange[],
+  voters: readonly string[],
+  rotation?: Rotation,
+): Strategy {
+  const rules = [...new Set(changes.flatMap((change) => transitionRulesFor(change, all)))];
+  const phases = phasesFor(changes, rules, voters, rotation?.phases);
+  const swapsCa = rotation?.phases.length === 0;
+  const areSeveral = changes.length > 1;
+  return {
+    phases,
+    final: finalSettings(changes, rules),
+    // This also applies after an interrupted rollout that has completed the phases.
+    comesLast: rules.some(waitsForOthers),
+    pauses: areSeveral && rules.some(({ stops }) => stops),
+    splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
+    needsEveryVote: changes.some(({ service }) => needsAllServers(service)),
+    rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
+    blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
+  };
+}
+
+/** If the new truststore keeps the old CA, the last restart replaces a phase. */
+function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly RotationStage[] {
+  const names = phases.flatMap((phase) => phase.rotation?.name ?? []);
+  const isEmpty = ({ settings }: RotationPhase): boolean => [...settings.values()].every((own) => own.length === 0);
+  const final = names.length === 0 ? rotation.phases.find(isEmpty) : rotation.phases.findLast(isEmpty);
+  return [...names, final?.name ?? "drop-old-ca"];
+}
+
+/** Whether the address, port, path or ID by which its peers find a service changes. */
+function hasMoved({ changes, service, target }: PlannedChange): boolean {
+  return changes.some((change) => {
+    if (change.kind === "id") return true;
+    if (change.name === target.rollout.meetAt) return changesPath(change);
+    return change.name === `server.${String(service.id)}` && changesAddress(change);
+  });
+}
+
+export function changesPath({ before, after }: Change): boolean {
+  return isServerList(before) && isServerList(after) && before.path !== after.path;
+}
+
+function changesAddress({ before, after }: Change): boolean {
+  return isAddress(before) && isAddress(after) && hostAndPorts(before) !== hostAndPorts(after);
+}
+
+/** Omits the server's role. */
+function hostAndPorts({ host, ports }: ServerAddress): string {
+  return `${host}:${ports.replace(/:[a-z]+$/, "")}`;
+}

@@ -1,0 +1,202 @@
+// Finds the transition rules that apply to a change, for which a plain rolling restart isn't enough.
+import { familyOf, type TransitionRule, type OptionFacts } from "../../../compiler/catalog/option.ts";
+import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { featureOf, type Member } from "../../../compiler/model/cluster.ts";
+import { effectiveText as effectiveSetting } from "../../../compiler/model/member-settings.ts";
+import { memoize, memoizeByText } from "../../../support/memoize.ts";
+import { isSameValue, type Change } from "../../../compiler/record/compare.ts";
+import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
+import { isServerList, printRecordValue } from "../../../compiler/record/value.ts";
+import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import type { DaemonTarget } from "../../../compiler/targets/target.ts";
+import { acceptsPreviousCredential } from "./previous-credential.ts";
+import { groupOf } from "../groups.ts";
+import { versionOf, type PlannedChange } from "../changes/planned-change.ts";
+import { dataVersion } from "../../../compiler/catalog/newer-version.ts";
+import { PemFile } from "../certificates/pem-file.ts";
+import { storesOf } from "../../../compiler/record/tls-stores.ts";
+
+/** The rules for the change of one service. `all` are the changes of the whole cluster. */
+export function transitionRulesFor(change: PlannedChange, all: readonly PlannedChange[]): readonly TransitionRule[] {
+  if (change.kind === "added" || change.kind === "removed") return [];
+  const versions = versionsOf(change);
+  const changed = new Set(change.changes.flatMap((each) => namesOf(each, change.target)));
+  const needed: TransitionRule[] = [];
+  for (const { rule, option, watched } of rulesOf(change.target)) {
+    // A service that is replaced needs no rules other than the drain.
+    if (!changed.has(watched) || (change.kind === "refused" && rule.drains !== true)) continue;
+    if (!coversVersions(rule, versions)) continue;
+    if (!isTriggered(rule, option, changesOf(change, watched)) || !meetsConditions(rule, change, all)) continue;
+    needed.push(withVersions(rule, `${versions.before} ${versions.after}`));
+  }
+  return needed;
+}
+
+/** Whether the option, the version or the packaging changes as the rule describes. */
+function isTriggered(rule: TransitionRule, option: OptionFacts, changes: readonly Change[]): boolean {
+  if (rule.changes === "release") return changes.length > 0;
+  if (rule.changes === "packaging") return changes.some(({ before }) => before === rule.from);
+  const own = changes.filter(({ kind }) => kind === "option" || kind === "variable");
+  return own.some((each) => (rule.login === true ? losesCredentials(each) : hasValues(rule, each, option)));
+}
+
+/** Checks the rule's conditions on other options and other services. */
+function meetsConditions(rule: TransitionRule, change: PlannedChange, all: readonly PlannedChange[]): boolean {
+  const changesHere = (name: string): boolean => changesOf(change, name).length > 0;
+  if (rule.if !== undefined && !wasTrue(change, rule.if)) return false;
+  if (rule.unless !== undefined && changesHere(rule.unless)) return false;
+  if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(all).has(rule.with)) return false;
+  if (rule.certificates === "manual" && change.service.ca !== undefined) return false;
+  if (rule.certificates === "issued" && !change.changes.some(({ before }) => before instanceof PemFile)) return false;
+  if (rule.peerCredentials === true && canAuthenticate(change, all)) return false;
+  if (rule.formerCredential === true && staysAccepted(change, all)) return false;
+  if (!waitsForOthers(rule)) return true;
+  return all.some(({ service }) => service.name !== change.service.name);
+}
+
+/** Whether the restarted masters accept the service until its own restart. */
+function staysAccepted(change: PlannedChange, all: readonly PlannedChange[]): boolean {
+  const masters = all.find(({ kind, target }) => target.role === "masters" && kind !== "removed");
+  return masters !== undefined && acceptsPreviousCredential(masters, change);
+}
+
+/** Whether the restarted server and the servers with the old files accept each other. Incomparable credentials don't match. */
+function canAuthenticate(change: PlannedChange, all: readonly PlannedChange[]): boolean {
+  const accepts = (server: ServiceRecord | undefined, learner: ServiceRecord | undefined): boolean => {
+    const presented = learner?.peerCredentials?.presents;
+    const accepted = server?.peerCredentials?.accepts ?? [];
+    return presented !== undefined && accepted.some((each) => isSameValue(each, presented) === true);
+  };
+  const { service } = change;
+  if (hasSameCredentials(change)) return true;
+  const peers = all.filter((each) => each.previous !== undefined && groupOf(each.service) === groupOf(service));
+  return peers.every(
+    ({ node, previous }) => node === change.node || (accepts(previous, service) && accepts(service, previous)),
+  );
+}
+
+function hasSameCredentials({ previous, service }: PlannedChange): boolean {
+  const [before, after] = [previous?.peerCredentials, service.peerCredentials];
+  if (before === undefined || after === undefined) return false;
+  return isSameValue([before.presents, ...before.accepts], [after.presents, ...after.accepts]) === true;
+}
+
+/** Whether the rule only matters if other services change as well. */
+export function waitsForOthers({ rounds: phases }: TransitionRule): boolean {
+  return phases?.at(-1)?.until === "others";
+}
+
+interface Versions {
+  readonly before: Version;
+  readonly after: Version;
+}
+
+/** If the deployed version is unknown, it is assumed to be unchanged. */
+function versionsOf(change: PlannedChange): Versions {
+  const after = versionOf(change);
+  return {
+    before: dataVersion(change.target, change.previous?.release ?? after),
+    after: dataVersion(change.target, after),
+  };
+}
+
+function coversVersions(rule: TransitionRule, { before, after }: Versions): boolean {
+  if (!inVersionRange(rule, after) || !inVersionRange(rule.before ?? {}, before)) return false;
+  const goesBelow = (version: Version): boolean =>
+    compareVersions(before, version) >= 0 && compareVersions(after, version) < 0;
+  return rule.below?.some(goesBelow) ?? true;
+}
+
+/** The changes of an option, of all options of a family such as `server.N`, or of a variable. */
+function changesOf({ changes, target }: PlannedChange, name: string): readonly Change[] {
+  return changes.filter((each) => namesOf(each, target).includes(name));
+}
+
+function namesOf(change: Change, target: DaemonTarget): readonly string[] {
+  return [change.name, familyOf(change.name), printSettingName(change, target)];
+}
+
+function hasValues({ from, to, replaces, part }: TransitionRule, change: Change, option: OptionFacts): boolean {
+  const relevantText = (value: RecordValue | undefined): string | undefined => {
+    const text = effectiveText(value, option);
+    return part === undefined ? text : new RegExp(part).exec(text)?.[0];
+  };
+  const unset = relevantText(undefined);
+  const before = relevantText(change.before);
+  const after = relevantText(change.after);
+  if (before === unset && after === unset) return false;
+  if (part !== undefined && before === after) return false;
+  if (replaces === true && (before === unset || after === unset)) return false;
+  return (from === undefined || from === before) && (to === undefined || to === after);
+}
+
+/** Whether the credentials in a ZooKeeper URL are changed or removed. */
+function losesCredentials({ before, after }: Change): boolean {
+  if (!isServerList(before) || before.login === undefined) return false;
+  if (!isServerList(after) || after.login === undefined) return true;
+  return isSameValue(before.login, after.login) === false;
+}
+
+function wasTrue({ previous, target }: PlannedChange, name: string): boolean {
+  const option = target.options.get(name);
+  return option !== undefined && effectiveText(previous?.options[name], option) === "true";
+}
+
+/** `mesos-master.credentials` */
+const changedAnywhere = memoize(
+  (all: readonly PlannedChange[]): ReadonlySet<string> =>
+    new Set(all.flatMap(({ target, changes }) => changes.map(({ name }) => `${target.name}.${name}`))),
+);
+
+/** An option or variable that is set to its default is equivalent to an unset one. */
+function effectiveText(value: RecordValue | undefined, { type, default: defaults = [] }: OptionFacts): string {
+  const text = value === undefined ? String(defaults.at(-1)?.value ?? "") : printRecordValue(value);
+  return type === "boolean" ? (digits[text] ?? text) : text;
+}
+
+/** Mesos also reads these as booleans. */
+const digits: Readonly<Record<string, string>> = { "0": "false", "1": "true" };
+
+/** Fills the versions into the rule's messages. Memoized, so that all nodes share one rule object. */
+const withVersions = memoizeByText((rule: TransitionRule, versions): TransitionRule => {
+  const [before = "", after = ""] = versions.split(" ");
+  const fill = (text: string): string => text.replaceAll("{before}", before).replaceAll("{after}", after);
+  const { problem, first } = rule;
+  if (problem === undefined || first === undefined) return rule;
+  return { ...rule, problem: fill(problem), first: fill(first) };
+});
+
+/** The settings whose change can trigger a transition rule. */
+export function watchedSettings(target: DaemonTarget, members: readonly Member[]): readonly string[] {
+  // The JAAS file also changes with the users of clients, which matters only if the servers authenticate to each other.
+  const matters = ({ rule }: DeclaredRule): boolean =>
+    rule.peerCredentials !== true || members.some((member) => effectiveSetting(member, rule.if ?? "") === "true");
+  const names = rulesOf(target)
+    .filter((each) => matters(each) && each.rule.certificates !== "issued")
+    .map(({ watched }) => watched);
+  if (members.some((member) => featureOf(member, "tls")))
+    names.push("ca", ...storesOf(target).map(({ truststore }) => truststore));
+  return [...new Set(names)].filter((name) => !name.endsWith(".N"));
+}
+
+/**
+ * A server's ID and its own `server.N` line, which has its ports and its observer flag. On the other servers, that line also
+ * changes when the server joins, which needs no state file.
+ */
+export function watchedOwnSettings({ id }: Member): readonly string[] {
+  return id === undefined ? [] : ["id", `server.${String(id)}`];
+}
+
+/** A rule, the option or variable that declares it, and the setting whose change triggers it. */
+interface DeclaredRule {
+  readonly rule: TransitionRule;
+  readonly option: OptionFacts;
+  readonly watched: string;
+}
+
+const rulesOf = memoize(({ options, variables }: DaemonTarget): readonly DeclaredRule[] => {
+  const all = [options, ...variables.map(({ known }) => known)].flatMap((list) => [...list.values()]);
+  return all.flatMap((option) =>
+    (option.detours ?? []).map((rule) => ({ rule, option, watched: rule.changes ?? option.name })),
+  );
+});

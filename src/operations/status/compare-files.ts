@@ -1,0 +1,53 @@
+// Compares the files that were collected from a host with the files that mesosc generates for its services.
+import { fileDigests, serviceFiles } from "../../compiler/emit/service-files.ts";
+import { servicesOn } from "../../compiler/generate/node-drafts.ts";
+import { rewrittenFiles } from "../../compiler/generate/service.ts";
+import type { NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import { otherFiles, type FileDigests } from "../../compiler/record/record.ts";
+import { stripArtifacts } from "../../compiler/text/decode.ts";
+import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
+import type { NodeFiles } from "../hosts/files/node-files.ts";
+import { hasOmittedKey } from "../hosts/files/omitted-keys.ts";
+
+/**
+ * The `files` of each service's record: the digest of the generated files if the host has them. If the collection is incomplete,
+ * the service is omitted and its files are unknown. `overridden` lists the services that an unmanaged file overrides.
+ */
+export function collectedDigests(
+  cluster: CheckedCluster,
+  node: Node,
+  tree: NodeTree,
+  collected: NodeFiles,
+  overridden: readonly string[],
+): FileDigests {
+  const digests = new Map<string, string>();
+  const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
+  for (const service of tree.services) {
+    const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path));
+    const results = files.map((file) => compareFile(file, collected));
+    if (results.includes("different") || overridden.includes(service.name)) digests.set(service.name, otherFiles);
+    else if (!results.includes("missing")) digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
+  }
+  return digests;
+}
+
+export function isCollected(path: string, collected: NodeFiles): boolean {
+  const slash = path.lastIndexOf("/");
+  return collected.list(path.slice(0, slash)).includes(path.slice(slash + 1));
+}
+
+export function compareFile({ kind, path, content }: TreeFile, collected: NodeFiles): "same" | "different" | "missing" {
+  if (!isCollected(path, collected)) {
+    // Earlier collectors left out private keys without a marker, and little outside of /etc is collected.
+    return content instanceof Secret || !path.startsWith("/etc/") ? "same" : "missing";
+  }
+  // The target of a link may not have been collected.
+  if (kind === "link") return "same";
+  const text = collected.read(path);
+  if (text === undefined) return "different";
+  // The digest doesn't cover secrets: the comparison of the settings reports the key as unknown.
+  if (hasOmittedKey(text)) return "same";
+  // The plan reports a missing secret separately.
+  return ifKnown(() => isSameText(mapText(content, stripArtifacts), text)) === false ? "different" : "same";
+}

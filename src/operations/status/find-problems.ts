@@ -1,0 +1,127 @@
+// Finds the services of a running cluster that are unhealthy or out of sync with the cluster file.
+import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { groupBy } from "../../support/group-by.ts";
+import type { Cluster, Role } from "../../compiler/model/cluster.ts";
+import type { Change } from "../../compiler/record/compare.ts";
+import type { RecordValue } from "../../compiler/record/record.ts";
+import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../compiler/record/value.ts";
+import leaderMissing from "../../compiler/record/codes/leader-missing.ts";
+import serviceDiffers, { type DifferenceData } from "../../compiler/record/codes/service-differs.ts";
+import serviceDown from "../../compiler/record/codes/service-down.ts";
+import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
+import { isSameSetting, printSettingName } from "../../compiler/record/setting-name.ts";
+import { withHiddenValues } from "../plan/changes/hidden-values.ts";
+import { frameworkProblems, registeredAgents } from "./registrations.ts";
+import type { LiveService } from "./service.ts";
+import { mayLeadSilently } from "./silent-leader.ts";
+import { sourceOf } from "./setting-source.ts";
+import { hasUnknownRole, isResponding, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
+
+export function findProblems(
+  cluster: Cluster,
+  services: readonly ServiceStatus[],
+): Pick<ClusterStatus, "problems" | "agents"> {
+  const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const byRole = groupBy(services, ({ service }) => service.member.role);
+  const leaders = [...byRole].flatMap(([role, members]) => leaderProblems(role, members));
+  const master = services.find(({ probe }) => probe.leads && Array.isArray(probe.facts.agents));
+  if (master === undefined) return { problems: [...own, ...leaders], agents: undefined };
+  const registered = registeredAgents(cluster, services, master);
+  return {
+    problems: [...own, ...leaders, ...registered.problems, ...frameworkProblems(byRole, master)],
+    agents: registered.agents,
+  };
+}
+
+function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
+  const { service, probe } = status;
+  const { node, desired, endpoint, member } = service;
+  const names = { service: desired.name, node: node.name };
+  const { state, why, remedy } = probe;
+  const at = endpoint === undefined ? undefined : addressOf(endpoint);
+  if (state === "down" || state === "strange") return [diagnose(serviceDown, node.span, { ...names, at, why })];
+  if (state === "unknown") return [diagnose(statusUnknown, node.span, { ...names, at, why, remedy })];
+  const problems: Diagnostic[] = [];
+  if (state === "starting") problems.push(diagnose(serviceDown, node.span, { ...names, at: undefined, why }));
+  for (const reason of probe.refused)
+    problems.push(diagnose(statusUnknown, member.span, { ...names, why: reason, remedy }));
+  if (probe.hasOtherTls) {
+    const modes = endpoint?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
+    problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "TLS", ...modes }));
+  }
+  // Differences are reported for an unhealthy service too, because they may be the cause.
+  return [...problems, ...differencesIn(status)];
+}
+
+export function differencesIn({ service, changes, next = changes }: ServiceStatus): readonly Diagnostic[] {
+  const found = changes.map((change) => difference(service, change, isIn(next, change) ? undefined : "until-restart"));
+  for (const change of next) {
+    if (!isIn(changes, change)) found.push(difference(service, change, "after-restart"));
+  }
+  return found;
+}
+
+function isIn(changes: readonly Change[], change: Change): boolean {
+  return changes.some((other) => isSameSetting(other, change) && printed(other.before) === printed(change.before));
+}
+
+function difference({ node, desired, member }: LiveService, change: Change, when: DifferenceData["when"]): Diagnostic {
+  const { span = member.span, source } = sourceOf(member, desired, change);
+  const name = printSettingName(change, member.role.target);
+  const data = {
+    service: desired.name,
+    node: node.name,
+    name,
+    ...shownValues(withHiddenValues(change, member)),
+    source,
+    when,
+  };
+  return diagnose(serviceDiffers, span, data);
+}
+
+/** For resources, servers and JVM arguments, only the items that differ. For secrets, both strings are the same. */
+function shownValues({ before, after }: Change): Pick<DifferenceData, "running" | "written"> {
+  if (before === undefined || after === undefined) return { running: printed(before), written: printed(after) };
+  const running = itemsOf(before);
+  const written = itemsOf(after);
+  const onlyRunning = running.filter((item) => !written.includes(item)).join(" ");
+  const onlyWritten = written.filter((item) => !running.includes(item)).join(" ");
+  if (onlyRunning === "" && onlyWritten === "") return { running: running.join(" "), written: written.join(" ") };
+  return { running: onlyRunning, written: onlyWritten };
+}
+
+function printed(value: RecordValue | undefined): string | undefined {
+  return value === undefined ? undefined : printRecordValue(value);
+}
+
+function itemsOf(value: RecordValue): readonly string[] {
+  if (isServerList(value)) return value.path === undefined ? value.servers : [...value.servers, value.path];
+  if (isRecordText(value) || isAddress(value)) return [printRecordValue(value)];
+  return isList(value) ? value.map(String) : Object.entries(value.parts).map((part) => part.join(":"));
+}
+
+function leaderProblems(role: Role, members: readonly ServiceStatus[]): readonly Problem[] {
+  const leaders = leadersOf(role, members);
+  if (leaders === undefined || leaders.length === 1) return [];
+  return [{ diagnostic: diagnose(leaderMissing, role.span, { role: role.name, leaders: leaders.join(", ") }) }];
+}
+
+/** Whether the role's services report which of them is the leader. */
+export function reportsLeader({ target: { rollout, status } }: Role): boolean {
+  return rollout.health?.leads !== undefined || status.asks.some(({ tells }) => tells.leader !== undefined);
+}
+
+/** The nodes of the role's leaders; undefined if they are unknown. */
+export function leadersOf(role: Role, members: readonly ServiceStatus[]): readonly string[] | undefined {
+  const { rollout } = role.target;
+  const wereAllProbed = members.length >= role.members.length;
+  const responding = members.filter(isResponding);
+  if (!reportsLeader(role) || !wereAllProbed || responding.length === 0) return undefined;
+  const leaders = responding.filter(({ probe }) => probe.leads).map(({ service }) => service.node.name);
+  // The version has no endpoint that names the leader, or the service runs without elections.
+  const isUnreported =
+    rollout.health?.leads === undefined && responding.every(({ probe }) => probe.facts.leader === undefined);
+  const mayHaveHiddenLeader = isUnreported || members.some(hasUnknownRole) || members.some(mayLeadSilently);
+  return leaders.length === 0 && mayHaveHiddenLeader ? undefined : leaders;
+}

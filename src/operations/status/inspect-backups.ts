@@ -1,0 +1,43 @@
+// Checks the scheduled backups of a server, with the listing that the collector took on its host.
+import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { formatInterval } from "../../compiler/model/backup.ts";
+import backupFailed from "../../compiler/record/codes/backup-failed.ts";
+import backupOverdue from "../../compiler/record/codes/backup-overdue.ts";
+import backupUnknown from "../../compiler/record/codes/backup-unknown.ts";
+import type { NodeFiles } from "../hosts/files/node-files.ts";
+import { formatAgo } from "../backup/amounts.ts";
+import { isOverdue, lastBackup, parseListing, type BackupListing, type UnknownListing } from "../backup/listing.ts";
+import type { ServiceStatus } from "./status.ts";
+
+/** Returns undefined for a copy of the host's files, which has no listings, as it has no processes. */
+export type CollectedBackups = (service: string) => BackupListing | UnknownListing | undefined;
+
+export function collectedBackups(node: string, files: NodeFiles): CollectedBackups {
+  if (!files.isDirectory("/mesosc")) return () => undefined;
+  if (files.read("/mesosc/bundles") === undefined)
+    return () => ({ unknown: "the collector didn't run as root (use --sudo), or is from an older version of mesosc" });
+  // The closure keeps only the listings, so the host's other files can be freed.
+  const listings = new Map(
+    files
+      .list("/mesosc/backups")
+      .map((service) => [service, parseListing(node, files.read(`/mesosc/backups/${service}`) ?? "")]),
+  );
+  return (service) => listings.get(service) ?? { unknown: "the host has no backup script" };
+}
+
+export function* backupProblems({ service: { node, desired, member }, backups }: ServiceStatus): Iterable<Diagnostic> {
+  if (backups === undefined || member.backup === undefined) return;
+  const { span } = member.backup;
+  const names = { service: desired.name, node: node.name };
+  if ("unknown" in backups) {
+    yield diagnose(backupUnknown, span, { ...names, why: backups.unknown });
+    return;
+  }
+  if (backups.lastRun?.result === "failed")
+    yield diagnose(backupFailed, span, { ...names, error: backups.lastRun.error ?? "no reason was recorded" });
+  if (isOverdue(backups)) {
+    const last = lastBackup(backups);
+    const every = formatInterval(backups.everySeconds);
+    yield diagnose(backupOverdue, span, { ...names, last: last && formatAgo(last.ageSeconds), every });
+  }
+}

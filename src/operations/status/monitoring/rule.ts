@@ -1,0 +1,72 @@
+// Prometheus rules, and the PromQL that selects the metrics of a role.
+import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
+import { metricsPortOf } from "../../../compiler/model/network/metrics.ts";
+import type { MetricsFacts } from "../../../compiler/targets/target.ts";
+import { jobName, roleLabel, series, type Labels, type MetricName, type Source } from "./series.ts";
+
+export interface Alert {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly severity: "critical" | "warning";
+  readonly summary: string;
+  /** The consequence, and what to do. */
+  readonly description: string;
+}
+
+export interface Recording {
+  readonly record: string;
+  readonly expr: string;
+  readonly labels?: Labels;
+}
+
+export type Rule = Alert | Recording;
+
+/** The subject of a group of rules. */
+export interface Scope {
+  readonly cluster: Cluster;
+  readonly role: Role;
+}
+
+/** The command that prints the metrics of each source, and the age at which the rules ignore its output. */
+export const sources: Readonly<Record<Source, { command: string; schedule: string; maxSeconds: number }>> = {
+  services: { command: "mesosc status --format prometheus", schedule: "every minute", maxSeconds: 300 },
+  hosts: { command: "mesosc status --format prometheus --ssh --sudo", schedule: "every 15 minutes", maxSeconds: 3600 },
+};
+
+/** Prometheus replaces this with the node of an alert. */
+export const alertNode = "{{ $labels.node }}";
+
+export function labelsOf({ cluster, role }: Scope): Labels {
+  return { cluster: cluster.name, role: roleLabel(cluster, role) };
+}
+
+/** The metric names of the role's own endpoint. Unless every member has one, the rules use the metrics of `status`. */
+export function endpointNames({ members, target }: Role): MetricsFacts["series"] {
+  return members.every((member) => metricsPortOf(member) !== undefined) ? target.status.metrics?.series : undefined;
+}
+
+/** Targets without the label `node` can't be told apart, so they count as missing. */
+export function endpointSeries({ cluster, role }: Scope, name: string, ...matchers: readonly string[]): string {
+  return series(name, { job: jobName(cluster, role) }, ...(matchers.length === 0 ? ['node!=""'] : matchers));
+}
+
+export function statusSeries(scope: Scope, name: MetricName, ...matchers: readonly string[]): string {
+  return series(name, { ...labelsOf(scope), source: "services" }, ...matchers);
+}
+
+/** Has a sample for each exporter with recent output of `status`. */
+export function freshOutput({ name }: Cluster, source: Source): string {
+  return `time() - ${series("mesosc_status_timestamp_seconds", { cluster: name, source })} < ${sources[source].maxSeconds}`;
+}
+
+/** The textfile collector serves an old file forever, so its samples count only while the file is recent. */
+export function ifFresh(expr: string, cluster: Cluster, source: Source = "services"): string {
+  return `(${expr})\nand on (job, instance) ${freshOutput(cluster, source)}`;
+}
+
+/** The matcher for some of the role's members; none for all of them. Only `.` is special in a node's name. */
+export function nodeMatchers({ role }: Scope, members: readonly Member[]): readonly string[] {
+  if (members.length === role.members.length) return [];
+  return [`node=~"${members.map(({ node }) => node.name.replaceAll(".", "[.]")).join("|")}"`];
+}

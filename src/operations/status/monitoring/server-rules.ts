@@ -1,0 +1,124 @@
+// The alerts on the disks, connections, elections and backups of ZooKeeper servers.
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { backupOf, formatInterval } from "../../../compiler/model/backup.ts";
+import type { Member } from "../../../compiler/model/cluster.ts";
+import { applies } from "../../../compiler/model/conditions.ts";
+import { effectiveValue, numericValue } from "../../../compiler/model/member-settings.ts";
+import { limitsOf } from "../../../compiler/model/service-settings.ts";
+import { serverTiming } from "../../../compiler/model/timing.ts";
+import type { Measurement } from "../../../compiler/targets/target.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { overdueSeconds } from "../../backup/listing.ts";
+import {
+  alertNode,
+  endpointNames,
+  endpointSeries,
+  ifFresh,
+  labelsOf,
+  nodeMatchers,
+  statusSeries,
+  type Alert,
+  type Scope,
+} from "./rule.ts";
+import { measurementMetrics, series } from "./series.ts";
+
+export function* serverRules(scope: Scope): Iterable<Alert> {
+  const { cluster, role } = scope;
+  const hasEndpoint = endpointNames(role) !== undefined;
+  const nearLimit = perThreshold(role.members, connectionLimit, (members, limit) => {
+    const gauge = measured(scope, "connections", members);
+    return `max by (node) (${hasEndpoint ? gauge : ifFresh(gauge, cluster)}) > 0.8 * ${limit}`;
+  });
+  yield {
+    alert: "ZooKeeperConnectionsNearLimit",
+    expr: nearLimit,
+    for: "5m",
+    severity: "warning",
+    summary: `${alertNode} has {{ $value }} connections, more than 80% of its limit`,
+    description: "Look for a client that leaks connections, or raise `maxCnxns` and `service { open_files }`.",
+  };
+  const { counters } = role.target.status;
+  if (hasEndpoint || role.members.some((member) => counters !== undefined && applies(counters, member)))
+    yield* counterRules(scope, hasEndpoint);
+  yield* backupRules(scope);
+}
+
+function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
+  const { members: all } = scope.role;
+  const slow = perThreshold(all, fsyncLimit, (members, limit) => {
+    const time = `${hasEndpoint ? "" : "1000 * "}rate(${measured(scope, "fsyncTime", members)}[5m])`;
+    return `max by (node) (${time}\n/ rate(${measured(scope, "fsyncs", members)}[5m])) > ${limit}`;
+  });
+  yield {
+    alert: "ZooKeeperSlowFsync",
+    expr: slow,
+    for: "10m",
+    severity: "warning",
+    summary: `An fsync on ${alertNode} takes {{ $value | printf "%.0f" }} ms on average`,
+    description: "Every write waits for the transaction log. Put `dataLogDir` on a faster or dedicated disk.",
+  };
+  yield {
+    alert: "ZooKeeperConnectionsRejected",
+    expr: `max by (node) (increase(${measured(scope, "rejections", all)}[5m])) > 0`,
+    for: "10m",
+    severity: "warning",
+    summary: `${alertNode} keeps rejecting connections`,
+    description: "One client address has reached `maxClientCnxns`, or the server has reached `maxCnxns`. See its log.",
+  };
+  if (all.length === 1) return;
+  yield {
+    alert: "ZooKeeperFrequentElections",
+    // A rolling restart makes a server enter two elections: after its own restart, and after the leader's.
+    expr: `max by (node) (increase(${measured(scope, "elections", all)}[15m])) > 5`,
+    for: "5m",
+    severity: "warning",
+    summary: `${alertNode} entered more than 5 leader elections in 15 minutes`,
+    description: "Each election disconnects the server's clients. Check the network, the disks and JVM pauses.",
+  };
+}
+
+function* backupRules(scope: Scope): Iterable<Alert> {
+  const { cluster, role } = scope;
+  const intervals = new Set(role.members.flatMap((member) => backupOf(member, cluster)?.everySeconds ?? []));
+  if (intervals.size === 0) return;
+  const limits = [...intervals].map(
+    (every) => `${formatInterval(overdueSeconds(every))} with \`every = ${formatInterval(every)}\``,
+  );
+  yield {
+    alert: "ZooKeeperBackupOverdue",
+    expr: `max by (node) (${ifFresh(series("mesosc_backup_overdue", labelsOf(scope)), cluster, "hosts")}) == 1`,
+    for: "1m",
+    severity: "warning",
+    summary: `The backup on ${alertNode} is overdue`,
+    description: `A backup is overdue after ${formatList(limits)}. Run \`mesosc backups\`.`,
+  };
+}
+
+function measured(scope: Scope, measurement: Measurement, members: readonly Member[]): string {
+  const name = endpointNames(scope.role)?.[measurement];
+  const matchers = nodeMatchers(scope, members);
+  if (name !== undefined) return endpointSeries(scope, name, ...matchers);
+  return statusSeries(scope, measurementMetrics[measurement].name, ...matchers);
+}
+
+/** Combines the conditions of members whose thresholds differ. */
+function perThreshold(
+  members: readonly Member[],
+  thresholdOf: (member: Member) => number,
+  condition: (members: readonly Member[], threshold: number) => string,
+): string {
+  return Array.from(groupBy(members, thresholdOf), ([threshold, group]) => condition(group, threshold)).join("\nor ");
+}
+
+/** Each connection takes a file descriptor. */
+function connectionLimit(member: Member): number {
+  const limit = numericValue(effectiveValue(member, "maxCnxns")) ?? 0;
+  return Math.min(limit > 0 ? limit : Infinity, limitsOf(member).openFiles);
+}
+
+/** In milliseconds: the operator's own threshold, or else 1% of the time after which the leader drops a follower. */
+function fsyncLimit(member: Member): number {
+  const own = numericValue(member.settings.get("fsync.warningthresholdms")?.value) ?? 0;
+  const { tickTime = 2000, syncLimit = 5 } = serverTiming(member) ?? {};
+  return own > 0 ? own : (tickTime * syncLimit) / 100;
+}

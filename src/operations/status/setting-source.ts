@@ -1,0 +1,82 @@
+// Finds the source of a service's setting: a location in the cluster file, or a default.
+import type { Member, Setting, Origin } from "../../compiler/model/cluster.ts";
+import { memoryIn } from "../../compiler/model/java/java-options.ts";
+import type { Change } from "../../compiler/record/compare.ts";
+import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
+import { isList } from "../../compiler/record/value.ts";
+import type { Span } from "../../compiler/text/source.ts";
+
+/** Empty if the source is unknown. */
+export interface SettingSource {
+  readonly span?: Span;
+  /** A description, for a value that the cluster file doesn't set: `mesosc's default`. */
+  readonly source?: string;
+}
+
+const ownDefault: SettingSource = { source: "mesosc's default" };
+
+/** `desired` is the member's record. */
+export function sourceOf(member: Member, desired: ServiceRecord, { kind, name, before, after }: Change): SettingSource {
+  const { role, jvm } = member;
+  switch (kind) {
+    case "option": {
+      const setting = member.settings.get(name);
+      if (setting !== undefined) return ofSetting(setting);
+      // An ensemble's server list isn't a setting.
+      return Object.hasOwn(desired.options, name) ? {} : { source: `${role.target.title}'s default` };
+    }
+    case "limit":
+      return ofSetting(member.service.get(name));
+    case "launch":
+      return ofSetting(member.service.get(name) ?? jvm.get(name));
+    case "variable": {
+      if (name === "JAVA_HOME" && jvm.has("home")) return ofSetting(jvm.get("home"));
+      const span = member.environment.find((variable) => variable.name === name)?.keySpan;
+      return span === undefined ? ownDefault : { span };
+    }
+    case "jvm": {
+      const isAboutHeap = heapIn(before) !== heapIn(after) && jvm.has("heap");
+      return ofSetting(jvm.get(isAboutHeap ? "heap" : "options"));
+    }
+    case "account":
+      return ofOrigin(member.userOrigin);
+    case "release": {
+      // The default can be the version of the operating system's package.
+      const origin = member.versionOrigin;
+      return origin.kind === "default" ? { source: origin.how } : ofOrigin(origin);
+    }
+    case "packaging":
+      return ofOrigin(member.packagingOrigin);
+    case "id":
+      if (role.kind !== "ensemble") return {};
+      return ofOrigin(role.servers.find((server) => server.member?.node === member.node)?.idOrigin);
+    case "init":
+    case "service":
+    case "switched-off":
+      return {};
+  }
+}
+
+function ofSetting(setting: Setting | undefined): SettingSource {
+  return setting?.keySpan === undefined ? ofOrigin(setting?.origin) : { span: setting.keySpan };
+}
+
+function ofOrigin(origin: Origin | undefined): SettingSource {
+  if (origin === undefined) return ownDefault;
+  switch (origin.kind) {
+    case "written":
+      return { span: origin.span };
+    case "default":
+      return ownDefault;
+    case "derived":
+      return { source: "derived by mesosc" };
+    case "command-line":
+      return { source: `from -D ${origin.name}` };
+  }
+}
+
+/** In megabytes. */
+function heapIn(words: RecordValue | undefined): number | undefined {
+  if (words === undefined || !isList(words)) return undefined;
+  return words.map((word) => memoryIn(String(word))).findLast((memory) => memory?.name === "-Xmx")?.megabytes;
+}

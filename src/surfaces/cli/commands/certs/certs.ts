@@ -1,0 +1,71 @@
+// `mesosc certs`: issues, renews and lists the certificates that `tls = true` requires.
+import { Option } from "commander";
+import { dirname, isAbsolute, relative, resolve } from "node:path";
+import { printProblems } from "../../../../compiler/emit/problem.ts";
+import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+import { needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
+import { analyzeWithoutCertificates, printDiagnostics } from "../../analyze-files.ts";
+import { readCertsFlags, splitClusterFile } from "./certs-flags.ts";
+import { withExamples, type CliCommand } from "../../command.ts";
+import { single, withClusterFlags } from "../../flags.ts";
+import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
+import type { ExitCode } from "../../shell.ts";
+
+export const certs: CliCommand = {
+  name: "certs",
+  summary: "Issue, renew and list the cluster's TLS certificates.",
+  configure(command) {
+    const check = new Option("--check", "change nothing; exit with 1 if a certificate needs an update");
+    command
+      .argument("[file]", clusterFileHelp)
+      .addOption(check.conflicts(["renew", "newCa", "pkcs12", "accept", "subject"]))
+      .option("--renew [name...]", "replace the keys and certificates of these nodes or clients (default: all)")
+      .option("--new-ca", "replace the CA and all certificates")
+      .option("--pkcs12 [client...]", "also keep PKCS#12 stores for these clients (default: all)")
+      .addOption(
+        new Option("--accept <file...>", "install signed certificates from files or directories").conflicts("renew"),
+      )
+      .option("--subject <name>", "attributes for signing requests, such as /C=DE/O=Example")
+      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
+    withClusterFlags(command);
+    withExamples(command, {
+      "mesosc certs cluster.mesos": "issue missing and expiring certificates",
+      "mesosc certs cluster.mesos --check": "check them in CI, without private keys",
+      "mesosc certs cluster.mesos --renew zk1": "replace one node's key and certificate",
+      "mesosc certs cluster.mesos --accept signed/": "install certificates from a company's CA",
+    });
+  },
+  async run(shell, call): Promise<ExitCode> {
+    const { results, messages, folder } = shell;
+    const { file = onlyClusterFile(folder), flags } = splitClusterFile(call);
+    const analysis = await analyzeWithoutCertificates(shell, file, flags);
+    const { checked: cluster } = analysis;
+    if (cluster === undefined) {
+      printDiagnostics(shell, analysis);
+      return 1;
+    }
+    const { directory, root } = cluster.certificates;
+    const options = readCertsFlags(flags, cluster, folder);
+    const now = Date.now();
+    // The build keeps this module out of the other commands' bundle.
+    const { runCerts } = await import("../../../../operations/certs/run-certs.ts");
+    const report = await runCerts(cluster, {
+      ...options,
+      now,
+      shown: isAbsolute(directory) ? root : relative(folder, root) || root,
+      output: resolve(folder, dirname(file), defaultOutputDirectory),
+      progress(done, total) {
+        if (done % 100 === 0) messages.write(`prepared ${done} of ${total}\n`);
+      },
+    });
+    if (single(flags, "format") === "json") results.write(`${JSON.stringify(report, undefined, 2)}\n`);
+    else {
+      results.write(printCertificates(report, now, results.palette));
+      const problems = report.problems.map((each) => ({ ...each, help: each.help ?? undefined }));
+      const notes = [printProblems(problems, messages.palette), printNextSteps(report, options.check)];
+      messages.write((report.certificates.length > 0 ? "\n" : "") + notes.filter(Boolean).join("\n"));
+    }
+    const isOutdated = report.trust === "outdated" || report.certificates.some(needsAction);
+    return report.problems.length > 0 || (options.check && isOutdated) ? 1 : 0;
+  },
+};

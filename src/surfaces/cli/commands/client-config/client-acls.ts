@@ -1,0 +1,116 @@
+// `mesosc client-config --acls`: prints the commands that confine each declared client to its path.
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { aclsOf } from "../../../../compiler/generate/acls.ts";
+import {
+  clientAccess,
+  endpointOf,
+  ensembleAccess,
+  type ClientAccess,
+} from "../../../../compiler/model/clients/client-access.ts";
+import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";
+import { effectiveText } from "../../../../compiler/model/member-settings.ts";
+import { isMisnamed, refersTo, x509SuperuserOption } from "../../../../compiler/model/clients/superuser.ts";
+import type { Flags } from "../../flags.ts";
+import { UsageError, type ExitCode, type Shell } from "../../shell.ts";
+
+export function rejectWithAcls(flags: Flags, ensembleOperand: string | undefined): void {
+  const problem = "--acls applies to all declared clients of an ensemble";
+  const other = ["for", "part", "tls", "alerts"].find((flag) => flags[flag] !== undefined);
+  if (other !== undefined) throw new UsageError(problem, `remove --${other}`);
+  if (ensembleOperand?.includes("/") === true) throw new UsageError(problem, "specify the ensemble without a path");
+}
+
+/** The notes go to standard error, because zkCli.sh has no comments. */
+export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensemble): ExitCode {
+  const access = ensembleAccess(ensemble, cluster);
+  const { name, external, members } = access.original;
+  if (external)
+    throw new UsageError(
+      `ensemble ${name} is external, so its other clients are unknown`,
+      "ask its operators for ACLs",
+    );
+  if (members.some((member) => effectiveText(member, "skipACL") === "yes"))
+    throw new UsageError(`ensemble ${name} ignores ACLs`, "remove `skipACL`");
+  const superusers = superusersOf(access);
+  const { commands, clientCommands, limits } = aclsOf(access.original, cluster, superusers);
+  if (commands.length === 0) {
+    const help = "declare each client with its own path, and with a user or a client certificate";
+    throw new UsageError(
+      `ensemble ${name} has no client that ACLs can confine`,
+      [...limits.map((each) => visible(each)), help].join("\n"),
+    );
+  }
+  const [superuser] = superusers;
+  if (superuser === undefined)
+    throw new UsageError(
+      `ensemble ${name} has no superuser, so ACLs would lock out its operators`,
+      superuserAdvice(access, cluster),
+    );
+  const admin = superuser.startsWith("x509:")
+    ? superuserFlags(superuser.slice("x509:".length), access.original, cluster)
+    : "--for zkcli";
+  shell.results.write([...commands, "quit", ""].join("\n"));
+  const connect = `mesosc client-config ${name}/ ${admin}`;
+  const notes = [
+    `run these commands in zkCli.sh as the superuser (${superuser}); \`${connect}\` shows how to connect`,
+    'first start each client with its credentials; "Node already exists" is then expected',
+    ...(commands.at(-1)?.startsWith("setAcl / ") === true
+      ? ["afterwards, a client that creates its path without checking whether it exists fails with NoAuth"]
+      : []),
+    ...clientCommands.map(({ credentials, command }) => `then connect with ${credentials}, and run: ${command}`),
+    "undeclared clients lose access to these paths; other paths keep their ACLs",
+    ...limits,
+  ];
+  for (const note of notes) shell.messages.write(`# ${visible(note)}\n`);
+  return 0;
+}
+
+/** The flags of `client-config` for the holder of a certificate. Throws if the declared holder has a different subject. */
+function superuserFlags(subject: string, ensemble: Ensemble, cluster: CheckedCluster): string {
+  for (const client of cluster.clients) {
+    const access = clientAccess(client, cluster);
+    if (access?.original !== ensemble || !refersTo(subject, client, access)) continue;
+    if (isMisnamed(subject, client, access))
+      throw new UsageError(
+        `client ${client.name} isn't the superuser, so ACLs would lock out the operators of ${ensemble.name}`,
+        visible(`set \`${x509SuperuserOption} = ${JSON.stringify(access.subject)}\`, and roll out that change first`),
+      );
+    if (client.product?.interactive === true) return `--for ${client.name} --tls`;
+  }
+  return "--for zkcli --tls";
+}
+
+/** The identities that every server exempts from ACLs, and with which an operator can authenticate. */
+function superusersOf({
+  original: { members, servers },
+  login,
+  users,
+  needsCertificate,
+}: ClientAccess): readonly string[] {
+  const common = (option: string): string | undefined => {
+    const values = new Set(members.map(({ settings }) => settings.get(option)?.text));
+    return values.size === 1 ? [...values][0] : undefined;
+  };
+  const found: string[] = [];
+  const user = common("superUser");
+  if (user !== undefined && login !== undefined && (users.length === 0 || users.includes(user)))
+    found.push(`sasl:${user}`);
+  const subject = common(x509SuperuserOption);
+  const hasTls = servers.some((server) => endpointOf(server, true) !== undefined);
+  if (subject !== undefined && hasTls && needsCertificate === true) found.push(`x509:${subject}`);
+  if (common("DigestAuthenticationProvider.superDigest") !== undefined) found.push("addauth digest USER:PASSWORD");
+  return found;
+}
+
+function superuserAdvice(
+  { login, users, original, hasIssuedCertificates }: ClientAccess,
+  { certificates }: CheckedCluster,
+): string {
+  if (users.length > 0) return "add `admin` to `users`, set `superUser = admin`, and roll out that change first";
+  if (login !== undefined) return "set `superUser` to an operator's SASL name, and roll out that change first";
+  const setting =
+    hasIssuedCertificates && certificates.issuer === "mesosc"
+      ? '`X509AuthenticationProvider.superUser = "CN=admin"`'
+      : "`X509AuthenticationProvider.superUser` to the whole subject of its certificate, as `whoami` in zkCli.sh prints it";
+  return `declare \`client zkcli as admin { zk = ${original.name}/  tls = true }\`, set ${setting}, and roll out that change first`;
+}

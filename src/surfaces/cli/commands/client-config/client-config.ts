@@ -1,0 +1,182 @@
+// `mesosc client-config`: prints the settings that Kafka, Solr and other clients need to connect to an ensemble.
+import { statSync } from "node:fs";
+import { resolve } from "node:path";
+import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts";
+import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { connectionSettings } from "../../../../compiler/generate/connection-settings.ts";
+import { ensembleAccess, requestOf } from "../../../../compiler/model/clients/client-access.ts";
+import type { Client } from "../../../../compiler/model/clients/client.ts";
+import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";
+import type { ClientFacts } from "../../../../compiler/targets/target.ts";
+import type { Source } from "../../../../compiler/text/source.ts";
+import { monitor, printPrometheusConfig, rejectPrometheusFlags } from "./prometheus-config.ts";
+import { analyzeFile, printDiagnostics } from "../../analyze-files.ts";
+import { clientNamed, withClients } from "../../load-targets.ts";
+import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
+import { withExamples, type CliCommand } from "../../command.ts";
+import { printAcls, rejectWithAcls } from "./client-acls.ts";
+import { clientNotes } from "./client-notes.ts";
+import { commentOutOtherParts, selectPart } from "./client-parts.ts";
+import { UsageError, unknownName, type ExitCode, type Shell } from "../../shell.ts";
+import { single, withClusterFlags, type Flags } from "../../flags.ts";
+
+export const clientConfig: CliCommand = {
+  name: "client-config",
+  summary: "Print connection settings for ZooKeeper clients such as Kafka.",
+  configure(command) {
+    command
+      .argument("[file]", clusterFileHelp)
+      .argument("[ensemble]", "ensemble and optional chroot path, such as main/kafka; main/ selects the root")
+      .option("--for <client>", "declared client or product to print the settings for")
+      .option("--part <file>", "print only the settings for this file, such as login.conf")
+      .option("--tls", "use the ensemble's TLS port (the default with `tls = true`, or without a plaintext port)")
+      .option("--acls", "print the zkCli.sh commands that confine each declared client to its path")
+      .option("--alerts", "for Prometheus: print alert rules instead of scrape targets");
+    withClusterFlags(command);
+    withExamples(command, {
+      "mesosc client-config cluster.mesos --for kafka": "print Kafka's settings",
+      "mesosc client-config cluster.mesos main/search --for solr": "use the path /search in the ensemble main",
+      "mesosc client-config main/ --for kafka": "use the root, for brokers that run without a chroot path",
+      "mesosc client-config cluster.mesos --for plain": "print only the connection string",
+      "mesosc client-config cluster.mesos --acls": "print the ACL commands for all declared clients",
+      "mesosc client-config cluster.mesos --for prometheus": "print the Prometheus scrape configuration",
+      "mesosc client-config cluster.mesos --for prometheus --alerts": "print the Prometheus alert rules",
+    });
+    withClients(command);
+  },
+  async run(shell, { operands, flags }): Promise<ExitCode> {
+    const [file = onlyClusterFile(shell.folder), ensembleOperand] = omitsFile(operands, shell.folder)
+      ? [undefined, ...operands]
+      : operands;
+    const clientName = single(flags, "for");
+    if (flags["acls"] === true) rejectWithAcls(flags, ensembleOperand);
+    else if (clientName === undefined) {
+      const help = flags["alerts"] === true ? `use --for ${monitor}` : "use --for kafka, for example";
+      throw new UsageError("client-config: missing --for", help);
+    }
+    const analysis = await analyzeFile(shell, file, flags);
+    const { checked: cluster } = analysis;
+    if (cluster === undefined) {
+      printDiagnostics(shell, analysis);
+      // An unknown name is a usage error, which takes precedence.
+      if (clientName !== undefined && clientName !== monitor && !mayDeclare(analysis.sources, clientName))
+        await clientNamed(clientName, flags, shell);
+      return 1;
+    }
+    if (clientName === undefined) return printAcls(shell, cluster, ensembleNamed(ensembleOperand, cluster));
+    const declared = clientName === monitor ? undefined : declaredClient(clientName, cluster, ensembleOperand);
+    if (clientName === monitor || (declared !== undefined && onlyScrapes(declared)))
+      return printPrometheusConfig(shell, cluster, ensembleOperand, flags);
+    rejectPrometheusFlags(flags);
+    if (declared !== undefined && declared.zk === undefined && ensembleOperand === undefined)
+      throw new UsageError(
+        `client ${declared.name} has no ZooKeeper settings, because it doesn't set \`zk\``,
+        "`mesosc ports` lists the ports that it uses",
+      );
+    const names = cluster.clients.map(({ name }) => name);
+    const product =
+      declared?.product ?? (await clientNamed(declared === undefined ? clientName : "plain", flags, shell, names));
+    printSettings(shell, cluster, { product, declared, ensembleOperand }, flags);
+    return 0;
+  },
+};
+
+/** Searches the text, because a syntax error can hide a declaration. */
+function mayDeclare(sources: readonly Source[], name: string): boolean {
+  return sources.some(({ text }) => /\bclient\s/.test(text) && text.includes(name));
+}
+
+interface Selection {
+  readonly product: ClientFacts;
+  readonly declared: Client | undefined;
+  readonly ensembleOperand: string | undefined;
+}
+
+/** The operand and `--tls` override the client's declaration. */
+function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selection, flags: Flags): void {
+  const { product, declared, ensembleOperand } = selection;
+  const [name = "", ...segments] = ensembleOperand?.split("/") ?? [];
+  const ensemble = ensembleNamed(name === "" ? declared?.zk?.ensemble : name, cluster);
+  const chosenPath = segments.length === 0 ? declared?.zk?.path : pathOf(segments, ensemble, product);
+  const path = chosenPath ?? product.path ?? "";
+  const request = declared === undefined ? { product } : requestOf(declared);
+  const access = ensembleAccess(ensemble, cluster, flags["tls"] === true ? { ...request, tls: true } : request);
+  if (access.withoutPort.length > 0) {
+    const [kind, option] = access.tls ? ["TLS", "secureClientPort"] : ["plaintext", "clientPort"];
+    throw new UsageError(`not every server of ensemble ${ensemble.name} has a ${kind} port`, `set ${option}`);
+  }
+  const settings = connectionSettings(product, access, path, declared);
+  const part = single(flags, "part");
+  const whole = declared === undefined ? commentOutOtherParts(settings, product) : settings;
+  shell.results.write(part === undefined ? whole : selectPart(settings, part));
+  const notes = chosenPath === undefined && path !== "" ? [defaultPathNote(product, ensemble)] : [];
+  // A JAAS file can't contain `#` comments, so the notes must not appear to be part of it.
+  if (access.login !== undefined && settings.includes("\n\n")) shell.messages.write("\n");
+  // Notes are formatted as comments, because users copy them from the terminal along with the settings.
+  for (const note of [...notes, ...clientNotes(product, access, settings, declared, cluster, shell.folder)])
+    shell.messages.write(`# ${visible(note)}\n`);
+}
+
+/** The client with this name or, unless the command names an ensemble, the only client of this product. */
+function declaredClient(
+  name: string,
+  { clients }: CheckedCluster,
+  ensembleOperand: string | undefined,
+): Client | undefined {
+  const named = clients.find((client) => client.name === name);
+  if (named !== undefined || ensembleOperand !== undefined) return named;
+  const found = clients.filter(({ product }) => product?.name === name);
+  if (found.length <= 1) return found[0];
+  const names = formatList(found.map((client) => client.name));
+  throw new UsageError(`--for: the cluster has ${found.length} ${name} clients`, `specify one of them: ${names}`);
+}
+
+function onlyScrapes({ zk, uses }: Client): boolean {
+  return zk === undefined && uses.some(({ access }) => access === "metrics");
+}
+
+/** Whether the only operand names the ensemble, so that the cluster file defaults to the one in the directory. */
+function omitsFile(operands: readonly string[], folder: string): boolean {
+  const [only] = operands;
+  if (only === undefined || operands.length > 1 || only === "-" || only.endsWith(".mesos")) return false;
+  const isFile = statSync(resolve(folder, only), { throwIfNoEntry: false })?.isDirectory() === false;
+  return !isFile && clusterFilesIn(realDisk, folder).length > 0;
+}
+
+/** A client can't find its data under a different path, and the cluster file doesn't record the path in use. */
+function defaultPathNote({ title, needsPath }: ClientFacts, { name }: Ensemble): string {
+  const root = needsPath === true ? "" : `, or ${name}/ for the root`;
+  return `if ${title} is already running, keep its current path: add ${name}/PATH to this command${root}`;
+}
+
+/** Defaults to the only ensemble. An alias is selected only by name. */
+function ensembleNamed(name: string | undefined, { ensembles, name: cluster }: CheckedCluster): Ensemble {
+  const originals = ensembles.filter(({ aliasOf }) => aliasOf === undefined);
+  const found = name === undefined ? originals : ensembles.filter((each) => each.name === name);
+  const [only] = found;
+  if (only !== undefined && found.length === 1) return only;
+  const names = ensembles.map((each) => each.name);
+  if (names.length === 0) throw new UsageError(`cluster ${cluster} has no ensemble`);
+  if (name === undefined) {
+    throw new UsageError(
+      `cluster ${cluster} has ${names.length} ensembles`,
+      `specify one of them: ${formatList(names)}`,
+    );
+  }
+  const problem = `cluster ${cluster} has no ensemble ${visible(name)}`;
+  throw unknownName(problem, name, names, `its ensembles are ${formatList(names)}`);
+}
+
+/** Joins the segments after the ensemble name: `/kafka` for `main/kafka` and `main/kafka/`. Empty for the root. */
+function pathOf(segments: readonly string[], { name }: Ensemble, client: ClientFacts): string {
+  const path = `/${segments.join("/")}`.replace(/\/$/, "");
+  if (path === "" && client.needsPath === true) {
+    throw new UsageError(`${client.title} cannot use the root of ZooKeeper`, `use a path: ${name}${client.path ?? ""}`);
+  }
+  if (/\/\/|\/\.{1,2}(?:\/|$)|\s|\p{Cc}/u.test(path)) {
+    throw new UsageError(`invalid ZooKeeper path ${visible(path)}`, `use a path such as ${name}/${client.name}`);
+  }
+  return path;
+}

@@ -1,0 +1,88 @@
+// The notes of `mesosc client-config`: what a client and its ensemble need besides the printed settings.
+import { shortfall } from "../../../../compiler/checks/clients/client-requirement.ts";
+import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { jaasSection, javaOptions, presentsCertificate } from "../../../../compiler/generate/connection-settings.ts";
+import type { ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
+import { certificateSubject, clientFiles } from "../../../../compiler/model/clients/client-files.ts";
+import type { Client } from "../../../../compiler/model/clients/client.ts";
+import type { Cluster, Ensemble } from "../../../../compiler/model/cluster.ts";
+import type { ClientFacts, ClientSetting } from "../../../../compiler/targets/target.ts";
+import { issuedNotes } from "./issued-notes.ts";
+import { valueLiteral } from "../init/starter-file.ts";
+
+/** `settings` is the printed text, and `folder` the working directory. */
+export function clientNotes(
+  product: ClientFacts,
+  access: ClientAccess,
+  settings: string,
+  declared: Client | undefined,
+  cluster: Cluster,
+  folder: string,
+): readonly string[] {
+  const { ensemble, original, maxBuffer } = access;
+  const notes = [...authenticationNotes(access, declared)];
+  if (declared !== undefined && declared.product === undefined) notes.push(...unknownProductNotes(declared, access));
+  if (declared === undefined && maxBuffer !== undefined)
+    notes.push(`Java clients need \`-Djute.maxbuffer=${maxBuffer}\` to match the servers of ${ensemble.name}`);
+  const name = declared?.name ?? product.name;
+  const issued = access.hasIssuedCertificates
+    ? issuedNotes(name, clientFiles(name, product), declared, cluster, folder)
+    : undefined;
+  notes.push(...fileNotes(name, product, settings + notes.join("\n"), issued));
+  for (const { option, value, why } of unmetSettings(product, original))
+    notes.push(`set \`${option} = ${valueLiteral(value)}\` in ensemble ${original.name}: ${why}`);
+  return notes;
+}
+
+function* authenticationNotes(access: ClientAccess, declared: Client | undefined): Iterable<string> {
+  const { login, users, user, requiredSchemes } = access;
+  const { name } = access.ensemble;
+  if (login === undefined && requiredSchemes.length === 0) return;
+  const must = requiredSchemes.length > 0 ? "must" : "can";
+  if (declared !== undefined && login === "password" && user !== undefined)
+    yield `${declared.name} authenticates as the user ${user} of ${name}: replace PASSWORD with that user's password`;
+  else if (login === undefined) yield `clients must authenticate to ${name} with ${requiredSchemes.join(" or ")}`;
+  else if (users.length > 0) yield `clients ${must} authenticate as one of the users of ${name}: ${formatList(users)}`;
+  else if (login === "kerberos") yield `clients ${must} authenticate to ${name} with Kerberos`;
+  else yield `clients ${must} authenticate as one of the users in the JAAS file of ${name}`;
+  if (login === "unknown") yield "mesosc can't read that file, so these settings assume passwords rather than Kerberos";
+  yield "authentication doesn't authorize: without ACLs, any client can change any znode; see `mesosc client-config --acls`";
+}
+
+/** Without a template, the output is only the connection string. */
+function* unknownProductNotes({ name }: Client, access: ClientAccess): Iterable<string> {
+  const files = clientFiles(name, undefined);
+  if (access.tls) yield `${name} must use TLS${presentsCertificate(access) ? " with a client certificate" : ""}`;
+  const options = javaOptions(access, files);
+  if (options.length > 0) yield "with ZooKeeper's Java library, use these JVM options:";
+  yield* options.map((line) => `  ${line}`);
+  if (access.login !== undefined) yield* [`${files.jaasFile} must contain:`, `  ${jaasSection(access, files)}`];
+}
+
+/** Describes the files that `text` refers to, and that the operator has to supply. */
+function fileNotes(
+  name: string,
+  product: ClientFacts,
+  text: string,
+  issued: ReadonlyMap<string, string> | undefined,
+): readonly string[] {
+  const files = clientFiles(name, product);
+  const ca = "the CA certificate of the servers";
+  const certificate = `a certificate with the same subject on every host, such as ${certificateSubject(name)}`;
+  const key = `a PKCS#8 private key and ${product.interactive === true ? "its certificate" : certificate}`;
+  const contents = [
+    [files.trustStore, ca],
+    [files.pkcs12TrustStore, ca],
+    [files.keyStore, key],
+    [files.pkcs12KeyStore, key],
+    [files.keytab, "the key of the client's Kerberos principal"],
+  ] as const;
+  return contents
+    .filter(([path]) => text.includes(path))
+    .map(([path, content]) => issued?.get(path) ?? `${path} must contain ${content}`);
+}
+
+/** The settings that the client requires and that a server doesn't satisfy: missing list items, or a limit that is too low. */
+function unmetSettings({ settings = [] }: ClientFacts, { members }: Ensemble): readonly ClientSetting[] {
+  return settings.filter((wanted) => members.some((member) => shortfall(member, wanted) !== undefined));
+}

@@ -1,0 +1,111 @@
+// Prints the documentation of a diagnostic code, and the list of all codes.
+import type { Code } from "../../../../compiler/diagnostics/code.ts";
+import { allowingAdvice, exampleText, examplesOf } from "../../../../compiler/diagnostics/examples.ts";
+import { type Block, blocksOf } from "../../../../compiler/diagnostics/explanation.ts";
+import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
+import * as outputCodes from "../../../../compiler/emit/output-codes.ts";
+import { wrapText } from "../../../../compiler/text/columns.ts";
+import * as archiveCodes from "../../../../operations/backup/archive-codes.ts";
+import * as certsCodes from "../../../../operations/certs/codes.ts";
+import { messageJson, messageList } from "./message-page.ts";
+import type { LogMessage } from "./log-messages.ts";
+
+/** A diagnostic code, or the code of an output problem, which has no examples. */
+export type PageCode = Pick<Code, "code" | "severity" | "allowable" | "title" | "why"> &
+  (Code | { readonly bad?: never });
+
+/** The codes of problems that have no location in a cluster file. */
+export const outputProblems: readonly (PageCode & { readonly layer: string })[] = Object.entries({
+  emit: Object.values(outputCodes),
+  backup: Object.values(archiveCodes),
+  certs: Object.values(certsCodes),
+}).flatMap(([layer, declared]) =>
+  declared.map(({ code, title, why }) => ({ code, severity: "error", allowable: false, title, why, layer }) as const),
+);
+
+/** Examples show only the relevant lines, or complete cluster files if `full` is set. */
+export function codePage(
+  code: PageCode,
+  messages: readonly LogMessage[],
+  palette: Palette,
+  { full }: { readonly full: boolean },
+): string {
+  const paint = palette[code.severity];
+  const indented = (text: string) =>
+    text.replace(/^.+$/gm, (line) => `    ${/^\s*\^/.test(line) ? paint(line) : line}`);
+  const examples = code.bad !== undefined ? Object.entries(examplesOf(code)) : [];
+  const { text, comment } = allowingAdvice(code);
+  const parts = [
+    `${paint(`${code.severity}[${code.code}]`)}${palette.strong(`: ${code.title}`)}`,
+    ...blocksOf(code.why).map(blockText),
+    ...(messages.length === 0
+      ? []
+      : [palette.strong("Runtime errors that this check prevents:"), messageList(messages)]),
+    ...examples.flatMap(([kind, { lines, whole }]) => [
+      palette.strong(kind === "bad" ? "Incorrect:" : "Correct:"),
+      exampleText(full ? whole : lines, indented),
+    ]),
+    text,
+    ...(comment === undefined ? [] : [`    ${comment}`]),
+  ];
+  return `${parts.join("\n\n")}\n`;
+}
+
+function blockText(block: Block): string {
+  if (block.kind === "list") return block.items.map(itemText).join("\n");
+  return block.kind === "command" ? block.text : wrapText(block.text);
+}
+
+/** A list item with a hanging indent, 80 columns wide. */
+function itemText(item: string): string {
+  return `- ${wrapText(item, 78).replaceAll("\n", "\n  ")}`;
+}
+
+/** The page as JSON. Each example maps file names to their contents. */
+export function codeJson(code: PageCode, messages: readonly LogMessage[]) {
+  const { bad, good } = code.bad !== undefined ? examplesOf(code) : {};
+  const { severity, title, why } = code;
+  return {
+    code: code.code,
+    severity,
+    title,
+    why,
+    messages: messages.map(messageJson),
+    bad: bad?.whole ?? null,
+    good: good?.whole ?? null,
+  };
+}
+
+/** Section headings, keyed by the source directory that declares the codes. */
+const headings = new Map([
+  ["syntax", "Syntax"],
+  ["link", "Names and settings"],
+  ["catalog", "Values"],
+  ["checks", "Cluster"],
+  ["generate", "Generated files"],
+  ["emit", "Output directory"],
+  ["host", "Hosts"],
+  ["record", "Running services"],
+  ["backup", "Backup archives"],
+  ["certs", "Certificate directory"],
+  ["targets", "Targets"],
+  ["settings", "mesosc.json"],
+]);
+const letters = { error: "E", warning: "W", information: "I" };
+
+/** Prints one line per code, grouped by `layer`, the source directory that declares it. */
+export function listOfCodes(
+  all: readonly { readonly layer: string; readonly code: PageCode }[],
+  palette: Palette,
+): string {
+  const column = Math.max(0, ...all.map(({ code }) => code.code.length));
+  const sections = [...headings].map(([folder, heading]) => {
+    const lines = all
+      .filter(({ layer }) => layer === folder)
+      .map(
+        ({ code }) => `  ${palette[code.severity](letters[code.severity])} ${code.code.padEnd(column)}  ${code.title}`,
+      );
+    return `${palette.strong(heading)}\n${lines.join("\n")}\n`;
+  });
+  return `${sections.join("\n")}\nE = error, W = warning, I = information\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;
+}

@@ -1,0 +1,274 @@
+// `mesosc explain`: prints documentation for a diagnostic code, a daemon's option or a log message.
+import { describeOption } from "../../../../compiler/catalog/describe-option.ts";
+import { Option } from "commander";
+import { codes } from "../../../../compiler/codes.generated.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { errnoOf } from "../../../../compiler/emit/system.ts";
+import { analyzeFile } from "../../analyze-files.ts";
+import { onlyClusterFile } from "../../input-files.ts";
+import { codeJson, codePage, listOfCodes, outputProblems, type PageCode } from "./code-page.ts";
+import { withExamples, type CliCommand } from "../../command.ts";
+import {
+  findMentions,
+  findOptions,
+  findOwners,
+  findTargets,
+  findVariables,
+  requestedVersion,
+  unknownOption,
+  type FoundOption,
+} from "../../daemon-lookup.ts";
+import { describeDefault } from "../../../../compiler/targets/defaults.ts";
+import { messageJson, messagePage } from "./message-page.ts";
+import { optionList, optionPage } from "./option-page.ts";
+import { loadTargets } from "../../load-targets.ts";
+import { messagesLike, messagesOf, preferring } from "./log-messages.ts";
+import { UsageError, unknownName, type ExitCode, type Shell } from "../../shell.ts";
+import { alignColumns } from "../../../../compiler/text/columns.ts";
+import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
+import { single, targetsFlag, type Flags } from "../../flags.ts";
+import type { ClientFacts, DaemonTarget, Targets } from "../../../../compiler/targets/target.ts";
+import type { Version } from "../../../../compiler/catalog/version.ts";
+import { readOptionOrVariable } from "../../../../compiler/record/setting-name.ts";
+import { isFeature, levelNames } from "../../../../compiler/link/values/language-settings.ts";
+
+export const explain: CliCommand = {
+  name: "explain",
+  summary: "Explain a diagnostic code, a daemon's option or a log message.",
+  configure(command) {
+    command
+      .argument("[name]", "diagnostic code (quorum-wrong), daemon (mesos-master), option or log message")
+      .argument("[option]", "option of the daemon")
+      // Accepts an unquoted log line.
+      .allowExcessArguments()
+      .addOption(new Option("--version <version>", "show only this version of the daemon"))
+      .addOption(new Option("--full", "print complete cluster files in the examples of a code"))
+      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
+      .addOption(targetsFlag());
+    withExamples(command, {
+      "mesosc explain quorum-wrong": "explain a diagnostic code",
+      "mesosc explain": "list all codes",
+      "mesosc explain mesos-master quorum": "describe an option of a daemon",
+      "mesosc explain marathon --version 1.5.0": "list the options of one version",
+      "mesosc explain resync": "recover one server's data; see also backup and restore",
+      'mesosc explain "Failed to perform fetch within 1mins"': "find the cause of an error message",
+    });
+  },
+  async run(shell, { operands, flags }): Promise<ExitCode> {
+    const format = single(flags, "format") === "json" ? "json" : "text";
+    const answer = await answerFor(operands, flags, shell);
+    shell.results.write(format === "json" ? `${JSON.stringify(answer.json(), null, 2)}\n` : answer.text());
+    return 0;
+  },
+};
+
+interface Answer {
+  text(): string;
+  json(): unknown;
+}
+
+async function answerFor(words: readonly string[], flags: Flags, shell: Shell): Promise<Answer> {
+  const [first, second] = words;
+  if (first === undefined) return allCodes(shell);
+  const version = single(flags, "version");
+  const code = second === undefined && version === undefined ? await codeNamed(first) : undefined;
+  if (code !== undefined) return codeAnswer(code, flags, shell);
+  const context = { targets: await loadTargets(flags, shell), version, flags, shell };
+  if (second === undefined || words.length > 2) return answerForName(words.join(" "), context);
+  return answerForPair(first, second, context);
+}
+
+/** The context of a lookup. */
+interface LookupContext {
+  readonly targets: Targets;
+  readonly version: string | undefined;
+  readonly flags: Flags;
+  readonly shell: Shell;
+}
+
+/** Two words are either a daemon and its option, or an unquoted name or log message. */
+async function answerForPair(owner: string, option: string, context: LookupContext): Promise<Answer> {
+  const { targets, version, shell } = context;
+  const owners = findOwners(owner, targets.daemons);
+  const found = owners.flatMap((target) => findOptions(option, target));
+  if (found.length > 0) return pages(found, version, shell);
+  if (owners.length > 0) {
+    const word = wordDocs(option, targets);
+    if (word === undefined) throw unknownOption(option, owners, targets.daemons);
+    return wordAnswer(word, shell);
+  }
+  const joined = `${owner} ${option}`;
+  const isName = readOptionOrVariable(joined).kind === "variable" || wordDocs(joined, targets) !== undefined;
+  const answer = await (isName ? answerForName(joined, context) : messageAnswer(joined, context));
+  if (answer !== undefined) return answer;
+  throw unknown("daemon", owner, targets.daemons.keys());
+}
+
+async function answerForName(name: string, context: LookupContext): Promise<Answer> {
+  const { targets, version, shell } = context;
+  const { daemons, clients } = targets;
+  const named = findTargets(name, daemons);
+  if (named.length > 0) return lists(named, version, shell);
+  const setting = readOptionOrVariable(name);
+  const word = wordDocs(setting.kind === "variable" ? "environment" : name, targets);
+  const find = setting.kind === "variable" ? findVariables : findOptions;
+  const found = [...daemons.values()].flatMap((target) => find(setting.name, target));
+  // A version selects the daemon's option rather than the feature with the same name.
+  const isOfVersion =
+    version !== undefined && found.some(({ target }) => target.releases.some((each) => each.startsWith(version)));
+  // Language keywords take precedence over options with the same name: `cluster`, `masters`, and the setting `user`.
+  const isKeyword = word?.kind === "declaration" || levelNames.includes(name) || (isFeature(name) && !isOfVersion);
+  if (isKeyword && word !== undefined) {
+    // If a daemon has an option with this name, the JSON always includes `options`.
+    const options = found.map((each) => ({ program: each.target.name, ...described(each, undefined) }));
+    return { ...wordAnswer(word, shell), json: () => (options.length === 0 ? word : { ...word, options }) };
+  }
+  const [first] = found;
+  // Daemons that use the same library share its environment variables.
+  if (first !== undefined && found.every(({ facts }) => facts === first.facts)) return pages([first], version, shell);
+  if (found.length > 1) return choice(`${found.length} daemons have ${visible(setting.name)}`, found);
+  if (word !== undefined) return wordAnswer(word, shell);
+  const client = clients.get(name);
+  if (client !== undefined) return { text: () => clientPage(client), json: () => ({ client: client.name }) };
+  const message = await messageAnswer(name, context);
+  if (message !== undefined) return message;
+  if (/\s/.test(name)) {
+    const titles = [...daemons.values()].filter(({ messages }) => messages.length > 0).map(({ title }) => title);
+    const help = `mesosc can explain log messages from ${titles.join(", ")}`;
+    throw new UsageError(`unknown message "${visible(name)}"`, help);
+  }
+  // A qualified name, as in a cluster file or a plan: `ensemble.tickTime`, `chronos.user`.
+  const [, owner = "", own = ""] = /^([\w-]+)\.(.+)$/.exec(name) ?? [];
+  const qualified = findOwners(owner, daemons).flatMap((target) => findOptions(own, target));
+  if (qualified.length > 0) return pages(qualified, version, shell);
+  // A part of an option: `resources.cpus`, `attributes.rack`.
+  const parents = [...daemons.values()].flatMap((target) => findOptions(owner, target));
+  const withParts = parents.filter(({ facts }) => facts.type === "resources" || facts.type === "attributes");
+  if (withParts.length > 0) return pages(withParts, version, shell);
+  const mentions = [...daemons.values()].flatMap((target) => findMentions(name, target));
+  if (mentions.length === 1) return pages(mentions, version, shell);
+  if (mentions.length > 1) return choice(`${mentions.length} options mention ${visible(name)}`, mentions);
+  const codeNames = [...codes.keys(), ...outputProblems.map(({ code }) => code)];
+  const options = [...daemons.values()].flatMap(({ optionNames }) => optionNames);
+  throw unknown("code, daemon or option", name, [...codeNames, ...daemons.keys(), ...clients.keys(), ...options]);
+}
+
+function unknown(what: string, name: string, known: Iterable<string>): UsageError {
+  return unknownName(`unknown ${what} ${visible(name)}`, name, known, "`mesosc explain` lists all codes");
+}
+
+function wordAnswer(word: WordDocs, { results }: Shell): Answer {
+  return { text: () => wordPage(word, results.palette), json: () => word };
+}
+
+async function messageAnswer(line: string, context: LookupContext): Promise<Answer | undefined> {
+  const found = messagesLike(line, context.targets.daemons.values());
+  if (found.length === 0) return undefined;
+  const isAmbiguous = new Set(found.map(({ daemon }) => daemon)).size > 1;
+  const ordered = isAmbiguous ? preferring(await daemonsInUse(context), found) : found;
+  const messages = ordered.slice(0, maxMessages);
+  return {
+    text: () => messagePage(messages, context.shell.results.palette),
+    json: () => ({ messages: messages.map(messageJson) }),
+  };
+}
+
+/** The daemons used by the cluster file in the current directory. Empty unless there is exactly one such file. */
+async function daemonsInUse({ shell, flags }: LookupContext): Promise<ReadonlySet<string>> {
+  try {
+    const { cluster } = await analyzeFile(shell, onlyClusterFile(shell.folder), flags);
+    return new Set(cluster?.roles.map(({ target }) => target.name));
+  } catch (error) {
+    if (error instanceof UsageError || errnoOf(error) !== undefined) return new Set();
+    throw error;
+  }
+}
+
+/** The only data that mesosc has about a client is how it connects to ZooKeeper. */
+function clientPage({ name }: ClientFacts): string {
+  return `${name}: ZooKeeper client
+
+client ${name} at 10.30.0.0/24
+    declares it in a cluster file; see \`mesosc explain client\`
+mesosc init --for ${name}
+    writes a cluster file with an ensemble for it
+mesosc client-config cluster.mesos --for ${name}
+    prints its connection settings
+`;
+}
+
+const maxMessages = 8;
+
+async function codeAnswer(code: PageCode, flags: Flags, shell: Shell): Promise<Answer> {
+  const { daemons } = await loadTargets(flags, shell);
+  const messages = messagesOf(code.code, daemons.values());
+  const full = flags["full"] === true;
+  return {
+    text: () => codePage(code, messages, shell.results.palette, { full }),
+    json: () => codeJson(code, messages),
+  };
+}
+
+async function codeNamed(name: string): Promise<PageCode | undefined> {
+  // Accepts a code as `check` prints it: `error[quorum-wrong]:`.
+  const wanted = name.replace(/^(?:error|warning|information)?\[(.*)\]:?$/, "$1");
+  return (await codes.get(wanted)?.load())?.default ?? outputProblems.find(({ code }) => code === wanted);
+}
+
+async function allCodes(shell: Shell): Promise<Answer> {
+  const declared = await Promise.all(
+    [...codes.values()].map(async (entry) => ({ layer: entry.layer, code: (await entry.load()).default })),
+  );
+  const all: readonly { readonly layer: string; readonly code: PageCode }[] = [
+    ...declared,
+    ...outputProblems.map((code) => ({ layer: code.layer, code })),
+  ];
+  return {
+    text: () => listOfCodes(all, shell.results.palette),
+    json: () => ({
+      codes: all.map(({ code: { code, severity, title } }) => ({ code, severity, title })),
+    }),
+  };
+}
+
+function lists(targets: readonly DaemonTarget[], version: string | undefined, shell: Shell): Answer {
+  const all = targets.map((target) => ({ target, release: requestedVersion(version, target, shell) }));
+  return {
+    text: () => all.map(({ target, release }) => optionList(target, release, shell.results.palette)).join("\n"),
+    json: () => ({
+      programs: all.map(({ target, release }) => ({
+        program: target.name,
+        release: release ?? null,
+        options: [...target.options.values()]
+          .map((facts) => described({ target, facts }, release))
+          .filter(({ releases }) => releases.length > 0),
+      })),
+    }),
+  };
+}
+
+function pages(found: readonly FoundOption[], version: string | undefined, shell: Shell): Answer {
+  const all = found.map((each) => ({ ...each, release: requestedVersion(version, each.target, shell) }));
+  return {
+    text: () =>
+      all.map(({ target, facts, release }) => optionPage(target, facts, release, shell.results.palette)).join("\n"),
+    json: () => ({ options: all.map((each) => ({ program: each.target.name, ...described(each, each.release) })) }),
+  };
+}
+
+function described({ target, facts }: FoundOption, version: Version | undefined) {
+  const versions = version === undefined ? target.releases : [version];
+  return {
+    ...describeOption(facts, target.options, versions),
+    filledIn: describeDefault(target, facts.name, version) ?? null,
+  };
+}
+
+/** Lists the commands that explain each of the options. */
+function choice(heading: string, found: readonly FoundOption[]): Answer {
+  const rows = found.map(({ target, facts }) => [`  mesosc explain ${target.name} ${facts.name}`, facts.summary ?? ""]);
+  return {
+    text: () => `${heading}:\n\n${alignColumns(rows).join("\n")}\n`,
+    json: () => ({ options: found.map((each) => ({ program: each.target.name, ...described(each, undefined) })) }),
+  };
+}

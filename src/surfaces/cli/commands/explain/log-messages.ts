@@ -1,0 +1,169 @@
+// Looks up the daemons' error messages, by log line or by the diagnostic code that detects their cause.
+import { getSystemErrorMap } from "node:util";
+import { groupBy } from "../../../../support/group-by.ts";
+import { memoizeText } from "../../../../support/memoize.ts";
+import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
+import type { DaemonTarget } from "../../../../compiler/targets/target.ts";
+
+/** A message and the daemon that prints it. */
+export interface LogMessage {
+  readonly daemon: DaemonTarget;
+  readonly facts: MessageFacts;
+}
+
+/** The messages whose cause mesosc reports with this code. */
+export function messagesOf(code: string, daemons: Iterable<DaemonTarget>): readonly LogMessage[] {
+  return all(daemons).filter(({ facts }) => facts.codes?.includes(code) === true);
+}
+
+/**
+ * The messages that a log line contains or partly quotes, best match first.
+ * Rare words weigh more: "address already in use" is generic, while "myid" is specific.
+ */
+export function messagesLike(text: string, daemons: Iterable<DaemonTarget>): readonly LogMessage[] {
+  const targets = [...daemons];
+  const messages = all(targets);
+  const ofClients = messages.filter(({ facts }) => isClientException(facts, text, targets));
+  if (ofClients.length > 0 || isForeign(text, targets)) return ofClients;
+  const markers = [...new Set(targets.flatMap(({ inLogs }) => inLogs))];
+  const withoutMarkers = (of: string): string =>
+    markers.reduce((rest, mark) => (rest.includes(mark) ? rest.replaceAll(mark, " ") : rest), of);
+  const line = wordsOf(withoutMarkers(text));
+  const inLine = new Set(line);
+  const weight = weigher(messages);
+  const matches = messages
+    .map((message) => {
+      const words = wordsOfMessage(withoutMarkers(message.facts.text));
+      const isExact = contains(text, message.facts.text);
+      // Skip messages with few words in common, because comparing word order is slow.
+      const isPossible =
+        isExact || words.filter((word) => inLine.has(word)).length * 2 > Math.min(words.length, line.length);
+      const common = isPossible ? commonWords(words, line) : [];
+      const shared = weight(common);
+      const own = isFrom(text, message.daemon);
+      const contained = shared >= minMatchRatio * weight(words);
+      const quoted = common.length === line.length && (line.length > 4 || quotes(line, message.facts, own ? 2 : 3));
+      const found = own ? contained || quoted : (contained && shared >= minWeight) || quoted;
+      return {
+        message,
+        isLiteral: isExact || quotes(line, message.facts, 2),
+        found: found || (isExact && own),
+        score: shared + (own ? sameDaemonBonus : 0) + (isExact ? exactMatchBonus : 0),
+      };
+    })
+    .filter(({ found }) => found)
+    .sort((left, right) => right.score - left.score);
+  // If the best match is literal, drop the messages that are only similar.
+  const closest = matches[0]?.isLiteral === true ? matches.filter(({ isLiteral }) => isLiteral) : matches;
+  const byText = groupBy(
+    closest.map(({ message }) => message),
+    ({ facts }) => facts.text,
+  );
+  return [...byText.values()].flatMap((causes) => likelyCauses(causes, text));
+}
+
+/** The cause of a message that the surrounding text points to. Otherwise all causes, with the general ones first. */
+function likelyCauses(causes: readonly LogMessage[], text: string): readonly LogMessage[] {
+  const isPresent = (clue: string): boolean => clue.split("…").every((part) => text.includes(part.trim()));
+  const indicated = causes.find(({ facts }) => facts.clues?.some(isPresent) === true);
+  if (indicated !== undefined) return [indicated];
+  return causes.toSorted((left, right) => Number("clues" in left.facts) - Number("clues" in right.facts));
+}
+
+/** Several daemons can print the same message. Among those, sorts the given daemons first. */
+export function preferring(daemons: ReadonlySet<string>, messages: readonly LogMessage[]): readonly LogMessage[] {
+  const rank = ({ daemon }: LogMessage): number => (daemons.has(daemon.name) ? 0 : 1);
+  const byText = groupBy(messages, ({ facts }) => facts.text);
+  return [...byText.values()].flatMap((same) => same.toSorted((left, right) => rank(left) - rank(right)));
+}
+
+/** The fraction of a message that must match. */
+const minMatchRatio = 0.8;
+/** The weight that must match if the log line doesn't identify its daemon. A word unique to one message weighs 1. */
+const minWeight = 1.4;
+const sameDaemonBonus = 0.5;
+const exactMatchBonus = 1;
+
+function all(daemons: Iterable<DaemonTarget>): LogMessage[] {
+  return [...daemons].flatMap((daemon) => daemon.messages.map((facts) => ({ daemon, facts })));
+}
+
+/** Whether the line contains the whole message. `…` in the message is a wildcard. */
+function contains(line: string, message: string): boolean {
+  const parts = message.split("…").map((part) => part.trim());
+  // Very short messages would match unrelated lines.
+  if (parts.join("").length < 10) return false;
+  let at = 0;
+  return parts.every((part) => {
+    const found = line.indexOf(part, at);
+    at = found + part.length;
+    return found >= 0;
+  });
+}
+
+/** Whether there are at least `least` words and they appear consecutively in the message. */
+function quotes(words: readonly string[], { text }: MessageFacts, least: number): boolean {
+  if (words.length < least) return false;
+  return text.split("…").some((part) => ` ${wordsOfMessage(part).join(" ")} `.includes(` ${words.join(" ")} `));
+}
+
+/** Whether the log line contains one of the daemon's markers. */
+function isFrom(text: string, { inLogs }: DaemonTarget): boolean {
+  return inLogs.some((mark) => text.includes(mark));
+}
+
+/** Whether the line names a Java class of other software, such as Kafka. */
+function isForeign(text: string, daemons: readonly DaemonTarget[]): boolean {
+  const classes = text.match(/\b(?:[a-z][a-z\d_]*\.){2,}[A-Z]\w*/g) ?? [];
+  return classes.some((name) => !sharedPackages.test(name)) && !daemons.some((daemon) => isFrom(text, daemon));
+}
+
+/** Whether the message starts with an exception of a client, such as Kafka, and the line names that exception. */
+function isClientException({ text }: MessageFacts, line: string, daemons: readonly DaemonTarget[]): boolean {
+  const [, name] = /^[a-z.]+\.(\w+Exception): /.exec(text) ?? [];
+  return name !== undefined && line.includes(name) && isForeign(text, daemons);
+}
+
+/** Packages that any JVM application can use. */
+const sharedPackages =
+  /^(?:java|javax|jdk|sun|com\.sun|scala|akka|org\.slf4j|org\.eclipse\.jetty|io\.netty|org\.jboss\.netty)\./;
+
+/** Splits into words, dropping those with digits because they vary between lines. A system error counts as one word. */
+function wordsOf(text: string): readonly string[] {
+  const words = text
+    .toLowerCase()
+    .replace(systemErrors, (error) => error.replaceAll(" ", "_"))
+    .match(/[\p{L}\p{N}_]+(?:['\u2019]\p{L}+)?/gu);
+  return (words ?? []).filter((word) => !/\p{N}/u.test(word));
+}
+
+/** Cached for the daemons' messages, which each search splits several times. */
+const wordsOfMessage = memoizeText(wordsOf);
+
+/** System errors such as "permission denied", which any daemon can print. */
+const systemErrors = new RegExp([...getSystemErrorMap().values()].map(([, text]) => text.toLowerCase()).join("|"), "g");
+
+/** Weighs each word by its rarity among the messages (inverse document frequency), from 0 to 1. */
+function weigher(messages: readonly LogMessage[]): (words: readonly string[]) => number {
+  const texts = new Set(messages.map(({ facts }) => facts.text));
+  const counts = new Map<string, number>();
+  for (const text of texts) {
+    for (const word of new Set(wordsOfMessage(text))) counts.set(word, (counts.get(word) ?? 0) + 1);
+  }
+  const weightOf = (word: string): number => 1 - Math.log(counts.get(word) ?? 1) / Math.log(texts.size);
+  return (words) => words.reduce((sum, word) => sum + weightOf(word), 0);
+}
+
+/** The longest common subsequence of two word lists. */
+function commonWords(left: readonly string[], right: readonly string[]): readonly string[] {
+  let row: (readonly string[])[] = Array.from({ length: right.length + 1 }, () => []);
+  for (const word of left) {
+    const next: (readonly string[])[] = [[]];
+    right.forEach((other, at) => {
+      const [before, above, beside] = [row[at] ?? [], row[at + 1] ?? [], next[at] ?? []];
+      next.push(word === other ? [...before, word] : above.length >= beside.length ? above : beside);
+    });
+    row = next;
+  }
+  return row.at(-1) ?? [];
+}

@@ -1,0 +1,129 @@
+// `mesosc import`: writes a cluster file for an existing cluster, from the files of its hosts.
+import { existsSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { collectorCode } from "../../../../compiler/workspace/builtin-targets.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { pluralize } from "../../../../compiler/diagnostics/wording.ts";
+import { updateState, readState } from "../../../../compiler/emit/state-file.ts";
+import { createFiles } from "../../../../compiler/emit/whole-file.ts";
+import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
+import { importCluster, type Imported } from "../../../../operations/import/import-cluster.ts";
+import { deployedRecord } from "../../../../compiler/record/state-file.ts";
+import { serviceLines } from "../../../../compiler/record/stored.ts";
+import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
+import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+import { collectHosts, printOtherMembers } from "../../hosts/collect-over-ssh.ts";
+import { optionalSshSettings, withSshFlags } from "../../hosts/ssh-flags.ts";
+import { withExamples, type CliCommand } from "../../command.ts";
+import { printImport, type WrittenFiles } from "./import-summary.ts";
+import { loadTargets } from "../../load-targets.ts";
+import { collectorHelp, nodeSources } from "../../hosts/node-sources.ts";
+import { UsageError, type Shell } from "../../shell.ts";
+import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
+import { Secret } from "../../../../support/secret.ts";
+import { single, targetsFlag } from "../../flags.ts";
+
+const import_: CliCommand = {
+  name: "import",
+  summary: "Create a cluster file from an existing cluster's configuration.",
+  configure(command) {
+    command
+      .argument("[path...]", "directory with one subdirectory or tar archive per node, or the files of a single node")
+      .option("--ssh", "collect from running hosts through your ssh; the arguments are then hosts instead of paths")
+      .option(
+        "-o, --output <file>",
+        "write this file, plus secrets/ and files/ next to it, instead of printing to standard output",
+      );
+    command.option("--collector", "print a shell script that collects the configuration of a running host");
+    withSshFlags(command);
+    command.addOption(targetsFlag());
+    withExamples(command, {
+      "mesosc import --ssh zk1 zk2 zk3 --sudo -o prod.mesos": "import what runs on these hosts",
+      "mesosc import --collector > collect.sh": "review it, then run: ssh m1 sudo sh -s <collect.sh >nodes/m1.tar",
+      "mesosc import nodes/ -o cluster.mesos": "import nodes/m1/etc/…, nodes/m2.tar, …",
+      "mesosc import out/": "recover a cluster file from compiled output",
+    });
+  },
+  async run(shell, { operands, flags }) {
+    if (flags["collector"] === true) {
+      shell.results.write(collectorCode());
+      return 0;
+    }
+    const ssh = optionalSshSettings(flags, shell);
+    if (operands.length === 0) {
+      if (ssh !== undefined) throw new UsageError("import --ssh: missing hosts", "use mesosc import --ssh zk1 zk2 zk3");
+      throw new UsageError("import: missing path to the files of the nodes", collectorHelp);
+    }
+    const file = single(flags, "output");
+    const target = file === undefined || file === "-" ? undefined : resolve(shell.folder, file);
+    if (target !== undefined && existsSync(target)) {
+      throw new UsageError(`${visible(file ?? "")} already exists`, "choose another name, or delete the file first");
+    }
+    const name = target === undefined ? "" : clusterNameFor(file ?? "");
+    const targets = await loadTargets(flags, shell);
+    const sources = ssh === undefined ? nodeSources(operands, shell.folder) : await collectHosts(operands, ssh, shell);
+    const imported = await importCluster(sources, { name, targets, pem: realDisk.pem });
+    if (imported.cluster.roles.length === 0) throw nothingFound(imported, ssh === undefined ? "files" : "ssh");
+    let written: WrittenFiles | undefined;
+    if (target === undefined || file === undefined) shell.results.write(imported.text);
+    else {
+      written = { file: visible(file), stateFile: saveDeployedState(shell, imported, file) };
+      createFiles(dirname(target), [...imported.files, { path: basename(target), content: imported.text }]);
+    }
+    shell.messages.write(printImport(imported, written, shell.messages.palette));
+    if (ssh !== undefined) shell.messages.write(printOtherMembers(operands, imported.otherMembers));
+    const secrets = imported.files.filter(({ content }) => content instanceof Secret).map(({ path }) => path);
+    if (target !== undefined) shell.messages.write(unignoredSecretsNote(dirname(target), secrets, "secrets/"));
+    return imported.questions.length === 0 && isUnchanged(imported.comparison) ? 0 : 1;
+  },
+};
+
+/** The default file name says nothing, so `prod/cluster.mesos` is named after its directory. */
+function clusterNameFor(file: string): string {
+  const name = basename(file, ".mesos");
+  return name === "cluster" ? basename(dirname(file)) : name;
+}
+
+function nothingFound({ cluster, skipped }: Imported, from: "files" | "ssh"): UsageError {
+  const help = skipped.map(({ node, path, reason }) => `${visible(`${node} ${path}`)}: ${reason}`);
+  if (help.length === 0) {
+    help.push(
+      from === "ssh"
+        ? "check that these are the right hosts, and that the daemons are running."
+        : "each node needs its /etc with the service definitions, or its compose file; backups of single directories are not enough.",
+      "If another application starts ZooKeeper itself, as HBase can, create a service for ZooKeeper first",
+    );
+  }
+  if (from === "files") help.push(collectorHelp);
+  return new UsageError(`found no supported daemon on ${pluralize(cluster.nodes.length, "node")}`, help.join("\n"));
+}
+
+/** Writes the state file for `plan` and `compile`. Skipped after the first compile, when the playbook maintains the state. */
+function saveDeployedState({ folder }: Shell, { deployed: hosts }: Imported, file: string): WrittenFiles["stateFile"] {
+  if (hosts === undefined) return undefined;
+  const addresses = new Map(hosts.nodes.map(({ name, address }) => [name, address]));
+  const isFree = (output: string): boolean => {
+    const deployed = deployedRecord(readState({ root: resolve(folder, output), shown: output }));
+    // Node names alone aren't enough: two clusters can use the same ones.
+    return (
+      deployed === undefined ||
+      deployed.nodes.some(({ name, address }) => addresses.has(name) && addresses.get(name) === address)
+    );
+  };
+  // If out/ belongs to another cluster, this one needs its own output directory.
+  const defaultOutput = join(dirname(file), defaultOutputDirectory);
+  const ownOutput = join(dirname(file), basename(file, ".mesos"));
+  const output = [defaultOutput, ownOutput].find(isFree);
+  if (output === undefined || existsSync(resolve(folder, output, MANIFEST))) return undefined;
+  updateState({ root: resolve(folder, output), shown: output }, (_, digestOf) => serviceLines(hosts, digestOf));
+  return {
+    path: visible(output + STATE_SUFFIX),
+    plan: output === defaultOutput ? "plan" : `plan --from ${visible(output)}`,
+  };
+}
+
+/** Whether every service keeps its configuration. */
+function isUnchanged(comparison: Imported["comparison"]): boolean {
+  return comparison?.every(({ differences }) => differences.length === 0) ?? false;
+}
+export { import_ as import };

@@ -1,0 +1,218 @@
+// Generates the starter files of `mesosc init`. They pass all checks for any number of hosts.
+import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
+import { render } from "../../../../compiler/targets/render.ts";
+import { collapseRanges } from "../../../../compiler/link/names/collapse-ranges.ts";
+import { nodeNameFault } from "../../../../compiler/link/names/legal-name.ts";
+import { expandPattern } from "../../../../compiler/link/names/patterns.ts";
+import { classifyAddress } from "../../../../compiler/link/nodes/node-addresses.ts";
+import type { ClientFacts, ClientSetting } from "../../../../compiler/targets/target.ts";
+import { nameFrom } from "../../../../operations/import/header.ts";
+import { optionIn } from "../../../../compiler/catalog/option.ts";
+import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { readText } from "../../../../compiler/catalog/types.ts";
+import { scraper } from "../../../../compiler/link/clients/clients.ts";
+import { numericValue } from "../../../../compiler/model/member-settings.ts";
+import { linkedBuiltinTargets } from "../../../../compiler/workspace/workspace.ts";
+import { groupBy } from "../../../../support/group-by.ts";
+import { UsageError } from "../../shell.ts";
+
+interface Host {
+  readonly name: string;
+  readonly address: string;
+}
+
+/** The file name shown in the header when the file goes to standard output. */
+const defaultFile = "cluster.mesos";
+
+/**
+ * A Mesos cluster. `nodes` are names, addresses or patterns. The first one, three or five hosts run ZooKeeper and the
+ * masters, and the others run agents. If there are no others, the agents share the masters' hosts.
+ */
+export function starterFile(nodes: readonly string[] = ["10.0.0.[11..16]"], file = defaultFile): string {
+  const hosts = hostsOf(nodes, (index, all) => {
+    const masters = numberOfMasters(all);
+    return index < masters ? `master${index + 1}` : `agent${index - masters + 1}`;
+  });
+  const masters = hosts.slice(0, numberOfMasters(hosts.length));
+  const rest = hosts.slice(masters.length);
+  const agents = rest.length > 0 ? rest : masters;
+  return fill("cluster.hbs", {
+    file: quoteShell(visible(file)),
+    cluster: clusterName(file),
+    nodes: nodeLines(masters, rest),
+    masters: selector(masters),
+    hasOneMaster: masters.length === 1,
+    mastersLackIp: lackIp(masters),
+    agents: selector(agents),
+    isShared: agents === masters,
+    agentsLackIp: lackIp(agents),
+    frameworkNodes: selector(masters.slice(0, 2)),
+  });
+}
+
+/** Derives the cluster name from the file name, unless that is the default. */
+function clusterName(file: string): string {
+  const name = file === defaultFile ? "" : nameFrom(file.replace(/\.mesos$/, ""));
+  return name === "" ? "example" : name;
+}
+
+/** Always odd, and fault tolerant if there are enough hosts. */
+function numberOfMasters(hosts: number): number {
+  if (hosts < 3) return 1;
+  return hosts < 20 ? 3 : 5;
+}
+
+/** Mesos supports only IPv4, and the IPv4 address is unknown for a host given by name or IPv6 address. */
+function lackIp(hosts: readonly Host[]): boolean {
+  return hosts.some(({ address }) => /[:a-z]/i.test(address));
+}
+
+export type StarterClient = Pick<ClientFacts, "name" | "title" | "path" | "settings">;
+
+/** Prometheus opens no session, so it isn't among the client targets. */
+export const scraperClient: StarterClient = {
+  name: scraper,
+  title: "Prometheus",
+  settings: [
+    {
+      option: "packaging",
+      value: "tarball",
+      why: "Unlike Debian's package, Apache's tarball has the Prometheus library.",
+    },
+    {
+      option: "version",
+      value: "3.9.6",
+      why: "The version that you install. See https://zookeeper.apache.org/security.html.",
+    },
+    { option: "metrics", value: "true", why: "Serve metrics for Prometheus." },
+  ],
+};
+
+/** A ZooKeeper ensemble for Kafka or other clients. Every host runs ZooKeeper. */
+export function starterEnsemble(
+  clients: readonly StarterClient[],
+  nodes: readonly string[] = ["10.0.0.[11..13]"],
+  file = defaultFile,
+): string {
+  const hosts = hostsOf(nodes, (index) => `zk${index + 1}`);
+  const count = hosts.length;
+  if (count % 2 === 0) {
+    const help = `${count} servers tolerate no more failures than ${count - 1}; add or remove one host in --nodes`;
+    throw new UsageError("a ZooKeeper ensemble needs an odd number of hosts", help);
+  }
+  const settings = combinedSettings(clients);
+  return fill("ensemble.hbs", {
+    cluster: clusterName(file),
+    title: formatList(clients.map(({ title }) => title)),
+    commands: commandLines(clients, quoteShell(visible(file))),
+    clients: clientLines(clients),
+    nodes: nodeLines(hosts),
+    servers: selector(hosts),
+    hasOneServer: count === 1,
+    settings: settings.map(({ option, value, why }) => ({ option, value: valueLiteral(value), why })),
+    hasCommands: settings.some(({ option }) => option === "4lw.commands.whitelist"),
+  });
+}
+
+/** The next commands to run, with their descriptions aligned. */
+function commandLines(clients: readonly StarterClient[], file: string): readonly string[] {
+  const commands = new Map([
+    [`check ${file}`, "check the file for problems"],
+    [`compile ${file} -o out/`, "write out/<node>/etc/…, to be copied to / on each node"],
+  ]);
+  for (const { name, title } of clients)
+    commands.set(`client-config ${file} --for ${name}`, `print the connection settings for ${title}`);
+  const width = Math.max(...Array.from(commands.keys(), (command) => command.length));
+  return Array.from(commands, ([command, description]) => `mesosc ${command.padEnd(width)}   ${description}`);
+}
+
+/** `plain` stands for any client, so there is nothing to declare. */
+function clientLines(clients: readonly StarterClient[]): readonly string[] {
+  const declared = clients.filter(({ name }) => name !== "plain");
+  const width = Math.max(...declared.map(({ name, path }) => (path === undefined ? 0 : name.length)));
+  return [
+    ...declared.flatMap(({ name, path }) =>
+      path === undefined ? [] : `client ${name.padEnd(width)} { zk = main${path} }`,
+    ),
+    ...declared.flatMap(({ name, path }) => (path === undefined ? `client ${name}` : [])),
+  ];
+}
+
+/** If several clients require an option, its value satisfies all of them: the highest limit, or every item of a list. */
+function combinedSettings(clients: readonly StarterClient[]): readonly ClientSetting[] {
+  const target = [...linkedBuiltinTargets().daemons.values()].find(({ role }) => role === "ensemble");
+  const required = clients.flatMap(({ settings = [] }) => settings);
+  return Array.from(
+    groupBy(required, ({ option }) => option),
+    ([name, group]) => {
+      const facts = target?.options.get(name);
+      const option = target && facts && optionIn(facts, target.defaultRelease);
+      if (option === undefined || group.length === 1) return group[0];
+      if (option.type === "list") {
+        const items = new Set(group.flatMap(({ value }) => String(value).split(",")));
+        return { option: name, value: [...items].join(","), why: group.map(({ why }) => why).join(" ") };
+      }
+      const limit = ({ value }: ClientSetting): number => numericValue(readText(String(value), option)) ?? 0;
+      return group.reduce((highest, each) => (limit(each) > limit(highest) ? each : highest));
+    },
+  );
+}
+
+/** Formats a value in cluster file syntax. */
+export function valueLiteral(value: ClientSetting["value"]): string {
+  return typeof value === "number" || /^(?:\d*[a-z]+|\d+\.\d+\.\d+)$/i.test(value)
+    ? String(value)
+    : JSON.stringify(value);
+}
+
+function fill(name: string, values: Parameters<typeof render>[1]): string {
+  return render({ name, text: commandText(name) }, values);
+}
+
+/** Hosts given by address are named by `nameOf`. */
+function hostsOf(nodes: readonly string[], nameOf: (index: number, all: number) => string): readonly Host[] {
+  const given = nodes.flatMap((word) => word.trim().split(/\s*,\s*(?![^[]*\])/)).flatMap(expand);
+  const hosts = given.map((address, index): Host => {
+    const isName = "kind" in classifyAddress(address) && !/^[\d.]+$|:/.test(address);
+    return { name: isName ? (address.split(".")[0] ?? address) : nameOf(index, given.length), address };
+  });
+  const seen = new Set<string>();
+  for (const { name, address } of hosts) {
+    if (nodeNameFault(name) !== undefined || /^(?:on|at|as|except)$/.test(name)) {
+      throw new UsageError(`${visible(name)} is not a valid node name`, "use the host's address instead");
+    }
+    if (seen.has(address) || seen.has(name))
+      throw new UsageError(`${visible(address)} is listed twice`, "list each host once");
+    seen.add(address).add(name);
+  }
+  return hosts;
+}
+
+function expand(pattern: string): readonly string[] {
+  const [, network, first, last] = /^((?:\d+\.){3})(\d+)-(\d+)$/.exec(pattern) ?? [];
+  if (network !== undefined)
+    throw new UsageError(`invalid pattern ${pattern}`, `write it as ${network}[${first}..${last}]`);
+  const expansion = expandPattern(pattern);
+  if ("problem" in expansion)
+    throw new UsageError(`invalid pattern ${visible(pattern)}`, "use a pattern such as 10.0.0.[11..16] or node[1..6]");
+  for (const address of expansion.names) {
+    if ("fault" in classifyAddress(address))
+      throw new UsageError(`${visible(address)} is not a valid host name or address`);
+  }
+  return expansion.names;
+}
+
+function nodeLines(...groups: readonly (readonly Host[])[]): readonly string[] {
+  const runs = groups.flatMap((hosts) => collapseRanges(hosts.map(({ name, address }) => [name, address])));
+  const width = Math.max(...runs.map(([name = ""]) => name.length));
+  return runs.map(([name = "", address = ""]) => {
+    const isHostName = /[a-z]/i.test(address) && !address.includes(":");
+    return `node ${name.padEnd(width)} at ${isHostName ? `"${address}"` : address}`;
+  });
+}
+
+function selector(hosts: readonly Host[]): string {
+  return collapseRanges(hosts.map(({ name }) => [name])).join(", ");
+}

@@ -1,0 +1,86 @@
+// `mesosc why`: shows where each value in a generated file comes from.
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts";
+import { originsOf, pathsOf, type FileOrigins } from "../../../../compiler/generate/why.ts";
+import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
+import { analyzeFile, printDiagnostics } from "../../analyze-files.ts";
+import { withExamples, type CliCommand } from "../../command.ts";
+import { onlyClusterFile } from "../../input-files.ts";
+import { UsageError, type ExitCode, type Shell } from "../../shell.ts";
+import { withClusterFlags } from "../../flags.ts";
+import { findLocation, type FileLocation } from "./why-location.ts";
+
+export const why: CliCommand = {
+  name: "why",
+  summary: "Show where each value in a generated file comes from.",
+  configure(command) {
+    command
+      .argument("[node:path]", "file on a node, such as master1:/etc/mesos/zk; add :LINE for a single line")
+      .argument("[file]", "cluster file (default: the *.mesos file in the current directory)");
+    withClusterFlags(command);
+    withExamples(command, {
+      "mesosc why master1:/etc/mesos-master/quorum": "explain a file",
+      "mesosc why master1:/etc/zookeeper/conf/zoo.cfg:7 prod.mesos": "explain one line, using prod.mesos",
+      "mesosc why master1:zoo.cfg": "select a file by the end of its path",
+      "mesosc why master1": "list the files of a node",
+      "mesosc why": "list the nodes",
+    });
+  },
+  async run(shell, { operands: [operand, file], flags }): Promise<ExitCode> {
+    const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags);
+    const { checked: cluster } = analysis;
+    if (cluster === undefined) {
+      printDiagnostics(shell, analysis);
+      return 1;
+    }
+    if (operand === undefined) shell.results.write(cluster.nodes.map(({ name }) => `${name}\n`).join(""));
+    else answer(shell, cluster, findLocation(operand, cluster));
+    return 0;
+  },
+};
+
+function answer({ results, messages }: Shell, cluster: CheckedCluster, { node, path, line }: FileLocation): void {
+  const origins = originsOf(cluster, node, path);
+  if (origins === undefined) {
+    const inside = pathsOf(cluster, node).filter((each) => each.startsWith(`${path}/`));
+    results.write(inside.map((each) => `${node.name}:${each}\n`).join(""));
+    if (path !== "") messages.write(`${visible(path)} is a directory; run \`mesosc why\` on one of these files\n`);
+    return;
+  }
+  if (line !== undefined && origins.lines[line - 1] === undefined) {
+    throw new UsageError(
+      `${visible(path)} on ${node.name} has no line ${line}`,
+      `its last line is ${origins.lines.length}`,
+    );
+  }
+  results.write(printOrigins(origins, line));
+}
+
+/** Prints all lines, or only the given one. Lines without an origin come from the template. */
+function printOrigins(file: FileOrigins, only: number | undefined): string {
+  const gutter = " ".repeat(String(file.lines.length).length);
+  const arrow = `${gutter}= `;
+  const lines = file.lines
+    .filter((each, index) => (only === undefined ? !continuesSecret(each, file.lines[index - 1]) : each.line === only))
+    .flatMap(({ line, text, origins }) => {
+      const shown = visible(text);
+      const head =
+        file.kind === "link" ? `${gutter}│ links to ${shown}` : `${String(line).padStart(gutter.length)}│ ${shown}`;
+      return [head.trimEnd(), ...unique(origins.map(describeOrigin)).map((origin) => arrow + visible(origin))];
+    });
+  const whole = only === undefined ? unique(file.whole.map(describeOrigin)) : [];
+  if (whole.length > 0) lines.push("", "Applies to the whole file:", ...whole.map((origin) => arrow + visible(origin)));
+  return `${lines.join("\n")}\n`;
+}
+
+type Line = FileOrigins["lines"][number];
+
+/** A key has dozens of lines, which would all be printed the same. */
+function continuesSecret(line: Line, previous: Line | undefined): boolean {
+  const describe = ({ origins }: Line): string => origins.map(describeOrigin).join("\n");
+  return line.text === "(secret)" && previous?.text === line.text && describe(previous) === describe(line);
+}
+
+function unique(texts: readonly string[]): string[] {
+  return [...new Set(texts)];
+}

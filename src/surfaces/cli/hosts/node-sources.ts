@@ -1,0 +1,93 @@
+// Finds the nodes to import: directories and archives with a node's files, or the output of an earlier compile.
+import { readdirSync, statSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import type { FileStore } from "../../../operations/hosts/files/node-files.ts";
+import { isTree, treeIn } from "../../../operations/hosts/files/tree-in.ts";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { directoryStore } from "../../../operations/hosts/stores/directory-store.ts";
+import { nodeFacts } from "../../../operations/hosts/stores/deployed-state.ts";
+import { archiveName, readArchive } from "../../../operations/hosts/stores/read-archive.ts";
+import type { NodeSource } from "../../../operations/import/nodes/imported-node.ts";
+import { maxNodes } from "../../../support/limits.ts";
+import { readHosts, type CollectedHosts } from "../../../operations/status/read-hosts.ts";
+import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
+import { readAhead } from "./read-ahead.ts";
+import { UsageError, type Shell } from "../shell.ts";
+
+export const collectorHelp =
+  "`--ssh` collects the required files from running hosts, and `mesosc import --collector` prints the script that it runs";
+
+const otherArchive = /\.(?:tar\.\w+|tbz2?|txz|tzst|zip|7z|rar)$/;
+
+/** Each path is the tree of one node, or a directory with one tree or archive for each node. */
+export async function* nodeSources(paths: readonly string[], folder: string): AsyncIterable<NodeSource> {
+  const seen = new Map<string, string>();
+  for (const shown of paths) {
+    const path = resolve(folder, shown);
+    const status = statSync(path, { throwIfNoEntry: false });
+    if (status === undefined) throw new UsageError(`${visible(shown)} does not exist`);
+    if (status.isFile() && !archiveName.test(path)) throw notAnArchive(shown);
+    const isNode = status.isFile() || isTree(directoryStore(path));
+    const factsOf = nodeFacts(path, shown);
+    let count = 0;
+    const names = isNode ? [""] : readdirSync(path).sort();
+    if (names.length > maxNodes)
+      throw new UsageError(`${visible(shown)} has more than ${maxNodes.toLocaleString("en-US")} entries`);
+    const ahead = readAhead(names.map((name) => join(path, name)));
+    for (const name of names) {
+      const place = join(path, name);
+      const files = (await ahead.next()).value ?? (await filesAt(place, join(shown, name)));
+      if (files === undefined) continue;
+      count++;
+      const node = basename(place).replace(archiveName, "");
+      const other = seen.get(node);
+      if (other !== undefined)
+        throw new UsageError(
+          `node ${visible(node)} appears twice: ${visible(other)} and ${visible(join(shown, name))}`,
+        );
+      seen.set(node, join(shown, name));
+      yield { ...factsOf(node), name: node, files };
+    }
+    if (count === 0) {
+      throw new UsageError(
+        `${visible(shown)} contains no nodes`,
+        `expected a directory or a tar archive for each node, each with the node's /etc, or an output directory of \`mesosc compile\`\n${collectorHelp}`,
+      );
+    }
+  }
+}
+
+/** Undefined if the path doesn't contain a node's files. */
+export async function filesAt(path: string, shown = path): Promise<FileStore | undefined> {
+  if (basename(path).startsWith(".")) return undefined;
+  const status = statSync(path, { throwIfNoEntry: false });
+  const isArchive = status?.isFile() === true && archiveName.test(path);
+  if (status?.isFile() === true && !isArchive && otherArchive.test(path)) throw notAnArchive(shown);
+  if (status?.isDirectory() !== true && !isArchive) return undefined;
+  const files = isArchive ? await readArchive(path) : directoryStore(path);
+  if (files === undefined) throw new UsageError(`${visible(shown)} is not a tar archive, or it is incomplete`);
+  // A failed SSH connection leaves an empty archive. Empty directories, such as `lost+found`, are not an error.
+  if (isArchive && (files.entries("/")?.size ?? 0) === 0)
+    throw new UsageError(`${visible(shown)} is empty`, "collect the files of that node again, or remove it");
+  return treeIn(files);
+}
+
+function notAnArchive(shown: string): UsageError {
+  return new UsageError(`${visible(shown)} is not a tar archive`, "mesosc reads directories, .tar, .tar.gz and .tgz");
+}
+
+/** Reads the services of the hosts whose files are in the `--from` directory. */
+export async function hostsIn(
+  path: string,
+  { folder }: Shell,
+  cluster: CheckedCluster,
+  targets: Targets,
+): Promise<CollectedHosts> {
+  const hosts = await readHosts(nodeSources([path], folder), cluster, targets);
+  if (!("unclear" in hosts)) return hosts;
+  throw new UsageError(
+    `--from ${visible(path)}: cannot match the files to nodes`,
+    [...hosts.unclear, "name each archive after its node, such as a1.tar"].map(visible).join("\n"),
+  );
+}

@@ -1,0 +1,33 @@
+// Reads the files with which mesosc connects to services that have `tls = true`.
+import { join } from "node:path";
+import { certificateFiles } from "../../../compiler/model/tls/certificates.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
+import { realDisk } from "../../../compiler/workspace/real-disk.ts";
+import { companionsOf, PREVIOUS } from "../../../operations/certs/layout.ts";
+import type { TlsIdentity } from "../../../operations/status/service.ts";
+import { issuerKeyOf } from "../../../support/certificate-issuer.ts";
+import { certificatesIn } from "../../../support/pem-text.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { readPem } from "../../../support/pem.ts";
+import { Secret } from "../../../support/secret.ts";
+import { tryTo } from "../../../support/try-to.ts";
+
+/** Omits missing files, because not every service requires them. */
+export function readTlsIdentity({ certificates: { root } }: Cluster): TlsIdentity {
+  const read = (...path: readonly string[]): string | undefined => tryTo(() => realDisk.text(join(root, ...path)));
+  const runs = realDisk
+    .entries(join(root, PREVIOUS))
+    .map(({ name }) => Number(name))
+    .filter(Number.isInteger);
+  const newestFirst = ["", PREVIOUS, ...runs.sort((left, right) => right - left).map((run) => `${PREVIOUS}/${run}`)];
+  const versionsOf = (file: string): readonly string[] => newestFirst.flatMap((each) => read(each, file) ?? []);
+  const onePerCa = firstOfEach(
+    versionsOf(certificateFiles.mesosc),
+    (pem) => issuerKeyOf(certificatesIn(pem)[0] ?? "") ?? pem,
+  );
+  return {
+    clientCertificates: onePerCa.map((pem) => new Secret(pem)),
+    authorities: versionsOf(certificateFiles.ca).flatMap((pem) => readPem(pem).certificates),
+    issuedChain: (node) => read(companionsOf(certificateFiles.node(node)).chain),
+  };
+}

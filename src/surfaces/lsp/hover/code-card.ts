@@ -1,0 +1,33 @@
+// Documentation of diagnostic codes in Markdown: a summary for hovers and completions, and a full page.
+import { codes } from "../../../compiler/codes.generated.ts";
+import { allowingAdvice, exampleText, examplesOf } from "../../../compiler/diagnostics/examples.ts";
+import type { Code } from "../../../compiler/diagnostics/code.ts";
+
+export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | "severity" | "title" | "why">): string {
+  return `**\`${code}\`** · ${severity}: ${title}\n\n${why.split(/\n{2,}/)[0] ?? ""}`;
+}
+
+/** The Markdown version of the `mesosc explain CODE` page. */
+export async function codePage(name: string): Promise<string> {
+  const code = (await codes.get(name)?.load())?.default;
+  if (code === undefined) return `Unknown code ${name}.\n`;
+  const { severity, title, why } = code;
+  const { bad, good } = examplesOf(code);
+  const { text, comment } = allowingAdvice(code);
+  const parts = [
+    `# ${name}`,
+    `${severity}: ${title}`,
+    why,
+    "## Incorrect",
+    exampleText(bad.lines, fenced),
+    "## Correct",
+    exampleText(good.lines, fenced),
+    text,
+    ...(comment === undefined ? [] : [fenced(comment)]),
+  ];
+  return `${parts.join("\n\n")}\n`;
+}
+
+function fenced(text: string): string {
+  return `\`\`\`mesos\n${text}\n\`\`\``;
+}

@@ -1,0 +1,49 @@
+// Hover texts for the daemons and versions in a `versions` section.
+import type { Version } from "../../../compiler/catalog/version.ts";
+import { roleTitle } from "../../../compiler/model/role-title.ts";
+import type { DaemonTarget } from "../../../compiler/targets/target.ts";
+import type { Analysis } from "../../../compiler/analysis.ts";
+import { knownVersion } from "../../../compiler/catalog/newer-version.ts";
+
+export function daemonCard(analysis: Analysis, daemon: string): string | undefined {
+  const targets = targetsOf(analysis, daemon);
+  const [first] = targets;
+  if (first === undefined) return undefined;
+  const { releases, defaultRelease } = first;
+  return `${head(daemon, targets)}\n\n- ${releases.length} versions, ${rangeText(releases)}\n- default \`${defaultRelease}\``;
+}
+
+export function versionCard(analysis: Analysis, daemon: string, version: Version): string {
+  const targets = targetsOf(analysis, daemon);
+  const { releases = [], defaultRelease } = targets[0] ?? {};
+  const running = (analysis.cluster?.roles ?? []).filter(
+    ({ target, members }) => target.program === daemon && members.some((member) => member.release === version),
+  );
+  const lines = [
+    describeVersion(version, releases),
+    ...(version === defaultRelease ? ["default"] : []),
+    ...running.map((role) => `used by ${roleTitle(role)}`),
+  ];
+  return [head(version, targets), lines.map((line) => `- ${line}`).join("\n")].join("\n\n");
+}
+
+function describeVersion(version: Version, releases: readonly Version[]): string {
+  const known = knownVersion({ releases }, version);
+  const all = `${releases.length} versions`;
+  if (known === undefined) return `unknown version; mesosc supports ${all}, ${rangeText(releases)}`;
+  if (known !== version) return `newer than the data in mesosc; treated like \`${known}\``;
+  return version === releases.at(-1) ? `latest of ${all}` : `one of ${all}, ${rangeText(releases)}`;
+}
+
+/** Several targets can share one entry in `versions`, such as the Mesos master and agent. */
+function targetsOf({ targets }: Analysis, daemon: string): readonly DaemonTarget[] {
+  return [...targets.daemons.values()].filter((target) => target.program === daemon);
+}
+
+function head(what: string, targets: readonly DaemonTarget[]): string {
+  return `**\`${what}\`** · ${targets.map(({ title }) => title).join(", ")}`;
+}
+
+function rangeText(versions: readonly Version[]): string {
+  return `${versions[0] ?? ""} to ${versions.at(-1) ?? ""}`;
+}
