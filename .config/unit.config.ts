@@ -7,12 +7,7 @@ export default defineConfig({
   ...all,
   test: {
     ...all.test,
-    include: [
-      "test/{text,diagnostics,grammar,syntax,catalog,targets,settings,model,link,record,checks,generate,plan}/**/*.test.ts",
-      "test/{analysis,golden}.test.ts",
-    ],
-    // The suffix marks files that take more than a few seconds, or that run another program.
-    exclude: ["**/*.slow.test.ts"],
+    include: ["test/unit/**/*.test.ts"],
     // These tests never wait, and each additional worker has to load the sources.
     maxWorkers: Math.min(availableParallelism(), 4),
   },

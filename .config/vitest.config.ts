@@ -8,7 +8,7 @@ const halfAnHour = 1_800_000;
 
 /** The slowest files, in starting order. If one of them started late, the run would end with idle cores. */
 const slowFiles = [
-  /\/e2e-/,
+  /\/e2e\//,
   /\/other-clusters\./,
   /\/vscode\.test/,
   /\/git-install\./,

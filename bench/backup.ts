@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { compile } from "../src/surfaces/library/api.ts";
-import { log, record, seal, zxids } from "../test/integration/backup/files.ts";
+import { log, record, seal, zxids } from "../test/integration/runtime/backup/files.ts";
 import { median, medianRatio, printRatio, printRow } from "./measure.mjs";
 
 interface Shape {

@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Lab } from "../../test/integration/boot/lab.ts";
+import type { Lab } from "../../test/e2e/boot/lab.ts";
 
 export const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
 

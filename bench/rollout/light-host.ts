@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Lab } from "../../test/integration/boot/lab.ts";
-import { fillLayer } from "../../test/integration/boot/layer.ts";
-import { makeNetwork } from "../../test/integration/boot/node.ts";
-import type { Trees } from "../../test/integration/boot/trees.ts";
+import type { Lab } from "../../test/e2e/boot/lab.ts";
+import { fillLayer } from "../../test/e2e/boot/layer.ts";
+import { makeNetwork } from "../../test/e2e/boot/node.ts";
+import type { Trees } from "../../test/e2e/boot/trees.ts";
 
 const boot = `set -eu
 layers=$1 name=$2 key=$3 root=$1/root

@@ -1,8 +1,8 @@
 // Measures `mesosc preflight` on many hosts that have the packages, and a plain `ssh true` to the same hosts.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { closeLabs, openLab, type Lab } from "../../test/integration/boot/lab.ts";
-import { packagedTrees, versionsInUse } from "../../test/integration/boot/packages.ts";
+import { closeLabs, openLab, type Lab } from "../../test/e2e/boot/lab.ts";
+import { packagedTrees, versionsInUse } from "../../test/e2e/boot/packages.ts";
 import { openController } from "./controller.ts";
 import { startLightHost } from "./light-host.ts";
 

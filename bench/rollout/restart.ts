@@ -1,10 +1,10 @@
 // Measures a rolling restart of three ZooKeeper servers, with the playbook and with a plain SSH loop.
-import { closeLabs, openLab } from "../../test/integration/boot/lab.ts";
-import { makeNodes } from "../../test/integration/boot/node.ts";
-import { mainProcess } from "../../test/integration/boot/services.ts";
-import { serveSsh } from "../../test/integration/boot/ssh.ts";
-import { blankTrees } from "../../test/integration/boot/trees.ts";
-import { untilModes } from "../../test/integration/boot/zookeeper.ts";
+import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
+import { makeNodes } from "../../test/e2e/boot/node.ts";
+import { mainProcess } from "../../test/e2e/boot/services.ts";
+import { serveSsh } from "../../test/e2e/boot/ssh.ts";
+import { blankTrees } from "../../test/e2e/boot/trees.ts";
+import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
 import { openController, playbook } from "./controller.ts";
 
 /** The durations of one round, in seconds. */

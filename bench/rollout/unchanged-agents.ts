@@ -1,7 +1,7 @@
 // Measures a playbook run without changes on many agents, with simulated Mesos daemons under their generated SysV scripts.
 import { join } from "node:path";
-import { closeLabs, openLab } from "../../test/integration/boot/lab.ts";
-import { packagedTrees } from "../../test/integration/boot/packages.ts";
+import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
+import { packagedTrees } from "../../test/e2e/boot/packages.ts";
 import { openController, playbook } from "./controller.ts";
 import { startLightHost } from "./light-host.ts";
 

@@ -11,9 +11,9 @@ import {
   openEnsemble,
   users,
   type TestEnsemble,
-} from "../integration/authentication/ensemble.ts";
-import { closeLabs } from "../integration/boot/lab.ts";
-import { installed, maven } from "../integration/clients/products.ts";
+} from "../integration/compiler/zookeeper/ensemble.ts";
+import { closeLabs } from "../e2e/boot/lab.ts";
+import { installed, maven } from "../integration/compiler/clients/products.ts";
 
 afterEach(closeLabs);
 

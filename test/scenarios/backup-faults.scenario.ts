@@ -5,9 +5,9 @@ import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run, runAsync } from "../helpers/installed.ts";
 import { lacks } from "../helpers/needs.ts";
-import { snapshot } from "../integration/backup/files.ts";
-import { clusterFile, host, listen, simple } from "../integration/backup/host.ts";
-import { archiveOf, extract, filesIn, scriptOf } from "../integration/backup/script.ts";
+import { snapshot } from "../integration/runtime/backup/files.ts";
+import { clusterFile, host, listen, simple } from "../integration/runtime/backup/host.ts";
+import { archiveOf, extract, filesIn, scriptOf } from "../integration/runtime/backup/script.ts";
 import { withPrivateMounts } from "../integration/private-mounts.ts";
 
 describe.skipIf(lacks("root", "util-linux"))("the backup script", () => {

@@ -1,7 +1,7 @@
 // The schedule of backups on booted hosts: a real timer and a real cron entry, delivered without a restart.
 import { assert } from "vitest";
 import { quickJava } from "../helpers/java.ts";
-import type { Node } from "../integration/boot/node.ts";
+import type { Node } from "../e2e/boot/node.ts";
 import { assertFinishes, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { clusterFile, network } from "./harness/cluster-files.ts";
 import { pids, shell, waitFor } from "./harness/hosts.ts";

@@ -1,6 +1,6 @@
 // The backup that precedes a risky change.
 import { assert } from "vitest";
-import type { Node } from "../integration/boot/node.ts";
+import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
 import { clusterFile, ignorePreflight, nodeRange } from "./harness/cluster-files.ts";
 import { firstToStop, shell } from "./harness/hosts.ts";

@@ -11,13 +11,13 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
 import { lacks } from "../helpers/needs.ts";
-import { clientPort, debianRelease, startEnsemble, treeIn } from "../integration/backup/ensemble.ts";
-import type { EnsembleSetup, Release, Server } from "../integration/backup/ensemble.ts";
-import { archiveOf, password, scriptOf } from "../integration/backup/script.ts";
-import { keepWriting, type Writer } from "../integration/backup/writer.ts";
-import { certify } from "../integration/boot/certificates.ts";
-import { printedBy } from "../integration/host-scripts.ts";
-import { restoreSteps } from "../integration/restore-steps.ts";
+import { clientPort, debianRelease, startEnsemble, treeIn } from "../integration/runtime/backup/ensemble.ts";
+import type { EnsembleSetup, Release, Server } from "../integration/runtime/backup/ensemble.ts";
+import { archiveOf, password, scriptOf } from "../integration/runtime/backup/script.ts";
+import { keepWriting, type Writer } from "../integration/runtime/backup/writer.ts";
+import { certify } from "../e2e/boot/certificates.ts";
+import { printedBy } from "../integration/runtime/rollout/host-scripts.ts";
+import { restoreSteps } from "../integration/runtime/rollout/restore-steps.ts";
 import { eventually, makeProcesses } from "../integration/simulators/harness/processes.ts";
 import { scriptCommand } from "./harness/scripts.ts";
 
@@ -59,7 +59,7 @@ function membersOf(archive: string): string {
 }
 
 function javaProgram(name: string): string {
-  return join(import.meta.dirname, `../integration/backup/${name}.java`);
+  return join(import.meta.dirname, `../integration/runtime/backup/${name}.java`);
 }
 
 function keepPurging(servers: readonly Server[], { classPath }: Release): void {

@@ -1,6 +1,6 @@
 // Real products connect with the settings that `client-config` prints, in every mode that they support.
-import { testProduct, type Mode, type Protection } from "../integration/clients/matrix.ts";
-import { clickhouse, kafka, patroni, solr, type Product } from "../integration/clients/products.ts";
+import { testProduct, type Mode, type Protection } from "../integration/compiler/clients/matrix.ts";
+import { clickhouse, kafka, patroni, solr, type Product } from "../integration/compiler/clients/products.ts";
 
 /** docs/clients.md has the same table. */
 const matrix: readonly (readonly [Product, Partial<Record<Mode, Protection>>])[] = [

@@ -1,7 +1,7 @@
 // Data that is missing, on another disk, or being moved.
 import { existsSync, readFileSync } from "node:fs";
 import { assert } from "vitest";
-import type { Node } from "../integration/boot/node.ts";
+import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
 import { isServing, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, ignorePreflight } from "./harness/cluster-files.ts";

@@ -1,7 +1,7 @@
 // The firewall on booted hosts, with the real nftables. The controller runs the workload and `status`.
 import { assert } from "vitest";
 import { quickJava } from "../helpers/java.ts";
-import type { Node } from "../integration/boot/node.ts";
+import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
 import { pids, shell } from "./harness/hosts.ts";

@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { assert, describe } from "vitest";
-import type { Node } from "../integration/boot/node.ts";
-import { installPackages } from "../integration/boot/packages.ts";
-import { contractVersions, daemonsRoot } from "../integration/real-daemons.ts";
+import type { Node } from "../e2e/boot/node.ts";
+import { installPackages } from "../e2e/boot/packages.ts";
+import { contractVersions, daemonsRoot } from "../integration/simulators/real-daemons.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";

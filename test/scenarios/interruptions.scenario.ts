@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert } from "vitest";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { leaderOf } from "../integration/boot/zookeeper.ts";
+import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { brokenChange, harmlessChange, ignorePreflight } from "./harness/cluster-files.ts";
 import { firstToStop, pids, shell } from "./harness/hosts.ts";

@@ -1,6 +1,6 @@
 // Membership changes: observers, and replaced voters.
 import { assert } from "vitest";
-import { modeOf } from "../integration/boot/zookeeper.ts";
+import { modeOf } from "../e2e/boot/zookeeper.ts";
 import { assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { assertInSync } from "./harness/collector.ts";

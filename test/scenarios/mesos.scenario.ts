@@ -1,7 +1,7 @@
 // Rollouts on a Mesos cluster with running tasks. Scenarios that leave the shared cluster usable come first.
 import { assert } from "vitest";
-import type { Node } from "../integration/boot/node.ts";
-import { mainProcess } from "../integration/boot/services.ts";
+import type { Node } from "../e2e/boot/node.ts";
+import { mainProcess } from "../e2e/boot/services.ts";
 import { assertFailed } from "./harness/assertions.ts";
 import { assertInSync } from "./harness/collector.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";

@@ -1,10 +1,10 @@
 // Breaks one requirement of a running cluster at a time. `mesosc preflight` and the playbook have to report it, and touch nothing.
 import { afterAll, assert, beforeAll, describe, expect, it } from "vitest";
 import type { PreflightJson } from "../../src/operations/preflight/preflight-json.ts";
-import { certify } from "../integration/boot/certificates.ts";
-import { closeLabs } from "../integration/boot/lab.ts";
-import { installPackages } from "../integration/boot/packages.ts";
-import { serviceState } from "../integration/boot/services.ts";
+import { certify } from "../e2e/boot/certificates.ts";
+import { closeLabs } from "../e2e/boot/lab.ts";
+import { installPackages } from "../e2e/boot/packages.ts";
+import { serviceState } from "../e2e/boot/services.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { addresses, clusterFile, nodesByName, type HostName } from "./harness/cluster-files.ts";

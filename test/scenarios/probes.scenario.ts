@@ -1,6 +1,6 @@
 // Healthy servers that don't answer the health check.
 import { once } from "node:events";
-import { responseOf } from "../integration/boot/zookeeper.ts";
+import { responseOf } from "../e2e/boot/zookeeper.ts";
 import { assertFinishes, assertNoOutage } from "./harness/assertions.ts";
 import {
   clusterFile,

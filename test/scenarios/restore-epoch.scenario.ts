@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { quickJava } from "../helpers/java.ts";
 import { lacks } from "../helpers/needs.ts";
-import { printedBy } from "../integration/host-scripts.ts";
-import { restoreSteps } from "../integration/restore-steps.ts";
+import { printedBy } from "../integration/runtime/rollout/host-scripts.ts";
+import { restoreSteps } from "../integration/runtime/rollout/restore-steps.ts";
 import { scriptCommand } from "./harness/scripts.ts";
 
 /** Debian's server, and each directory of JAR files in `ZOOKEEPER_JARS`. */

@@ -1,7 +1,7 @@
 // Resyncing one server from the others.
 import { assert } from "vitest";
-import type { Node } from "../integration/boot/node.ts";
-import { leaderOf } from "../integration/boot/zookeeper.ts";
+import type { Node } from "../e2e/boot/node.ts";
+import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFinishes, assertNoOutage, assertRefuses, assertUntouched } from "./harness/assertions.ts";
 import { isServing, untilServing } from "./harness/assertions.ts";
 import { clusterFile } from "./harness/cluster-files.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { bases } from "../helpers/leftovers.ts";
-import { certify } from "../integration/boot/certificates.ts";
+import { certify } from "../e2e/boot/certificates.ts";
 import { problemOf } from "./client.ts";
 import { prepareServer, type Server, type Settings } from "./server.ts";
 

@@ -1,7 +1,7 @@
 // Starts Marathon and Chronos for the contract tests, and runs tasks through them.
 import { join } from "node:path";
 import { expect } from "vitest";
-import { java8Home } from "../real-daemons.ts";
+import { java8Home } from "../simulators/real-daemons.ts";
 import { leaderOf, mastersUrl, serverAt, startMaster, type Flags, type Server } from "./mesos.ts";
 import type { Testbed } from "./testbed.ts";
 

@@ -1,5 +1,5 @@
 // The behavior of Mesos masters that mesosc relies on.
-import { contractVersions } from "../real-daemons.ts";
+import { contractVersions } from "../simulators/real-daemons.ts";
 import {
   callForAgent,
   credentialsFile,

@@ -6,7 +6,7 @@ import { connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { connect as connectTls } from "node:tls";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import type { Lab } from "../boot/lab.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
 
 export interface Reply {
   /** 0 without a response. */

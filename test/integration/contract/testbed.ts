@@ -6,11 +6,11 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 import { quickJava8 } from "../../helpers/java.ts";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
 import { lacks } from "../../helpers/needs.ts";
-import { closeLabs, openLab, type Lab } from "../boot/lab.ts";
+import { closeLabs, openLab, type Lab } from "../../e2e/boot/lab.ts";
 import { bundleSimulators, installSimulators } from "../simulators/install.ts";
 import { makeProcesses } from "../simulators/harness/processes.ts";
 import { zooKeeperCommand } from "../simulators/harness/zookeeper.ts";
-import { contractVersions, daemonsRoot, java8Home, linkDaemons } from "../real-daemons.ts";
+import { contractVersions, daemonsRoot, java8Home, linkDaemons } from "../simulators/real-daemons.ts";
 import { openRelay, type Relay } from "./relay.ts";
 
 export interface Daemon {

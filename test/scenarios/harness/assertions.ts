@@ -1,8 +1,8 @@
 // Assertions about rollouts. None of them depends on the wording of a message.
 import { assert } from "vitest";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import type { Node } from "../../integration/boot/node.ts";
-import { modeOf } from "../../integration/boot/zookeeper.ts";
+import type { Node } from "../../e2e/boot/node.ts";
+import { modeOf } from "../../e2e/boot/zookeeper.ts";
 import type { Result } from "./checkout.ts";
 import type { Environment } from "./environment.ts";
 import { isListening, pids, waitFor, within } from "./hosts.ts";

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import type { Lab } from "../../integration/boot/lab.ts";
-import { quickAnsible } from "../../integration/boot/quick-ansible.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
+import { quickAnsible } from "../../e2e/boot/quick-ansible.ts";
 import { killGroup, startInLab } from "./scripts.ts";
 
 const mesosc = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));

@@ -1,5 +1,5 @@
 // Runs mesosc's collector on hosts, and compares its result with the cluster file.
-import type { Node } from "../../integration/boot/node.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded } from "./assertions.ts";
 import type { Checkout } from "./checkout.ts";
 

@@ -3,10 +3,10 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { currentRun } from "../../helpers/test-run.ts";
-import { openLab, type Lab } from "../../integration/boot/lab.ts";
-import { makeNodes, type Node } from "../../integration/boot/node.ts";
-import { serveSsh } from "../../integration/boot/ssh.ts";
-import { blankTrees } from "../../integration/boot/trees.ts";
+import { openLab, type Lab } from "../../e2e/boot/lab.ts";
+import { makeNodes, type Node } from "../../e2e/boot/node.ts";
+import { serveSsh } from "../../e2e/boot/ssh.ts";
+import { blankTrees } from "../../e2e/boot/trees.ts";
 import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
 import { addresses, controllerAddress, type HostName } from "./cluster-files.ts";
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import type { Node } from "../../integration/boot/node.ts";
-import { mainProcess } from "../../integration/boot/services.ts";
+import type { Node } from "../../e2e/boot/node.ts";
+import { mainProcess } from "../../e2e/boot/services.ts";
 
 /** Runs a script on a host as root, and returns its output. Throws if the script fails. */
 export async function shell(host: Node, script: string, ...args: readonly string[]): Promise<string> {

@@ -1,7 +1,7 @@
 // The ways in which operators start a daemon without mesosc. Each runs a command as a user, and starts it now.
 import { cpSync } from "node:fs";
 import { unpackedDebianPackage, type DebianPackage } from "../../helpers/debian-packages.ts";
-import type { Node } from "../../integration/boot/node.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { shell, writeOnHost } from "./hosts.ts";
 
 export type Launcher = (host: Node, command: string, user: string) => Promise<unknown>;

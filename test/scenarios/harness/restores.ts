@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { assert } from "vitest";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
-import type { Node } from "../../integration/boot/node.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, assertUntouched, isServing } from "./assertions.ts";
 import type { Job } from "./checkout.ts";
 import { clusterFile, nodeRange } from "./cluster-files.ts";

@@ -1,7 +1,7 @@
 // Declares a scenario: deploys its baseline, starts the workload, runs its body, and checks that no write was lost.
 import { expect, it } from "vitest";
-import { closeLabs } from "../../integration/boot/lab.ts";
-import type { Node } from "../../integration/boot/node.ts";
+import { closeLabs } from "../../e2e/boot/lab.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, untilServing } from "./assertions.ts";
 import { clusterFile } from "./cluster-files.ts";
 import { openEnvironment, type Environment } from "./environment.ts";

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
 import { currentRun } from "../../helpers/test-run.ts";
-import type { Lab } from "../../integration/boot/lab.ts";
-import { isRunning } from "../../integration/boot/run-in-background.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
+import { isRunning } from "../../e2e/boot/run-in-background.ts";
 
 /** The command that runs a script, which is bundled on first use. */
 export function scriptCommand(

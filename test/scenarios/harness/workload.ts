@@ -3,8 +3,8 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import type { Lab } from "../../integration/boot/lab.ts";
-import type { Node } from "../../integration/boot/node.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { isListening, waitFor, within } from "./hosts.ts";
 import { killGroup, scriptCommand, startInLab } from "./scripts.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { contractVersions, java8Home } from "../../integration/real-daemons.ts";
+import { contractVersions, java8Home } from "../../integration/simulators/real-daemons.ts";
 import { addresses, network, nodeRange } from "../harness/cluster-files.ts";
 
 export const daemonVersions = contractVersions;

@@ -1,9 +1,9 @@
 // A booted Mesos cluster, and the measurements of its rollouts.
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert } from "vitest";
-import { closeLabs } from "../../integration/boot/lab.ts";
-import type { Node } from "../../integration/boot/node.ts";
-import { installPackages } from "../../integration/boot/packages.ts";
+import { closeLabs } from "../../e2e/boot/lab.ts";
+import type { Node } from "../../e2e/boot/node.ts";
+import { installPackages } from "../../e2e/boot/packages.ts";
 import { assertSucceeded } from "../harness/assertions.ts";
 import type { Result } from "../harness/checkout.ts";
 import { openEnvironment, type Disks, type Environment } from "../harness/environment.ts";

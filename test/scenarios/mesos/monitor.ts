@@ -1,7 +1,7 @@
 // Observes the masters and Marathon continuously, and measures their outages.
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
-import type { Lab } from "../../integration/boot/lab.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
 import { waitFor } from "../harness/hosts.ts";
 import { scriptCommand, startInLab } from "../harness/scripts.ts";
 import type { Endpoints, Observation } from "../scripts/watch-mesos.ts";

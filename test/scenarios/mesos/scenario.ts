@@ -1,7 +1,7 @@
 // Declares Mesos scenarios. They share one booted cluster for as long as it is usable, because a boot takes a minute.
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, it } from "vitest";
-import { closeLabs } from "../../integration/boot/lab.ts";
+import { closeLabs } from "../../e2e/boot/lab.ts";
 import { appendRow, createLog } from "../harness/report.ts";
 import { openBaseline, problemsOf, tasksOf, type Cluster, type Rollout } from "./cluster.ts";
 import { lacks, rollouts } from "../../helpers/needs.ts";

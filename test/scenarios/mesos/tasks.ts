@@ -1,7 +1,7 @@
 // Starts long-running tasks, and finds their processes on the hosts: a task can outlive the masters' record of it.
 import { readFileSync, readdirSync } from "node:fs";
-import type { Lab } from "../../integration/boot/lab.ts";
-import type { Node } from "../../integration/boot/node.ts";
+import type { Lab } from "../../e2e/boot/lab.ts";
+import type { Node } from "../../e2e/boot/node.ts";
 import { waitFor } from "../harness/hosts.ts";
 import { chronosAddress, marathonAddresses } from "./cluster-files.ts";
 

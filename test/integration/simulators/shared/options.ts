@@ -1,4 +1,4 @@
-// The options of the simulated daemons, from mesosc's data, which test/targets/upstream.test.ts compares with the
+// The options of the simulated daemons, from mesosc's data, which test/unit/compiler/targets/upstream.test.ts compares with the
 // sources.
 import { optionIn } from "../../../../src/compiler/catalog/option.ts";
 import { inVersionRange } from "../../../../src/compiler/catalog/version.ts";

@@ -1,9 +1,0 @@
-// The chosen inputs cover every line.
-import { expect, test } from "vitest";
-import { withEveryLine } from "./every-line.ts";
-import { isFull } from "./fuzz.ts";
-
-test("items whose lines all occur in other items are omitted", () => {
-  const items = ["a", "ab", "abc", "cd", "d", "e"];
-  expect(withEveryLine(items, (item) => [...item])).toEqual(isFull ? items : ["abc", "cd", "e"]);
-});

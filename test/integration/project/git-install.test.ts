@@ -1,0 +1,35 @@
+// npm builds the package when it installs it from Git.
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { run, runAsync } from "../../helpers/installed.ts";
+import { downloadFailed, lacks } from "../../helpers/needs.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const npm = [`NODE_EXTRA_CA_CERTS=${process.env["REGISTRY_CA_CERTS"] ?? ""}`, "npm"];
+const hasRegistry = run("env", [...npm, "ping", "--fetch-retries=0"]).status === 0;
+if (!hasRegistry) downloadFailed("npm ping");
+
+// A local install is the same, minus the steps of .config/prepare.mjs for `--global`. `npm ci` in a new clone covers
+// that case.
+test.skipIf(lacks("git") || !hasRegistry)("the command works from the global directory", async () => {
+  const folder = temporaryFolder({ "cluster.mesos": "cluster c { os = debian12 }\n" });
+  // A clone has only the committed files, and no dist/. npm would copy the whole history twice.
+  const clone = join(folder, "clone");
+  expect(run("git", ["clone", "--quiet", "--depth=1", `file://${root}`, clone]).status).toBe(0);
+  const installed = await runAsync("env", [
+    ...npm,
+    "install",
+    "--global",
+    "--prefer-offline",
+    "--no-audit",
+    "--prefix",
+    folder,
+    `git+file://${clone}`,
+  ]);
+  expect(installed.status, installed.stderr).toBe(0);
+  expect(run(join(folder, "bin/mesosc"), ["check", join(folder, "cluster.mesos")])).toMatchObject({
+    status: 0,
+    stdout: "",
+  });
+});

@@ -1,0 +1,95 @@
+// The simulated Ansible runs the same tasks and host commands as the real one, if the hosts give both the same replies.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { mesosc } from "../../helpers/cli.ts";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { runAsync } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
+import { simulate } from "../../simulation/driver.ts";
+import { typicalRollouts } from "../../simulation/inputs.ts";
+
+type Task = readonly [name: string, host: string, item: string];
+
+interface Recording {
+  readonly status: number;
+  readonly tasks: readonly Task[];
+  /** By address. */
+  readonly replies: Readonly<Record<string, readonly { readonly command: string }[]>>;
+  readonly state: string;
+  readonly flags: {
+    readonly limit: string[];
+    readonly tags: string[];
+    readonly check: boolean;
+    readonly forks: number;
+  };
+}
+
+function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly string[] {
+  return [
+    `--forks=${forks}`,
+    ...limit.map((host) => `--limit=${host}`),
+    ...tags.map((tag) => `--tags=${tag}`),
+    ...(check ? ["--check"] : []),
+  ];
+}
+
+/** The hosts of one task finish in any order. */
+function inOrder(tasks: readonly Task[]): readonly string[] {
+  const groups: { readonly name: string; readonly hosts: string[] }[] = [];
+  for (const [name, host, item] of tasks) {
+    const label = `${name} ${item}`;
+    if (groups.at(-1)?.name !== label) groups.push({ name: label, hosts: [] });
+    groups.at(-1)?.hosts.push(host);
+  }
+  return groups.map(({ name, hosts }) => `${name}: ${hosts.toSorted().join()}`);
+}
+
+describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
+  test.each([
+    "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat",
+    "a setting: 3 stay, 0 join, 0 leave / one-fork / leader 1 / s3 loses-ssh at 30 / repeat",
+    "servers: 3 stay, 0 join, 2 leave / limit / leader 1 / repeat",
+    "a setting: 1 stay, 0 join, 0 leave / check / leader 0 / repeat",
+    "agents: 3 change, 1 joins / tags / leader 0 / a2 dies at 0 / repeat",
+    ...(process.env["SIMULATE"] === undefined ? [] : ["agents: 20 change, 1 leaves / plan / leader 0 / repeat"]),
+  ])("%s", async (scenario) => {
+    const change = typicalRollouts.find(({ name }) => scenario.startsWith(`${name} / `));
+    const simulated = await simulate<Recording>({
+      do: "record",
+      folder: temporaryFolder(),
+      changes: [change],
+      scenario,
+    });
+    const folder = temporaryFolder({ "cluster.mesos": change?.after ?? "", "out.deployed": simulated.state });
+    await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
+    writeFileSync(join(folder, "replies.json"), JSON.stringify(simulated.replies));
+
+    const plugins = join(import.meta.dirname, "plugins");
+    const { status, stdout, stderr } = await runAsync("env", [
+      `--chdir=${folder}/out`,
+      `REPLAY=${folder}`,
+      `ANSIBLE_CONNECTION_PLUGINS=${plugins}/connection`,
+      `ANSIBLE_CALLBACK_PLUGINS=${plugins}/callback`,
+      "ANSIBLE_STDOUT_CALLBACK=tasks",
+      "ansible-playbook",
+      "--connection=replay",
+      "--inventory=inventory.yml",
+      ...wordsFor(simulated.flags),
+      "rollout.yml",
+    ]);
+
+    const tasks = stdout
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line) as Task);
+    expect(inOrder(tasks), stderr).toEqual(inOrder(simulated.tasks));
+    expect(status).toBe(simulated.status);
+    for (const [address, replies] of Object.entries(simulated.replies)) {
+      const commands = readFileSync(join(folder, `${address}.commands`), "utf8")
+        .trimEnd()
+        .split("\n");
+      expect(commands, address).toEqual(replies.map(({ command }) => command));
+    }
+  });
+});

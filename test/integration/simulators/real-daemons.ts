@@ -1,0 +1,42 @@
+// The real Mesos, Marathon and Chronos, which replace the simulators where they are installed.
+import { existsSync, lstatSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { Versions } from "./shared/settings.ts";
+
+/** The versions that the contract suite describes, and that an installation must have. */
+export const contractVersions: Versions = { mesos: "1.11.0", marathon: "1.9.109", chronos: "3.0.2" };
+
+/** Chronos requires it. */
+export const java8Home = "/usr/lib/jvm/java-8";
+
+const required = [
+  "/usr/sbin/mesos-master",
+  "/usr/sbin/mesos-agent",
+  "/usr/bin/mesos-init-wrapper",
+  "/usr/share/marathon/bin/marathon",
+  "/usr/bin/chronos",
+  `${java8Home}/bin/java`,
+];
+
+/** The root of the installation, from `MESOSC_DAEMONS`; undefined if the tests use the simulators. */
+export const daemonsRoot: string | undefined = findRoot(process.env["MESOSC_DAEMONS"]);
+
+function findRoot(given: string | undefined): string | undefined {
+  if (given === "") return undefined;
+  const root = resolve(given ?? "/");
+  const missing = required.filter((path) => !existsSync(join(root, path)));
+  if (missing.length === 0) return root;
+  if (given === undefined) return undefined;
+  throw new Error(`MESOSC_DAEMONS is ${given}, which lacks ${missing.join(", ")}`);
+}
+
+/** Links the installation's files into a tree that will be laid over this host's root. They are too large to copy. */
+export function linkDaemons(root: string, tree: string, folder = "/usr"): void {
+  if (root === "/") return;
+  mkdirSync(tree + folder, { recursive: true });
+  for (const entry of readdirSync(root + folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) linkDaemons(root, tree, path);
+    else if (lstatSync(tree + path, { throwIfNoEntry: false }) === undefined) symlinkSync(root + path, tree + path);
+  }
+}

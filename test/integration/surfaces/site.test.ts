@@ -1,0 +1,190 @@
+// Tests the website in a browser.
+import { execFileSync, spawn } from "node:child_process";
+import { cpSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import type { Page, Route } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { visit, type Visit } from "../../helpers/browser.ts";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { waitTimeout } from "../../helpers/timeouts.ts";
+import { lacks } from "../../helpers/needs.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const built = join(root, "site/dist");
+
+describe.skipIf(lacks("chromium"))("the website", () => {
+  let server: Visit;
+  const errors: string[] = [];
+
+  beforeAll(async () => {
+    const env = { ...process.env, PORT: "0" };
+    const start = ["--import", "tsx", "site/serve.ts"];
+    server = await visit(spawn(process.execPath, start, { cwd: root, env, stdio: ["ignore", "pipe", "inherit"] }));
+  });
+  afterAll(() => server.close());
+  afterEach(async () => {
+    for (const page of server.browser.pages()) await page.close();
+    expect(errors.splice(0)).toEqual([]);
+  });
+
+  async function open(path: string, prepare?: (page: Page) => Promise<void>): Promise<Page> {
+    const page = await server.browser.newPage();
+    page.setDefaultTimeout(waitTimeout);
+    page.on("console", (message) => errors.push(`${path}: ${message.text()}`));
+    page.on("pageerror", (error) => errors.push(`${path}: ${error.message}`));
+    await prepare?.(page);
+    await page.goto(server.address + path);
+    return page;
+  }
+
+  async function openPlayground(hash = ""): Promise<Page> {
+    const page = await open(`playground.html${hash}`);
+    await page.waitForSelector("[data-ready]");
+    return page;
+  }
+
+  const textIn = (page: Page): Promise<string> => page.locator(".cm-content").innerText();
+
+  it("shows an error while typing, and a fix repairs it", async () => {
+    const page = await openPlayground();
+    await page.locator(".cm-line", { hasText: "masters on" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.type(" { quorum = 1 }");
+    const problem = page.locator(".problems li.error", { hasText: "quorum-wrong" });
+    await problem.waitFor();
+    await page.locator("[data-picture]", { hasText: "1 finding" }).waitFor();
+    await problem.getByRole("button", { name: "Remove quorum" }).click();
+    await problem.waitFor({ state: "detached" });
+    await page.locator("[data-picture]", { hasText: "no findings" }).waitFor();
+    expect(await textIn(page)).not.toContain("quorum = 1");
+  });
+
+  it("waits for a compiler that takes minutes to load", async () => {
+    const downloads: Route[] = [];
+    const page = await open("playground.html", async (blank) => {
+      await blank.route("**/worker.js", (route) => void downloads.push(route));
+      await blank.clock.install();
+      await blank.addInitScript(`const post = Worker.prototype.postMessage;
+        Worker.prototype.postMessage = function (message) { window.hasAsked = true; post.call(this, message); };`);
+    });
+    await expect.poll(() => page.evaluate("window.hasAsked")).toBe(true);
+    await page.clock.fastForward("05:00");
+    await expect.poll(() => downloads).toHaveLength(1);
+    await downloads[0]?.continue();
+    await page.locator("[data-picture]", { hasText: "no findings" }).waitFor();
+  });
+
+  it("stores the source in the link, and shows the files and the plan for a change", async () => {
+    const page = await openPlayground();
+    await page.locator(".cm-line", { hasText: "node a" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.type("\nnode spare at 10.0.0.99\nagents new on spare");
+    await page.locator("[data-picture]", { hasText: "8 nodes" }).waitFor();
+    await page.locator("select[data-node]").selectOption("spare");
+    await page.locator("[data-files]", { hasText: "/etc/mesos/zk" }).waitFor();
+    await page.getByText("Rollout plan").click();
+    await page.locator("[data-plan] td", { hasText: "spare" }).first().waitFor();
+
+    const other = await openPlayground(new URL(page.url()).hash);
+    expect(await textIn(other)).toContain("node spare at 10.0.0.99");
+    expect(await other.locator("[data-picture]").innerText()).toContain("8 nodes");
+  });
+
+  it("edits several files of a cluster", async () => {
+    const page = await openPlayground();
+    await page.getByLabel("Example").selectOption("Nodes in a separate file");
+    await page.getByRole("button", { name: "nodes.mesos", exact: true }).click();
+    await page.getByLabel("nodes.mesos").click();
+    await page.keyboard.press("Control+End");
+    await page.keyboard.type("node spare at 10.0.0.99");
+    await page.locator("[data-picture]", { hasText: "8 nodes" }).waitFor();
+    await page.getByRole("button", { name: "nodes.mesos (1)" }).waitFor();
+    // The outline, and a link to an included file.
+    await page.getByRole("button", { name: "cluster.mesos", exact: true }).click();
+    await page.getByLabel("Go to a declaration").selectOption({ label: "masters" });
+    await page.keyboard.type("# here\n");
+    expect(await page.getByLabel("cluster.mesos").innerText()).toContain("# here\nmasters on");
+    await page.getByText('"nodes.mesos"').click({ modifiers: ["Control"] });
+    await page.getByLabel("nodes.mesos").waitFor();
+  });
+
+  it("imports the files of a running cluster", async () => {
+    const folder = temporaryFolder();
+    cpSync(join(root, "docs/examples/nodes"), folder, { recursive: true });
+    execFileSync("tar", ["czf", "m1.tar.gz", "m1"], { cwd: folder });
+    rmSync(join(folder, "m1"), { recursive: true });
+    const page = await openPlayground();
+    await page.locator("input[type=file]").setInputFiles(folder);
+    await page.locator("output", { hasText: "read 4 nodes" }).waitFor();
+    await page.locator(".cm-line", { hasText: "masters on m*" }).waitFor();
+    await page.locator(".problems li", { hasText: "ensemble-single" }).waitFor();
+    // The secret is missing, but the cluster file still has a password.
+    expect(await page.locator(".problems").innerText()).not.toContain("framework-insecure");
+  });
+
+  it("can be navigated with the keyboard only", async () => {
+    const page = await openPlayground();
+    const controls = page.locator("a[href], button, input:not([hidden]), select, summary, [contenteditable=true]");
+    const visible = await controls.filter({ visible: true }).count();
+    const reached = new Set<string>();
+    for (let step = 0; step < visible * 2; step++) {
+      await page.keyboard.press("Tab");
+      const at = await page.evaluate<number>(
+        `[...document.querySelectorAll("a[href], button, input:not([hidden]), select, summary, [contenteditable=true]")].indexOf(document.activeElement)`,
+      );
+      if (at >= 0) reached.add(String(at));
+    }
+    expect(reached.size).toBe(visible);
+  });
+
+  it("searches without a server", async () => {
+    const page = await open("guides/start.html");
+    await page.keyboard.press("/");
+    await page.keyboard.type("Failed to perform fetch");
+    await page.locator("search a", { hasText: "Failed to perform fetch" }).first().waitFor();
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await expect.poll(() => page.url(), { timeout: waitTimeout }).toMatch(/messages\.html#/);
+  });
+
+  it("shows the options of one version", async () => {
+    const page = await open("reference/mesos-master.html");
+    const option = page.locator("#option-max_agent_ping_timeouts");
+    await page.getByLabel("Version").selectOption("0.19.0");
+    await expect.poll(() => option.isVisible(), { timeout: waitTimeout }).toBe(false);
+    await page.getByLabel("Version").selectOption("1.5.0");
+    await expect.poll(() => option.isVisible(), { timeout: waitTimeout }).toBe(true);
+  });
+
+  it("has no broken links, and none that depends on the site's location", () => {
+    const pages = readdirSync(built, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html"));
+    const anchors = new Map(pages.map((path) => [join(built, path), anchorsIn(join(built, path))]));
+    const broken = pages.flatMap((page) => {
+      const text = readFileSync(join(built, page), "utf8");
+      const links = [...text.matchAll(/ (?:href|src)="([^"]*)"/g)].map(([, link = ""]) =>
+        link.replaceAll("&amp;", "&"),
+      );
+      return links.flatMap((link) => {
+        if (/^https?:/.test(link)) return [];
+        const [path = "", anchor = ""] = link.split("#");
+        const target = path === "" ? join(built, page) : resolve(dirname(join(built, page)), decodeURIComponent(path));
+        const isThere = !path.startsWith("/") && statSync(target, { throwIfNoEntry: false })?.isFile() === true;
+        const isAnchor = anchor === "" || path.endsWith("playground.html") || anchors.get(target)?.has(anchor) === true;
+        return isThere && isAnchor ? [] : [`${page}: ${link}`];
+      });
+    });
+    expect(pages.length).toBeGreaterThan(100);
+    expect(broken).toEqual([]);
+  });
+
+  it("loads less than 200 kB for its first page", () => {
+    const first = ["index.html", "assets/style.css", "assets/theme.js", "assets/page.js"];
+    const sizes = first.map((path) => gzipSync(readFileSync(join(built, path))).length);
+    expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(200_000);
+  });
+});
+
+function anchorsIn(path: string): ReadonlySet<string> {
+  return new Set([...readFileSync(path, "utf8").matchAll(/ id="([^"]*)"/g)].map(([, id = ""]) => id));
+}

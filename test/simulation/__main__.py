@@ -1,0 +1,108 @@
+"""Serves the requests of driver.ts, which arrive as lines of JSON."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import sys
+import threading
+import traceback
+from dataclasses import asdict, fields
+from functools import cache, lru_cache
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+sys.path.append(str(Path(__file__).parents[2] / "targets/runtime/executor"))
+
+from mesosc_rollout.hosts import host
+from mesosc_rollout.state.records import Record
+
+from .campaign import Campaign
+from .compiler import ask_parent
+from .mutations import MUTATIONS, WITNESSES, detect
+from .restore_mutations import RULES
+from .restore_scenario import RestoreCampaign, RestoreSimulation
+from .scenario import Change, Scenario
+from .table import Case, read_state_file
+
+Request = dict[str, Any]
+
+
+def _campaign(request: Request) -> Campaign:
+    names = [each.name for each in fields(Change)]
+    changes = [Change(**{name: each[name] for name in names if name in each}) for each in request["changes"]]
+    campaign = RestoreCampaign if request.get("restores") else Campaign
+    return campaign(Path(request["folder"]), changes, request.get("seed", ""))
+
+
+def run(request: Request) -> object:
+    campaign = _campaign(request)
+    for change in campaign.changes.values() if "singles" in request else ():
+        campaign.run(change, request["singles"], request["pairs"])
+    for scenario in request.get("scenarios", ()):
+        campaign.record(Scenario.parse(scenario))
+    return {"counts": campaign.counts, "failures": campaign.failures}
+
+
+def trace(request: Request) -> object:
+    return _campaign(request).simulate(Scenario.parse(request["scenario"]), is_traced=True).world.trace
+
+
+def summaries(request: Request) -> object:
+    """The summary of the first run in each scenario of a restore."""
+    campaign, scenarios = _campaign(request), map(Scenario.parse, request["scenarios"])
+    return [
+        RestoreSimulation(campaign.folder, campaign.changes[each.change], each).begin().output for each in scenarios
+    ]
+
+
+def mutate(request: Request) -> object:
+    campaign = _campaign(request)
+    rules = RULES if request.get("restores") else {name: (MUTATIONS[name], WITNESSES[name]) for name in MUTATIONS}
+    return {name: detect(campaign, name, *rules[name]) for name in request.get("rules", rules)}
+
+
+def record(request: Request) -> object:
+    """The first run of a scenario, for the real Ansible to repeat."""
+    first = _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0]
+    replies: dict[str, list[object]] = {}
+    for _, session in first.sessions:
+        reply = asdict(session.reply) if session.reply else {"lines": None}
+        replies.setdefault(session.host.address, []).append({"command": session.name, **reply})
+    flags = {name: value for name, value in asdict(first.flags).items() if name != "variables"}
+    return {
+        "status": first.status,
+        "tasks": first.tasks,
+        "replies": replies,
+        "state": first.compiled.state,
+        "flags": flags,
+    }
+
+
+def run_cases(request: Request) -> object:
+    cases = [
+        (Case(Path(request["folder"], str(number)), request["nodes"]), events)
+        for number, events in enumerate(request["cases"])
+    ]
+    return [[case.play(event) for event in events] for case, events in cases]
+
+
+def read(request: Request) -> object:
+    return [read_state_file(path) for path in request["paths"]]
+
+
+def abort(failure: threading.ExceptHookArgs) -> None:
+    """Exits the process, because the other threads would wait forever."""
+    traceback.print_exception(failure.exc_type, failure.exc_value, failure.exc_traceback)
+    os._exit(1)
+
+
+threading.excepthook = abort
+# Both are pure functions, and would take most of the time.
+Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
+host.shlex = SimpleNamespace(split=cache(shlex.split))
+
+received = ask_parent({"ready": True})
+functions = {each.__name__: each for each in (run, trace, summaries, mutate, record, run_cases, read)}
+ask_parent({"result": functions[received["do"]](received)})

@@ -1,0 +1,20 @@
+// The certificates of a simulated CA rotation. A cluster file selects them with its certificate directory, `old` or `new`.
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { mesosc } from "../helpers/cli.ts";
+
+/** Both directories have each other's files in `previous`, so that the rotation can be reverted. */
+export async function provideCertificates(folder: string): Promise<void> {
+  const source = readFileSync(join(folder, "cluster.mesos"), "utf8");
+  if (!source.includes("certificates {")) return;
+  // All operators share the digest key, without which a rotation is blocked.
+  mkdirSync(join(folder, "out"), { recursive: true });
+  writeFileSync(join(folder, "out/.mesosc.key"), `${"0".repeat(64)}\n`, { mode: 0o600 });
+  if (existsSync(join(folder, "new"))) return;
+  for (const name of ["old", "new"]) {
+    writeFileSync(join(folder, "issue.mesos"), source.replace(/"(?:old|new)"/, `"${name}"`));
+    await mesosc(["certs", "issue.mesos"], { folder });
+  }
+  cpSync(join(folder, "old"), join(folder, "new/previous"), { recursive: true });
+  cpSync(join(folder, "new"), join(folder, "old/previous"), { recursive: true });
+}

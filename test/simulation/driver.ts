@@ -1,0 +1,78 @@
+// Starts the simulation, which is in Python, and compiles its cluster files.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { createInterface } from "node:readline";
+import { load } from "js-yaml";
+import { memoizeText } from "../../src/support/memoize.ts";
+import { mesosc, type Outcome } from "../helpers/cli.ts";
+import { backupArchive } from "../helpers/backup-archive.ts";
+import { provideCertificates } from "./certificates.ts";
+
+interface Task {
+  readonly "ansible.builtin.import_tasks"?: string;
+  readonly vars?: object;
+}
+
+type Message =
+  | { readonly ready: true }
+  | { readonly compile: string; readonly playbook: string }
+  | { readonly result: unknown };
+
+/** `do` names a function of `__main__.py`. `folder` is an empty one for projects and state files. */
+interface Request extends Readonly<Record<string, unknown>> {
+  readonly do: "run" | "trace" | "summaries" | "mutate" | "record" | "run_cases" | "read";
+  readonly folder?: string;
+}
+
+export async function simulate<Result>(request: Request): Promise<Result> {
+  const python = spawn("python3", ["-B", "-m", "simulation"], {
+    cwd: dirname(import.meta.dirname),
+    env: { ...process.env, PYTHONHASHSEED: "0" },
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  const closed = once(python, "close");
+  const send = (message: object): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);
+  for await (const line of createInterface({ input: python.stdout })) {
+    const message = JSON.parse(line) as Message;
+    if ("result" in message) {
+      send({});
+      await closed;
+      return message.result as Result;
+    }
+    send("compile" in message ? await compile(message.compile, message.playbook) : request);
+  }
+  throw new Error("The simulation has crashed. Its traceback is above.");
+}
+
+const parseYaml = memoizeText((text) => load(text));
+
+/** Python's standard library can't read YAML, so it gets the plays as JSON, with the tasks that they import. */
+async function compile(folder: string, playbook: string): Promise<object> {
+  await provideCertificates(folder);
+  const { exitCode, messages } = await (playbook === "restore"
+    ? writeRestore(folder)
+    : mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder }));
+  if (exitCode !== 0) return { error: messages };
+  const read = (path: string): unknown => parseYaml(readFileSync(join(folder, "out", path), "utf8"));
+  const expand = (task: Task): readonly Task[] => {
+    const path = task["ansible.builtin.import_tasks"];
+    return path === undefined ? [task] : (read(path) as Task[]).map((each) => ({ ...each, vars: task.vars ?? {} }));
+  };
+  const plays = read(`${playbook}.yml`) as readonly { readonly tasks: readonly Task[] }[];
+  return { plays: plays.map((play) => ({ ...play, tasks: play.tasks.flatMap(expand) })) };
+}
+
+/** Runs `mesosc restore` with an `ansible-playbook` that does nothing. */
+function writeRestore(folder: string): Promise<Outcome> {
+  const archive = join(folder, "backup.tar");
+  if (!existsSync(archive)) {
+    writeFileSync(archive, backupArchive({ properties: { version: "3.4.14" } }));
+    writeFileSync(join(folder, "ansible-playbook"), "#!/bin/sh\n", { mode: 0o755 });
+  }
+  return mesosc(["restore", archive, "cluster.mesos", "--clone", "--confirm", "main"], {
+    folder,
+    environment: { PATH: folder },
+  });
+}

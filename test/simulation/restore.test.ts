@@ -1,0 +1,65 @@
+// Runs `mesosc restore` and the real executor against simulated hosts, with faults. docs/development.md explains `SIMULATE`.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { seed } from "../helpers/fuzz.ts";
+import { lacks } from "../helpers/needs.ts";
+import { simulate } from "./driver.ts";
+import { restores, unmodeled } from "./restore-inputs.ts";
+
+const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
+const scale = size === "all" ? Infinity : Number(size);
+const request = () => ({ folder: temporaryFolder(), changes: restores, restores: true, seed });
+
+describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, () => {
+  test("keeps the invariants", async () => {
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [scale - 1, 2 * scale - 1];
+    const outcome = await simulate<{ counts: Record<string, number>; failures: object[] }>({
+      do: "run",
+      ...request(),
+      singles,
+      pairs,
+    });
+    if (scale > 1) process.stdout.write(`restores: ${JSON.stringify(outcome.counts)}\n`);
+    expect(outcome.failures).toEqual([]);
+    expect(outcome.counts["faults"]).toBeGreaterThan(0);
+  });
+
+  test("fails the simulation without any one of its safety rules", async () => {
+    expect(await simulate({ do: "mutate", ...request() })).toMatchInlineSnapshot(`
+      {
+        "confirmation": "unconfirmed",
+        "late_server": "no end",
+        "new_epoch": "no end",
+        "old_quorum": "old data, lost write",
+        "preflight": "late refusal",
+        "resume": "second rewind",
+        "resync": "old data",
+        "retire": "false success, old data",
+        "rollout_refuses": "rollout during restore",
+        "same_voters": "lost write",
+        "unknown_servers": "false success, old data",
+      }
+    `);
+  });
+
+  test("explains why it can't proceed, and what the operator has to do next", async () => {
+    const expected = {
+      "the same hosts / limit / leader 0": "can't run with --limit",
+      "the same hosts / plan / leader 0 / s3 dies at 0": "add -e mesosc_down=s3",
+      "five servers / plan / leader 0 / s4 dies at 0 / s5 dies at 0": "update s5 from its old logs",
+      "a clone / plan / leader 0 / s3 dies at 0": "an unrelated history",
+      "dynamic voters / plan / leader 0 / l1 dies at 0": "impose the old voters",
+      "with masters / plan / leader 0": "-e mesosc_restart=mesos-master",
+    };
+    const scenarios = Object.keys(expected).map((each) => `restore: ${each} / wait`);
+    const changes = [...restores, ...unmodeled];
+    const summaries = await simulate<string[]>({ do: "summaries", ...request(), changes, scenarios });
+    for (const [index, text] of Object.values(expected).entries()) expect(summaries[index]).toContain(text);
+  });
+
+  test.runIf(traced?.startsWith("restore: "))("prints the trace of a scenario", async () => {
+    const lines = await simulate<string[]>({ do: "trace", ...request(), scenario: traced });
+    process.stdout.write(`${lines.join("\n")}\n`);
+    expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
+  });
+});

@@ -1,0 +1,586 @@
+// How the executor handles ownership, locks, variables, secrets, preflight and state files. It runs against the simulated hosts.
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { readState } from "../../src/compiler/emit/state-file.ts";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
+import { simulate } from "./driver.ts";
+
+/** One run of the playbook. */
+interface Event {
+  /** Whose checkout it uses; by default, Alice's. */
+  readonly by?: string;
+  /** The cluster file to compile first. */
+  readonly source?: string;
+  /** Whose state file the checkout gets before that. */
+  readonly stateOf?: string;
+  readonly variables?: object;
+  /** Changes to the hosts before the run: attributes of `Host` in simulation/host.py, by name. */
+  readonly hosts?: Readonly<Record<string, object>>;
+  /** The hosts whose ZooKeeper server is stopped before the run. */
+  readonly stopped?: readonly string[];
+  /** How many of the masters that are elected next never read the registry. */
+  readonly stalls?: number;
+  readonly limit?: readonly string[];
+  readonly tags?: readonly string[];
+  readonly check?: boolean;
+  /** The seconds since the previous run. */
+  readonly after?: number;
+  /** The moment at which the controller is killed. */
+  readonly killedAt?: number;
+  readonly isReadOnly?: boolean;
+}
+
+interface Result {
+  readonly status: number | null;
+  readonly output: string;
+  /** The disruptive commands and their hosts. */
+  readonly changed: readonly string[];
+  /** The commands that deliver or remove node-level files, and their hosts. */
+  readonly bundles: readonly string[];
+  /** The node of each bundle in the state file. */
+  readonly recordedBundles: readonly string[];
+  /** `HOST SERVICE REASON` for each archive on the hosts. */
+  readonly archives: readonly string[];
+  readonly installed: readonly (readonly [host: string, command: string])[];
+  /** For each host with a firewall: the hosts that can connect to its peer port. */
+  readonly admitted: Readonly<Record<string, readonly string[]>>;
+  readonly locked: readonly string[];
+  readonly keptState: boolean;
+}
+
+const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): string =>
+  `cluster ${name} { os = debian12 }\nnode ${nodes}\nensemble main on z* { ${more} }\n`;
+const withPassword = (password: string, more = ""): string => cluster(`users { app = "${password}" }  ${more}`);
+
+const deployed: Event = { source: cluster() };
+const changed = cluster("maxClientCnxns = 99");
+const killed: Event = { source: changed, killedAt: 7 };
+const bob: Event = { by: "bob", source: changed, stateOf: "alice" };
+
+const restarted = { status: 0, changed: ["change z1", "change z2", "change z3"] };
+const unchanged = { status: 0, changed: [] };
+const saying = (text: string): { readonly output: string } => ({ output: expect.stringContaining(text) as string });
+const refused = (text: string): Partial<Result> => ({ status: 2, changed: [], ...saying(text) });
+
+const broken = { lacks_software: ["zookeeper"] };
+const unmounted = { outcomes: { mount: "missing /data" } };
+const installing = (command: string): object => ({ mesosc_install: { zookeeper: command } });
+const matching = (pattern: RegExp): { readonly output: string } => ({
+  output: expect.stringMatching(pattern) as string,
+});
+
+const backup = (every = "1h"): string => `backup { to = "/backup"  every = ${every} }`;
+const backedUp: Event = { source: cluster(backup()) };
+const rescheduled: Event = { source: cluster(backup("2h")) };
+const all = ["z1", "z2", "z3"];
+const delivered = (...hosts: string[]): Partial<Result> => ({
+  ...unchanged,
+  bundles: hosts.map((host) => `deliver ${host}`),
+});
+const removed = { ...unchanged, bundles: all.map((host) => `remove_bundle ${host}`), recordedBundles: [] };
+const fiveServers: Event = { source: cluster(backup(), "c", "z[1..5] at 10.0.0.[1..5]") };
+const moved = cluster(`${backup()}  dataDir = "/srv/zookeeper"`);
+const archives = (reason: string, hosts = "123"): readonly string[] =>
+  Array.from(hosts, (number) => `z${number} zookeeper ${reason}`);
+const withMasters = (version: string): string =>
+  `${cluster(backup()).replace("debian12", `debian12  versions { mesos = ${version} }`)}masters on z*`;
+const resyncing = (names: string): Event => ({ variables: { mesosc_resync: names } });
+
+const hostsOf = (numbers: string): string[] => Array.from(numbers, (number) => `z${number}`);
+function firewalled(numbers: string, kind = "nftables"): Event {
+  const nodes = Array.from(numbers, (number) => `z${number} at 10.0.0.${number}`).join("\nnode ");
+  const source = cluster("", "c", nodes).replace("debian12", `debian12  firewall = ${kind}`);
+  return { source: `${source}client app at 10.9.0.1 { zk = main/app }\n` };
+}
+/** Exactly these hosts have a firewall, and they admit only each other. */
+function admitting(numbers: string): Partial<Result> {
+  const expected = Object.fromEntries(hostsOf(numbers).map((host) => [host, hostsOf(numbers)]));
+  return { status: 0, admitted: expect.toSatisfy((found) => isDeepStrictEqual(found, expected)) as Result["admitted"] };
+}
+const threeRestricted = firewalled("123");
+const onlyOpened: Event = { ...firewalled("124"), tags: ["c-firewall"] };
+const withSolr = (source: string, path = "solr"): Event => ({ source: `${source}client solr { zk = main/${path} }\n` });
+const replacements = [1, 2, 3, 4].map((first) => {
+  const range = `[${first}..${first + 2}]`;
+  const ids = [first, first + 1, first + 2].map((id) => `z${id}: ${id}`).join(", ");
+  return withSolr(cluster(`ids = { ${ids} }`, "c", `z${range} at 10.0.0.${range}`));
+});
+const addedPassword = [withSolr(cluster()), withSolr(withPassword("one"))];
+const tlsPort = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
+ssl.keyStore.location = "/etc/key.pem"  ssl.trustStore.location = "/etc/ca.pem"`;
+const behindFirewall = (tls: boolean, more = ""): Event => ({
+  source: `${cluster(`${tlsPort} ${more}`).replace("{", "{ firewall = nftables ")}client solr at 10.9.0.1 { tls = ${tls} }`,
+});
+const switchedPort = [behindFirewall(false), behindFirewall(true)];
+const confirmed: Event = { variables: { mesosc_clients_updated: "all" } };
+const movedPath = [withSolr(cluster()), withSolr(cluster(), "search")];
+
+/** The runs, and the result of the last one. */
+const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>]>> = {
+  "a second run changes nothing": [[deployed, {}], { ...unchanged, ...saying("No changes.") }],
+  "a firewall precedes the first start": [
+    [threeRestricted],
+    { ...admitting("123"), ...matching(/Installed c-firewall[^]*Started/) },
+  ],
+  "a firewall that would cut a server off is refused": [
+    [deployed, { ...threeRestricted, hosts: { z2: { outcomes: { source_address: "undeclared 10.7.0.2" } } } }],
+    { ...refused("come from 10.7.0.2"), bundles: [] },
+  ],
+  "a firewall in sync is left alone": [[threeRestricted, {}], { ...delivered(), keptState: true }],
+  "a firewall is enabled without a restart": [[deployed, threeRestricted], { ...unchanged, ...admitting("123") }],
+  "a firewall is enabled during a replacement": [[deployed, firewalled("124")], admitting("124")],
+  "a firewall is disabled during a replacement": [[threeRestricted, firewalled("124", "none")], admitting("")],
+  "a firewall admits old and new servers until the steps are done": [[threeRestricted, onlyOpened], admitting("1234")],
+  "a firewall closes when the rollout is resumed": [[threeRestricted, onlyOpened, firewalled("124")], admitting("124")],
+  "a firewall closes when the change is reverted": [[threeRestricted, onlyOpened, threeRestricted], admitting("123")],
+  "a firewall opens without a state file": [
+    [threeRestricted, { ...firewalled("12345"), by: "bob" }],
+    admitting("12345"),
+  ],
+  "a firewall closes after servers have left": [[firewalled("12345"), threeRestricted], admitting("123")],
+  "a firewall is unchanged by --check": [
+    [threeRestricted, { ...firewalled("124"), check: true }],
+    { ...delivered(), ...saying("Would do: c-firewall: close ports") },
+  ],
+  "a firewall that --limit leaves closed holds back the steps": [
+    [threeRestricted, { ...firewalled("12345"), limit: ["z4", "z5"] }],
+    { ...unchanged, ...saying("left out z1, z2 and z3, where ports have to open first") },
+  ],
+  "a firewall that can't be loaded stops the rollout": [
+    [threeRestricted, { ...firewalled("124"), hosts: { z2: { rejects_bundles: true } } }],
+    refused("Failed to update c-firewall on z2"),
+  ],
+  "a stop for clients names them": [
+    addedPassword,
+    {
+      ...restarted,
+      ...matching(/has paused[^]*Client solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
+    },
+  ],
+  "a retry doesn't pass a stop for declared clients": [
+    [...addedPassword, {}],
+    { ...unchanged, ...matching(/has paused[^]*mesosc_clients_updated=solr/) },
+  ],
+  "the confirmation continues after a stop for clients": [
+    [...addedPassword, confirmed],
+    { ...restarted, ...saying("has finished") },
+  ],
+  "a new plan remembers the clients of a paused rollout": [
+    [...addedPassword, withSolr(withPassword("one"))],
+    refused("mesosc_clients_updated=solr"),
+  ],
+  "a client's old port stays open until the confirmation": [
+    switchedPort,
+    {
+      ...unchanged,
+      bundles: all.map((host) => `open_ports ${host}`),
+      ...matching(/has paused[^]*solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
+    },
+  ],
+  "a client's old port closes after the confirmation": [
+    [...switchedPort, confirmed],
+    { ...unchanged, bundles: all.map((host) => `close_ports ${host}`) },
+  ],
+  "a client's new port opens before the restart that waits for it": [
+    [behindFirewall(false), behindFirewall(true, "clientPort = 0")],
+    { ...unchanged, bundles: all.map((host) => `open_ports ${host}`), ...saying("mesosc_clients_updated=solr") },
+  ],
+  "a client's own change restarts nothing": [movedPath, { ...unchanged, ...saying("use path `/search`") }],
+  "a complete rollout records a client's own change": [
+    [...movedPath, withSolr(cluster(), "third")],
+    saying("instead of `/search`"),
+  ],
+  "the second replacement needs no confirmation": [
+    replacements.slice(0, 3),
+    { status: 0, ...saying("Client solr should change") },
+  ],
+  "the last server of an earlier list needs a confirmation": [
+    replacements,
+    refused("stopping `z3` removes the last server"),
+  ],
+  "the confirmation lets that server leave": [
+    [...replacements, { variables: { mesosc_clients_updated: "solr" } }],
+    { status: 0, ...saying("has finished") },
+  ],
+  "a bundle is installed without a restart": [
+    [deployed, backedUp],
+    { ...delivered(...all), recordedBundles: all, ...saying("Installed zookeeper-backup on z1, z2 and z3.") },
+  ],
+  "a bundle in sync is left alone": [[backedUp, {}], { ...delivered(), keptState: true, ...saying("No changes.") }],
+  "a bundle is updated without a state file": [[backedUp, { ...rescheduled, by: "bob" }], delivered(...all)],
+  "a bundle is removed with its setting": [[backedUp, deployed], removed],
+  "a bundle is removed without a state file": [[backedUp, { ...deployed, by: "bob" }], removed],
+  "a bundle is removed with its node": [
+    [fiveServers, backedUp],
+    { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
+  ],
+  "a departed host is contacted until its bundle is removed": [
+    [fiveServers, { ...backedUp, tags: ["zookeeper"], limit: all }, {}],
+    { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
+  ],
+  "a drifted bundle is repaired": [
+    [backedUp, { hosts: { z2: { drifted_bundles: ["bundle@zookeeper-backup"] } } }],
+    { ...delivered("z2"), ...saying("Repaired zookeeper-backup on z2.") },
+  ],
+  "--check only lists a bundle": [
+    [backedUp, { ...deployed, check: true }],
+    {
+      ...delivered(),
+      keptState: true,
+      ...saying("Would do: zookeeper-backup: remove on z1, z2 and z3, without a restart"),
+    },
+  ],
+  "--limit leaves the other hosts' bundles for later": [
+    [backedUp, { ...rescheduled, limit: ["z1"] }],
+    { ...delivered("z1"), ...saying("Still to do: zookeeper-backup: update on z2 and z3") },
+  ],
+  "--tags selects a bundle by its name": [
+    [backedUp, { ...rescheduled, tags: ["zookeeper-backup"] }],
+    delivered(...all),
+  ],
+  "a bundle waits for the steps of its service": [
+    [backedUp, { source: cluster(`${backup("2h")}  maxClientCnxns = 99`), tags: ["zookeeper-backup"] }],
+    { ...delivered(), ...saying("The rollout has paused") },
+  ],
+  "a failed activation fails the run": [
+    [deployed, { ...backedUp, hosts: { z1: { rejects_bundles: true } } }],
+    {
+      ...refused("Failed to install zookeeper-backup on z1."),
+      locked: [],
+      recordedBundles: expect.not.arrayContaining(["z1"]) as string[],
+    },
+  ],
+  "a renamed cluster adopts its bundles": [
+    [backedUp, { by: "bob", source: cluster(backup(), "other"), variables: { mesosc_adopt: "all" } }],
+    { status: 0, bundles: all.map((host) => `deliver ${host}`) },
+  ],
+  "no host can be reached": [
+    [{ source: cluster("", "c", "z1 at 10.0.0.1"), hosts: { z1: { has_ssh: false } } }],
+    refused("No host can be reached."),
+  ],
+  "a full disk stops the run before its first step": [
+    [deployed, { source: changed, hosts: { z2: { is_writable: false } } }],
+    refused("z2: the lock in /var/lib/mesosc can't be written"),
+  ],
+  "a host is in another cluster's inventory": [
+    [{ ...deployed, variables: { mesosc_inventory: "other" } }],
+    refused("z1 is also in another cluster's inventory"),
+  ],
+  "the service belongs to another cluster": [
+    [deployed, { by: "bob", source: cluster("", "other") }],
+    refused("zookeeper on z1 belongs to cluster c, and cluster other needs it too"),
+  ],
+  "a renamed cluster adopts its services": [
+    [deployed, { by: "bob", source: cluster("", "other"), variables: { mesosc_adopt: "all" } }, { by: "bob" }],
+    { status: 0 },
+  ],
+  "one host belongs to another cluster with the same name": [
+    [
+      { source: cluster("", "c", "z1 at 10.0.0.1") },
+      { by: "bob", source: cluster("", "c", "z[2..4] at 10.0.0.[2..4]") },
+      { by: "carol", source: cluster() },
+    ],
+    refused("zookeeper on z1 belongs to another cluster c"),
+  ],
+  "two ensembles in one file don't take each other's servers for leftovers": [
+    [
+      { source: "cluster c { os = debian12 }\nnode z[1..2] at 10.0.0.[1..2]\nensemble a on z1\nensemble b on z2\n" },
+      {},
+    ],
+    unchanged,
+  ],
+  "the lock of one's own killed run is taken over": [[deployed, killed, {}], restarted],
+  "the lock of a colleague's run is respected": [
+    [deployed, killed, bob],
+    refused("alice:1 has been rolling out since"),
+  ],
+  "that lock expires": [[deployed, killed, { ...bob, after: 700 }], restarted],
+  "mesosc_unlock takes it over": [[deployed, killed, { ...bob, variables: { mesosc_unlock: true } }], restarted],
+  "a lock of version 0.4 lasts two hours": [
+    [deployed, { source: changed, after: 700, hosts: { z1: { lock: "bob@desk:1", lock_renewed: 1_000_000 } } }],
+    refused("its lock expires after 120 minutes"),
+  ],
+  "a colleague has deployed other settings": [
+    [deployed, bob, { source: cluster("maxClientCnxns = 50") }],
+    refused("zookeeper on z1 has drifted from the plan: maxClientCnxns."),
+  ],
+  "without a state file, a change with phases requires a plan": [
+    [
+      deployed,
+      {
+        by: "bob",
+        source: cluster('ssl.quorum.keyStore.location = "/k"  sslQuorum = true  ssl.quorum.trustStore.location = "/t"'),
+      },
+    ],
+    refused("compile the cluster file again"),
+  ],
+  mesosc_restart: [[deployed, { variables: { mesosc_restart: ["zookeeper"] } }], restarted],
+  "restart without the prefix": [[deployed, { variables: { restart: "zookeeper" } }], restarted],
+  "somebody else's `restart: true`": [
+    [deployed, { variables: { restart: true, tries: "many", unlock: {} } }],
+    unchanged,
+  ],
+  "somebody else's `restart: [zookeeper]`": [[deployed, { variables: { restart: ["zookeeper"] } }], unchanged],
+  "mesosc_restart with a wrong type": [
+    [deployed, { variables: { mesosc_restart: true } }],
+    refused("The variable mesosc_restart must be names separated by commas, or a list"),
+  ],
+  "mesosc_restart with a misspelled service": [
+    [deployed, { variables: { mesosc_restart: "zookeper" } }],
+    refused("mesosc_restart is zookeper, but in this cluster it applies to zookeeper."),
+  ],
+  "mesosc_install runs where the service is new": [
+    [{ source: cluster("", "c", "z1 at 10.0.0.1"), variables: { mesosc_install: { zookeeper: "install it" } } }],
+    { status: 0, installed: [["z1", "install it"]] },
+  ],
+  "a secret that the plan can't compare is the deployed one": [
+    [{ source: withPassword("one") }, { ...bob, source: withPassword("one", "maxClientCnxns = 99") }],
+    restarted,
+  ],
+  "a secret that the plan can't compare was rotated": [
+    [{ source: withPassword("rotated") }, { ...bob, source: withPassword("one") }],
+    refused("A colleague may have rotated it"),
+  ],
+  "mesosc_replace_secrets replaces that secret": [
+    [
+      { source: withPassword("rotated") },
+      { ...bob, source: withPassword("one"), variables: { mesosc_replace_secrets: true } },
+    ],
+    restarted,
+  ],
+  "a master that the next step needs gets time to recover from a restart of ZooKeeper": [
+    [
+      { source: `${cluster()}masters on z*` },
+      {
+        source: `${changed}node m4 at 10.0.0.4\nmasters on z1, z2, m4`,
+        after: 100,
+        hosts: { z2: { recovery_seconds: 70 } },
+      },
+    ],
+    { status: 0 },
+  ],
+  "the next leader validates a step if the elected master stalls": [
+    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 1 }],
+    { status: 0, ...matching(/Restarted mesos-master on z2, z3 and z1[^]*z3 is the leader$/) },
+  ],
+  "a second stalled master rolls the step back": [
+    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 2 }],
+    { status: 2, ...matching(/has exited since its restart[^]*Rolled back/) },
+  ],
+  "preflight names all findings at once, and changes nothing": [
+    [deployed, { source: changed, hosts: { z1: broken, z2: unmounted, z3: broken } }],
+    {
+      ...{ status: 2, changed: [], locked: [], keptState: true },
+      ...matching(
+        /^Preflight failed on z1, z2 and z3:\nz1, z3: .*cluster.mesos:3\]. Remedy: .*\nz2: \/data .*mount-missing/,
+      ),
+    },
+  ],
+  "--check reports the steps and the findings, and fails": [
+    [deployed, { source: changed, check: true, hosts: { z2: unmounted } }],
+    { status: 2, ...matching(/^Would do: .*\nPreflight failed on z2:/) },
+  ],
+  "an error on a host without a step is a warning": [
+    [deployed, { source: cluster("on z1 { maxClientCnxns = 99 }"), hosts: { z2: unmounted } }],
+    { status: 0, changed: ["change z1"], ...saying("Warning: z2: /data") },
+  ],
+  "a host outside --limit needs nothing": [
+    [deployed, { source: changed, limit: ["z1"], hosts: { z2: broken } }],
+    { status: 0, changed: ["change z1"] },
+  ],
+  "a host that leaves needs nothing": [
+    [{ source: cluster("", "c", "z[1..5] at 10.0.0.[1..5]") }, { source: cluster(), hosts: { z4: broken } }],
+    { status: 0, ...matching(/^(?![^]*Warning)[^]*Removed zookeeper on 10.0.0.4/) },
+  ],
+  "an unknown result is a warning": [
+    [deployed, { source: changed, hosts: { z2: { outcomes: { mount: "unknown no fstab" } } } }],
+    { ...restarted, ...matching(/Warning: z2: can't check that .*: no fstab/) },
+  ],
+  "mesosc_ignore_preflight turns a code into a warning": [
+    [deployed, { source: changed, hosts: { z2: unmounted }, variables: { mesosc_ignore_preflight: "mount-missing" } }],
+    { ...restarted, ...saying("Warning: z2: /data") },
+  ],
+  "mesosc_ignore_preflight applies only to the hosts that it names": [
+    [deployed, { source: changed, hosts: { z1: broken, z2: unmounted }, variables: { mesosc_ignore_preflight: "z2" } }],
+    refused("Preflight failed on z1:"),
+  ],
+  "missing software is no finding if mesosc_install installs it": [
+    [{ ...deployed, hosts: { z1: broken, z2: broken }, variables: installing("install it") }],
+    { ...restarted, ...matching(/^(?![^]*Warning)/) },
+  ],
+  "software that is missing after mesosc_install stops the run before any start": [
+    [{ ...deployed, hosts: { z3: broken }, variables: installing("true") }],
+    { ...refused("Preflight failed after mesosc_install on z3:"), locked: [] },
+  ],
+  "--check defers the software that mesosc_install would install": [
+    [{ ...deployed, check: true, hosts: { z3: broken }, variables: installing("true") }],
+    { status: 0, installed: [], ...saying("(checked again after mesosc_install)") },
+  ],
+  "mesosc_install doesn't defer a missing disk": [
+    [{ ...deployed, hosts: { z3: unmounted }, variables: installing("install it") }],
+    { ...refused("Preflight failed on z3:"), installed: [] },
+  ],
+  "mesosc_install defers nothing in a step that doesn't run it": [
+    [deployed, { source: changed, hosts: { z3: broken }, variables: installing("install it") }],
+    refused("Preflight failed on z3:"),
+  ],
+  "a server that is down is repaired before another host's error stops the run": [
+    [deployed, { source: changed, stopped: ["z3"], hosts: { z2: broken } }],
+    { status: 2, changed: ["change z3"], ...saying("zookeeper was not started or restarted on z2.") },
+  ],
+  "a full restart recovers an ensemble although one host isn't ready": [
+    [
+      deployed,
+      { stopped: ["z1", "z2", "z3"], hosts: { z2: unmounted }, variables: { mesosc_full_restart: "zookeeper" } },
+    ],
+    { ...restarted, ...saying("Warning: z2: /data") },
+  ],
+  "a full restart of a healthy ensemble requires all of its hosts": [
+    [deployed, { hosts: { z2: broken }, variables: { mesosc_full_restart: "zookeeper" } }],
+    refused("Preflight failed on z2:"),
+  ],
+  "a clock that differs from the others is a warning": [
+    [deployed, { hosts: { z1: { clock_offset: 3600 }, z2: { clock_offset: 3600 }, z3: { clock_offset: 3540 } } }],
+    { ...unchanged, ...matching(/healthy[^\n]*\nWarning: z3: the clock is 60 s behind the other hosts[^\n]*$/) },
+  ],
+  "an allowed finding is not reported": [
+    [
+      deployed,
+      { source: `${changed.trim()} # mesosc: allow mount-missing it mounts on demand\n`, hosts: { z2: unmounted } },
+    ],
+    { ...restarted, ...matching(/^(?![^]*mount)/) },
+  ],
+  "a refused upgrade that changes no file is not recorded as drift": [
+    [
+      {
+        source: cluster('packaging = tarball  prefix = "/opt/zookeeper"').replace(
+          "debian12",
+          "debian12  versions { zookeeper = 3.9.2 }",
+        ),
+      },
+      {
+        source: cluster('packaging = tarball  prefix = "/opt/zookeeper"').replace(
+          "debian12",
+          "debian12  versions { zookeeper = 3.9.3 }",
+        ),
+        hosts: { z1: { outcomes: { jar_version: "different 3.9.2" } } },
+      },
+    ],
+    { ...refused("3.9.2 is installed, not 3.9.3"), keptState: true },
+  ],
+  "a first rollout and a restart take no backup": [
+    [backedUp, { source: cluster(`${backup()}  maxClientCnxns = 99`) }],
+    { ...restarted, archives: [] },
+  ],
+  "a data move begins with a backup, although the same change adds `backup`": [
+    [deployed, { source: moved }],
+    { ...restarted, archives: archives("data-move"), ...saying("before the data move: z1:/backup/") },
+  ],
+  "without a state file, a membership change begins with a backup of the old members": [
+    [deployed, { by: "bob", ...fiveServers }],
+    { status: 0, archives: archives("membership") },
+  ],
+  "--check shows the backup, and takes none": [
+    [deployed, { ...fiveServers, check: true }],
+    { archives: [], ...saying("zookeeper: back up z[1..3] before the membership change") },
+  ],
+  "a failed backup stops the rollout": [
+    [deployed, { source: moved, hosts: { z2: { rejects_backups: true } } }],
+    refused("add -e mesosc_skip_backup=z2"),
+  ],
+  "mesosc_skip_backup leaves out a host": [
+    [deployed, { source: moved, hosts: { z2: { rejects_backups: true } }, variables: { mesosc_skip_backup: "z2" } }],
+    { ...restarted, archives: archives("data-move", "13") },
+  ],
+  "a server that is down takes no backup": [
+    [deployed, { source: moved, stopped: ["z3"] }],
+    { ...restarted, archives: archives("data-move", "12") },
+  ],
+  "the only server with `backup` is down": [
+    [deployed, { source: cluster(`on z1 { ${backup()} }  dataDir = "/srv/zookeeper"`), stopped: ["z1"], after: 10 }],
+    refused("add -e mesosc_skip_backup=all"),
+  ],
+  "a failed run that resumes a change keeps its backup, and names it": [
+    [deployed, { source: moved, limit: ["z1"] }, { source: moved, stopped: ["z1"], hosts: { z2: { has_ssh: false } } }],
+    { status: 2, archives: archives("data-move", "1"), ...saying("run: mesosc restore z1:/backup/") },
+  ],
+  "the next change takes its own backup": [
+    [deployed, fiveServers, backedUp],
+    { status: 0, archives: archives("membership", "112233") },
+  ],
+  "an upgrade of the masters saves ZooKeeper and each replicated log": [
+    [{ source: withMasters("1.10.0") }, { source: withMasters("1.11.0"), after: 100 }],
+    { status: 0, archives: ["z1", "z2", "z3"].flatMap((z) => [`${z} zookeeper upgrade`, `${z} mesos-master upgrade`]) },
+  ],
+  "mesosc_resync with a node spares a healthy server": [
+    [deployed, resyncing("z2")],
+    { ...unchanged, ...saying("To resync it anyway, use -e mesosc_resync=z2:zookeeper") },
+  ],
+  "mesosc_resync with a node resyncs a stopped server": [
+    [deployed, { ...resyncing("z2"), stopped: ["z2"] }],
+    { status: 0, changed: ["change z2"], ...saying("Resynced zookeeper on z2") },
+  ],
+  "mesosc_resync with a service stops a healthy server first": [
+    [deployed, resyncing("z2:zookeeper")],
+    { status: 0, changed: ["change z2", "pause z2"] },
+  ],
+  "a resync needs a majority of the others": [
+    [deployed, { ...resyncing("z2:zookeeper"), stopped: ["z3"] }],
+    refused("can only be resynced from 2 healthy voters"),
+  ],
+  "servers that await a resync aren't part of that majority": [
+    [deployed, resyncing("z1:zookeeper,z2:zookeeper")],
+    refused("is in mesosc_resync too"),
+  ],
+  "mesosc_resync with a misspelled service": [
+    [deployed, resyncing("z2:zk")],
+    refused("it applies to z1:zookeeper, z2:zookeeper and z3:zookeeper."),
+  ],
+  "a read-only project": [
+    [deployed, { source: changed, isReadOnly: true }],
+    { ...restarted, ...saying("can't be written (Read-only file system)") },
+  ],
+};
+
+describe.skipIf(lacks("python3"))("the executor", () => {
+  const folder = temporaryFolder({}, afterAll);
+  let results: readonly (readonly Result[])[] = [];
+
+  beforeAll(async () => {
+    const nodes = Object.fromEntries([1, 2, 3, 4, 5, 6].map((number) => [`z${number}`, `10.0.0.${number}`]));
+    results = await simulate({ do: "run_cases", folder, nodes, cases: Object.values(cases).map(([events]) => events) });
+  });
+
+  test.for(Object.entries(cases).map(([name, [, expected]], index) => ({ name, expected, index })))(
+    "$name",
+    ({ expected, index }) => {
+      const result = results[index]?.at(-1);
+      expect(result, result?.output).toMatchObject(expected);
+    },
+  );
+});
+
+describe.skipIf(lacks("python3"))("the executor's reader of state files", () => {
+  async function readAll(kind: "valid" | "invalid") {
+    const folder = join(import.meta.dirname, "../../fixtures/state-files", kind);
+    const paths = readdirSync(folder).map((name) => join(folder, name));
+    const results = await simulate<{ records?: string[]; error?: string }[]>({ do: "read", paths });
+    return paths.map((path, index) => ({ path, ...results[index] }));
+  }
+
+  test("finds the same services as the compiler's", async () => {
+    for (const { path, records, error } of await readAll("valid")) {
+      const lines = readState({ root: path.replace(/\.deployed$/, ""), shown: "out" });
+      expect(error, path).toBeUndefined();
+      expect(records?.length, path).toBe(lines.length);
+    }
+  });
+
+  test("reports the line that each damaged file has in its name", async () => {
+    for (const { path, error } of await readAll("invalid"))
+      expect(error).toContain(`${path}:${/line-(\d+)/.exec(path)?.[1]}: the state file is damaged`);
+  });
+});

@@ -1,0 +1,125 @@
+// Runs the real executor against simulated hosts, with faults. docs/development.md explains `SIMULATE`.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { seed } from "../helpers/fuzz.ts";
+import { lacks } from "../helpers/needs.ts";
+import { planOf, type ClusterChange } from "./changes.ts";
+import { simulate } from "./driver.ts";
+import { caRotations, changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./inputs.ts";
+import { regressions } from "./regressions.ts";
+
+const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
+/** How many times larger than the usual sample. */
+const scale = size === "all" ? Infinity : Number(size);
+
+interface Outcome {
+  readonly counts: Readonly<Record<string, number>>;
+  readonly failures: readonly object[];
+}
+
+function membershipChanges(kind: Kind): readonly ClusterChange[] {
+  return [...changesOf(kind, 7), ...(kind.service === "zookeeper" ? observerChangesOf(kind, 6) : [])];
+}
+
+/** Evenly spaced, from an offset that depends on the seed. */
+function sampleOf<Item>(items: readonly Item[], count: number): readonly Item[] {
+  const distance = Math.max(1, Math.floor(items.length / count));
+  return items.filter((_, index) => (index + seed) % distance === 0);
+}
+
+/** `singles` and `pairs` are the numbers of scenarios for each change. With `singles: null`, it is all single faults. */
+async function expectNoFailures(title: string, request: object): Promise<void> {
+  const { counts, failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...request });
+  if (scale > 1) process.stdout.write(`${title}: ${JSON.stringify(counts)}\n`);
+  expect(failures).toEqual([]);
+  expect(counts["faults"]).toBeGreaterThan(0);
+}
+
+// The largest runs take longer than any timeout.
+describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
+  test("keeps the invariants in typical changes", async () => {
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [8 * scale, 3 * scale];
+    await expectNoFailures("typical changes", { changes: typicalRollouts, singles, pairs });
+  });
+
+  test("keeps the invariants in all kinds of membership changes", async () => {
+    const voters = kinds.flatMap((kind) => sampleOf(changesOf(kind, scale === 1 ? 5 : 7), 2 * scale));
+    const ensembles = kinds.filter(({ service }) => service === "zookeeper");
+    const observers = ensembles.flatMap((kind) => sampleOf(observerChangesOf(kind, scale === 1 ? 5 : 6), scale));
+    const changes = [...voters, ...observers].filter((change) => planOf(change).unsafe.length === 0);
+    await expectNoFailures("membership changes", { changes, singles: 1, pairs: scale === 1 ? 0 : 1 });
+  });
+
+  test.each(caRotations)("keeps the invariants with $name", async (change) => {
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [6 * scale, 2 * scale];
+    await expectNoFailures(change.name, { changes: [change], singles, pairs });
+  });
+
+  test("keeps the invariants in the scenarios that once failed", async () => {
+    await expectNoFailures("regressions", { changes: typicalRollouts, scenarios: regressions });
+  });
+
+  test("fails the simulation without any one of its safety rules", async () => {
+    const request = { do: "mutate", folder: temporaryFolder(), changes: typicalRollouts } as const;
+    expect(await simulate(request)).toMatchInlineSnapshot(`
+      {
+        "agents_are_back": "false success",
+        "backup": "no backup",
+        "backup_is_kept": "backup replaced",
+        "checkpoint": "false success",
+        "data_is_in_place": "lost write",
+        "downtime_will_end": "endless downtime",
+        "drain": "undrained",
+        "drift": "unplanned change",
+        "facts_are_fresh": "unannounced downtime",
+        "firewall_opens": "firewall",
+        "handover": "false success",
+        "host_can_rejoin": "broken service",
+        "host_is_ready": "unready host",
+        "hosts_are_ready": "broken service",
+        "intent": "false success",
+        "leavers_are_down": "lost write",
+        "lock_is_held": "two runs",
+        "members_share_one_history": "foreign data, unannounced downtime, endless downtime, false success",
+        "membership_change_reaches_all": "endless downtime",
+        "no_empty_majority": "lost write",
+        "permit": "unannounced downtime",
+        "port_is_owned": "foreign process, broken service",
+        "preflight": "late refusal",
+        "previous_hosts_are_healthy": "spreading failure",
+        "probes_after_stop": "lost write",
+        "quorum_remains": "unannounced downtime",
+        "registration_deadline": "lost tasks",
+      }
+    `);
+  });
+
+  test.runIf(traced?.startsWith("restore: ") === false)("prints the trace of a scenario", async () => {
+    const all = [...typicalRollouts, ...caRotations, ...kinds.flatMap(membershipChanges)];
+    const changes = all.filter(({ name }) => traced?.startsWith(`${name} / `));
+    const lines = await simulate<string[]>({ do: "trace", folder: temporaryFolder(), changes, scenario: traced });
+    process.stdout.write(`${lines.join("\n")}\n`);
+    expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
+  });
+});
+
+test.each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
+  const changes = [...changesOf(kind, 3), ...sampleOf(changesOf(kind, 7), 4 * scale)];
+  expect(changes.filter((change) => !leadsToTheEnd(kind, change)).map(({ name }) => name)).toEqual([]);
+});
+
+/** The advice is to keep some members for one more rollout. That rollout must not be blocked, and so on. */
+function leadsToTheEnd(kind: Kind, change: ClusterChange): boolean {
+  const { name, old, now } = change;
+  let [from, { unsafe }] = [old, planOf(change)];
+  for (let rollouts = 0; rollouts < 4; rollouts++) {
+    const help = unsafe.map(({ code, data }) => code.help?.(data as never) ?? "").join("\n");
+    const kept = /^keep (.*) in the cluster file/m.exec(help)?.[1]?.split(/, | and /);
+    if (kept === undefined) return unsafe.length === 0;
+    const next = [...now, ...kept];
+    if (planOf(changeOf(kind, name, from, next)).unsafe.length > 0) return false;
+    from = next;
+    ({ unsafe } = planOf(changeOf(kind, name, from, now)));
+  }
+  return false;
+}

@@ -1,0 +1,28 @@
+// An analysis reuses the syntax trees of unchanged files, and nothing else.
+import { expect, test } from "vitest";
+import type { FoundFile } from "../../../src/compiler/link/includes.ts";
+import { analyze, type Analysis } from "../../../src/compiler/analysis.ts";
+import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
+
+const file = (name: string, text: string): FoundFile => ({ identity: name, source: { uri: name, name, text } });
+
+function analyse(main: FoundFile, ...included: readonly FoundFile[]): Analysis {
+  return analyze({
+    main,
+    find: () => included,
+    host: { secret: () => undefined, file: () => undefined, definitions: new Map() },
+    targets: linkedBuiltinTargets(),
+    targetDiagnostics: [],
+    previous: undefined,
+  });
+}
+
+const main = file("cluster.mesos", 'cluster c\ninclude "nodes.mesos"\nensemble main on m[1..3]\nmasters on m[1..3]\n');
+
+test("an unchanged file keeps its syntax when another one is edited", () => {
+  const first = analyse(main, file("nodes.mesos", "node m[1..3] at 10.0.0.[1..3]\n"));
+  const second = analyse(main, file("nodes.mesos", "node m[1..2] at 10.0.0.[1..2]\n"));
+  expect(first.diagnostics).toEqual([]);
+  expect(second.files[0]).toBe(first.files[0]);
+  expect(second.diagnostics.map(({ code }) => code.code)).toContain("unknown-name");
+});

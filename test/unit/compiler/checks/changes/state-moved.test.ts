@@ -1,0 +1,85 @@
+// Changes after which a service can't find its state.
+import { expect, test } from "vitest";
+import { playbookPlan } from "../../../../../src/operations/deploy/playbook-plan.ts";
+import { messages, testMarks } from "../../../../helpers/findings.ts";
+import { planBetween } from "../../../../helpers/plan.ts";
+
+const code = "state-moved";
+const cluster = (ensemble = "", rest = "") => `cluster c
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m[1..3] ${ensemble}
+masters on m[1..3]
+${rest}`;
+
+test("a different spelling of the same directory is not a move", () => {
+  const previous = cluster('{ dataDir = "/data" }');
+  expect(messages(code, cluster('{ dataDir = "/data/" }'), { previous })).toEqual([]);
+});
+
+test("transaction logs are in `dataDir` by default, and move separately", () => {
+  const previous = cluster('{ dataDir = "/data" }');
+  expect(messages(code, cluster('{ dataDir = "/data"  dataLogDir = "/data" }'), { previous })).toEqual([]);
+  const apart = cluster('{ dataDir = "/data"  dataLogDir = "/logs" }');
+  expect(messages(code, apart, { previous })).toEqual([
+    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /data",
+  ]);
+  expect(messages(code, previous, { previous: apart })).toEqual([
+    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /logs",
+  ]);
+  const swapped = cluster('{ dataDir = "/logs"  dataLogDir = "/data" }');
+  expect(messages(code, swapped, { previous: apart })).toEqual([
+    "the state of ensemble main on m1, m2 and m3 must be moved from /data",
+  ]);
+});
+
+test("the plan moves only the data whose location changes", () => {
+  const kindsOf = (before: string, after: string) => planBetween(before, after).changes.map(({ kind }) => kind);
+  const [together, apart] = [cluster('{ dataDir = "/data" }'), cluster('{ dataDir = "/data"  dataLogDir = "/logs" }')];
+  const named = cluster('{ dataDir = "/data"  dataLogDir = "/data" }');
+  expect(new Set(kindsOf(together, named))).toEqual(new Set(["changed"]));
+  expect(new Set(kindsOf(together, apart))).toEqual(new Set(["stateless"]));
+  expect(new Set(kindsOf(apart, together))).toEqual(new Set(["stateless"]));
+});
+
+test("a move is a warning and a manual action, but only blocks the playbook if it can't move the data", () => {
+  const moved = planBetween(cluster(), cluster('{ dataDir = "/data" }'));
+  expect(moved.decisions.map((each) => each.code)).toMatchObject([{ code, severity: "warning" }]);
+  expect(playbookPlan([], moved).problems).toEqual([]);
+  const agent = planBetween(cluster("", "agents on m1"), cluster("", 'agents on m1 { work_dir = "/data" }'));
+  expect(playbookPlan([], agent).problems).toHaveLength(1);
+});
+
+testMarks(
+  code,
+  {
+    "a renamed framework, whose path in ZooKeeper follows from its name": cluster(
+      "",
+      `framework marathon as web on m[1..2]
+^^^^^^^^^^^^^^^^^^^^^^^^^ was /marathon
+`,
+    ),
+  },
+  { previous: cluster("", "framework marathon on m[1..2]\n") },
+);
+
+test("adding a ZooKeeper server doesn't move a framework's state", () => {
+  const framework = "framework marathon on m[1..2]\n";
+  const previous = cluster("", framework).replace("main on m[1..3]", "main on m1");
+  expect(messages(code, cluster("", framework), { previous })).toEqual([]);
+});
+
+test("a move is detected if a different packaging renames the service", () => {
+  const agents = (block: string) => cluster("", `node a1 at 10.0.1.1\nagents on a1 ${block}\n`);
+  const previous = agents("{ version = 1.9.0  packaging = mesosphere }");
+  expect(messages(code, agents("{ version = 1.9.0  packaging = tarball }"), { previous })).toEqual([]);
+  expect(messages(code, agents('{ version = 1.9.0  packaging = tarball  work_dir = "/srv" }'), { previous })).toEqual([
+    "agents start without state on a1: the state is still in /var/lib/mesos",
+  ]);
+});
+
+test("a new instance of a daemon has no state to move", () => {
+  const first = "node a1 at 10.0.1.1\nagents on a1\n";
+  const second = 'agents preprod on a1 { port = 5052  work_dir = "/srv/preprod" }\n';
+  expect(messages(code, cluster("", first + second), { previous: cluster("", first) })).toEqual([]);
+  expect(messages(code, cluster("", second + first), { previous: cluster("", first + second) })).toEqual([]);
+});

@@ -1,0 +1,109 @@
+// The examples of all codes: `bad` has exactly the marked diagnostics, `good` has none, and the fix works.
+import { describe, expect, test } from "vitest";
+import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
+import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
+import { withoutCarets } from "../../../../src/compiler/diagnostics/examples.ts";
+import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { badExamples, examples } from "../../../helpers/examples.ts";
+import { drawMarked, markOf } from "../../../helpers/marked.ts";
+
+/** The codes whose bad example has an automatic fix. */
+const fixable: readonly string[] = [
+  "amend-invalid",
+  "backup-invalid",
+  "ciphers-mismatch",
+  "class-unknown",
+  "default-recommended",
+  "environment-unknown",
+  "field-unknown",
+  "hostname-duplicate",
+  "instances-interfere",
+  "interpolation-missing",
+  "label-unused",
+  "look-alike-character",
+  "module-missing",
+  "myid-changed",
+  "myid-duplicate",
+  "network-malformed",
+  "not-in-enum",
+  "option-conflict",
+  "option-deprecated",
+  "option-managed",
+  "option-removed",
+  "option-unknown",
+  "os-unknown",
+  "port-clash",
+  "product-unknown",
+  "quorum-unreachable",
+  "quorum-wrong",
+  "reconfig-enabled",
+  "server-line-invalid",
+  "unit-implausible",
+  "unit-missing",
+  "unknown-declaration",
+  "unknown-name",
+  "unknown-setting",
+  "zk-mismatch",
+  "zk-path-missing",
+  "zk-path-shared",
+];
+
+test("the generated list matches each code's declaration", async () => {
+  const listed = [...codes].map(([code, { severity, allowable }]) => ({ code, severity, allowable }));
+  const declarations = await Promise.all([...codes.values()].map(async ({ load }) => (await load()).default));
+  expect(listed).toEqual(declarations.map(({ code, severity, allowable }) => ({ code, severity, allowable })));
+});
+
+const replacements = examples.flatMap(({ kind, code: { code, bad, good } }) =>
+  kind === "bad" && typeof good !== "string" ? [[code, bad, good[0]] as const] : [],
+);
+
+test.each(replacements)("the text that the good example of %s replaces occurs once", (_, bad, replaced) => {
+  const lines = typeof bad === "string" ? bad : Object.values(bad).join("\n");
+  expect(withoutCarets(lines).split(replaced)).toHaveLength(2);
+});
+
+const results = badExamples.map((example) => ({ ...example, found: diagnosticsOf(example.texts, example.given) }));
+
+test("exactly the fixable codes offer a fix for their bad example", () => {
+  const offering = results.filter(({ found }) => found.some(({ fix }) => fix !== undefined));
+  expect(offering.map(({ code }) => code.code)).toEqual(fixable);
+});
+
+describe.each(results.map((result) => [result.code.code, result] as const))("%s", (name, result) => {
+  const { code, marked, texts, given, found } = result;
+
+  test("the bad example has exactly the marked diagnostics", () => {
+    expect([...new Set(found.map((diagnostic) => diagnostic.code.code))]).toEqual([name]);
+    const drawn = Object.entries(texts).map(([file, text]) => {
+      const here = found.filter(({ span }) => span.source.uri === file);
+      return [file, drawMarked(text, here.map(markOf))];
+    });
+    expect(Object.fromEntries(drawn)).toEqual(marked);
+  });
+
+  test("the good example has no diagnostics", () => {
+    const good = examples.find((other) => other.code === code && other.kind === "good");
+    expect(diagnosticsOf(good?.texts ?? {}, given).map((diagnostic) => inWords(diagnostic).message)).toEqual([]);
+  });
+
+  test("the title, explanation and messages follow the style rules", () => {
+    expect(code.title).not.toMatch(/\.$|^[A-Z][a-z]/);
+    expect(code.why).toMatch(/\.$/);
+    for (const { data } of found) expect(code.message(data as never)).not.toMatch(/\.$|\n/);
+  });
+});
+
+test.each(results.filter(({ code }) => fixable.includes(code.code)))(
+  "the fix of $code.code corrects its bad example",
+  ({ code, texts, given, found }) => {
+    const fixes = found.flatMap(({ fix }) => fix ?? []);
+    expect(fixes).not.toEqual([]);
+    for (const fix of fixes) {
+      const changed: Record<string, string> = { ...texts };
+      for (const [source, text] of applyFix(fix)) changed[source.uri] = text;
+      expect(diagnosticsOf(changed, given).map((diagnostic) => diagnostic.code.code)).not.toContain(code.code);
+    }
+  },
+);

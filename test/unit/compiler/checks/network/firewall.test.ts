@@ -1,0 +1,68 @@
+// The checks of `firewall = nftables`.
+import { expect, test } from "vitest";
+import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { testMessages } from "../../../../helpers/findings.ts";
+
+const ensemble = "cluster c { firewall = nftables }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*";
+const masters = `${ensemble}\nmasters on m*`;
+const solr = "\nclient solr at 10.30.0.0/24 { zk = main/solr }";
+const blocks = "the firewall blocks";
+
+testMessages("firewall-no-clients", {
+  "a scraper is no client of an ensemble": [
+    `${ensemble} { packaging = tarball  metrics = true }\nclient prometheus at 10.9.0.5`,
+    `${blocks} every client of ensemble main (port 2181)`,
+  ],
+  "metrics without a scraper": [
+    `${ensemble} { packaging = tarball  metrics = true }${solr}`,
+    `${blocks} every client of the metrics of ensemble main (port 7000)`,
+  ],
+  "each ensemble needs a client": [
+    `${ensemble}${solr}\nnode z at 10.0.1.1\nensemble other on z`,
+    `${blocks} every client of ensemble other (port 2181)`,
+  ],
+  "masters are clients of their ensemble": [masters, `${blocks} every client of masters (port 5050)`],
+});
+
+test("a framework needs a client, while its masters and tasks only get warnings", () => {
+  const found = diagnosticsOf(`${masters}\nagents on m*\nframework marathon on m1`).filter(
+    ({ code }) => code.code === "firewall-no-clients",
+  );
+  found.sort((left, right) => left.span.start - right.span.start);
+  expect(found.map(({ code }) => code.severity)).toEqual(["warning", "warning", "error"]);
+});
+
+testMessages("firewall-source", {
+  "a client without addresses": [`${ensemble}\nclient solr`, `${blocks} client solr, which has no addresses`],
+  "no firewall": [`${ensemble.replace("nftables", "none")}\nclient solr`, 0],
+  "a client of the other family": [
+    `${ensemble}\nclient solr at "fd00::/64"`,
+    `${blocks} client solr, which has no IPv4 address, but connects to m1 over IPv4`,
+  ],
+  "a client of both families": [`${ensemble}\nclient solr at "fd00::/64", 10.30.0.1`, 0],
+  "a node without a firewall is a source too": [
+    `${masters}\nnode a { firewall = none }\nagents on a`,
+    `${blocks} a: rules can't match a name such as a`,
+  ],
+  "a name with source addresses": [
+    `${masters}\nnode a { source_addresses = 10.0.1.1 }\nagents on a\nclient solr at a`,
+    0,
+  ],
+  "nodes of different families": [`${ensemble}\nnode m4 at "fd00::4"`, 2],
+  "a single host needs no address": ["cluster c { firewall = nftables }\nnode m\nensemble main on m\nmasters on m", 0],
+  "a possible alias": [
+    `${masters} { zk = "zk://zk.example.com:2181/mesos" }`,
+    "the firewall has no rule for connections from masters to zk.example.com",
+  ],
+});
+
+testMessages("firewall-unsupported", {
+  "unknown task ports": [
+    `${masters}\nagents on m1 { resources = "file:///etc/resources" }`,
+    "the firewall can't restrict the dynamic ports of agents (tasks)",
+  ],
+});
+
+test.each(["at 10.0.0.300", "at 10.30.0.1 { zk = mian/kafka }"])("`client kafka %s` has only its own error", (rest) => {
+  expect(diagnosticsOf(`${ensemble}\nclient kafka ${rest}`)).toHaveLength(1);
+});

@@ -1,0 +1,36 @@
+// JAAS files with which a ZooKeeper server doesn't start.
+import { expect, test } from "vitest";
+import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+
+const server = (more: string): string => `Server {
+  org.apache.zookeeper.server.auth.DigestLoginModule required
+  ${more}`;
+
+test.each([
+  [server('user_kafka="s3cret";\n};'), []],
+  [server('user_kafka="s3;c{ret" // the password\n user_solr = "x"; /* no more */ };\nOther { a.B optional; };\n'), []],
+  [server(String.raw`user_kafka="a\"b\\";` + "\n};"), []],
+  [server("debug=true;\r\n};\r\n"), []],
+  [server('user_kafka="s3cret"\n};'), ["login-unusable"]],
+  [server('user_kafka="s3cret";\n}'), ["login-unusable"]],
+  [server('user_kafka="s3cret;\n};'), ["login-unusable"]],
+  [server('user_kafka="s3cret";\n};').replace("required", "requird"), ["login-unusable"]],
+  [server('user_kafka="s3cret";\n}; /* the end'), ["login-unusable"]],
+])("%j", (login, codes) => {
+  expect(codesFor(login)).toEqual(codes);
+});
+
+test("a large file that isn't a JAAS file is rejected", () => {
+  for (const part of [String.raw`\"`, "/* "])
+    expect(codesFor(part.repeat(400_000).trimEnd())).toEqual(["login-unusable"]);
+});
+
+function codesFor(login: string): readonly string[] {
+  const text = `cluster c { os = debian12 }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m[1..3] {
+  authProvider.sasl = org.apache.zookeeper.server.auth.SASLAuthenticationProvider
+  java.security.auth.login.config = secret("file:jaas.conf")
+}`;
+  return diagnosticsOf(text, { otherFiles: { "jaas.conf": login } }).map(({ code }) => code.code);
+}

@@ -1,0 +1,30 @@
+// Members with the same server ID.
+import { expect, test } from "vitest";
+import { help, afterFix, messages, testMarks } from "../../../../helpers/findings.ts";
+
+const nodes = "cluster c\nnode zk[1..5] at 10.0.0.[1..5]\n";
+
+testMarks("myid-duplicate", {
+  "of two written IDs, the later one is underlined": `${nodes}
+ensemble main on zk[1..3] { ids = { zk1: 7, zk2: 7 } }
+                                                 ^ already used by zk1`,
+  "a written ID is underlined, not one that follows from the position": `${nodes}
+ensemble main on zk[1..3] { ids = { zk1: 3 } }
+                                         ^ already used by zk3`,
+  "swapped IDs are not duplicates": `${nodes}ensemble main on zk[1..3] { ids = { zk1: 2, zk2: 1 } }`,
+  "two ensembles can have the same IDs": `${nodes}ensemble a on zk[1..3]\nensemble b on zk[4..5]`,
+});
+
+test("the IDs of observers count too", () => {
+  const text = `${nodes}ensemble main on zk[1..3] { observers = zk[4..5]  ids = { zk3: 4 } }\n`;
+  expect(messages("myid-duplicate", text)).toEqual(["zk4 and zk3 have the same server ID, 4"]);
+});
+
+test("the help suggests the lowest free ID", () => {
+  expect(help("myid-duplicate", `${nodes}ensemble main on zk[1..3] { ids = { zk3: 2 } }\n`)).toContain("3 is free");
+});
+
+test("the fixes for three members with the same ID use different IDs", () => {
+  const once = afterFix("myid-duplicate", `${nodes}ensemble main on zk[1..3] { ids = { zk1: 9, zk2: 9, zk3: 9 } }\n`);
+  expect(afterFix("myid-duplicate", once)).toContain("ids = { zk1: 9, zk2: 1, zk3: 2 }");
+});

@@ -1,0 +1,16 @@
+// An ensemble whose packaging has no user runs as root.
+import { expect, test } from "vitest";
+import { mesosc } from "../../../../helpers/cli.ts";
+
+test.each([
+  ["debian12", "packaging = tarball", "z1, z2 and z3"],
+  ["rhel9", "", "z1, z2 and z3"],
+  ["rhel9", "on z[1..2] { user = zookeeper }", "z3"],
+  ["rhel9", "user = root", undefined],
+  ["debian12", "", undefined],
+  ["debian12", "packaging = container", undefined],
+])("on %s with %j, the note names %s, and --strict passes", async (os, settings, nodes) => {
+  const input = `cluster c { os = ${os} }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { ${settings} }`;
+  const { exitCode, results } = await mesosc(["check", "--strict", "-"], { input });
+  expect([exitCode, /runs as root on (.*)/.exec(results)?.[1]]).toEqual([0, nodes]);
+});

@@ -1,0 +1,82 @@
+// Safe fixes are applied without review, so they must keep the meaning.
+import { expect, test } from "vitest";
+import type { Datum } from "../../../../src/compiler/catalog/datum.ts";
+import { optionIn, type Option } from "../../../../src/compiler/catalog/option.ts";
+import { readValue } from "../../../../src/compiler/catalog/types.ts";
+import type { Fix } from "../../../../src/compiler/diagnostics/code.ts";
+import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
+import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
+import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { quoted, word } from "../../../helpers/datum.ts";
+
+function cluster(settings: string, lets = ""): string {
+  return `cluster c { os = debian12 }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* {\n${settings}\n}\n`;
+}
+
+function fixesOf(source: string): readonly Fix[] {
+  return diagnosticsOf(source).flatMap(({ fix }) => fix ?? []);
+}
+
+function safeResults(fixes: readonly Fix[]): readonly string[] {
+  return fixes.filter(({ safe }) => safe === true).flatMap((fix) => [...applyFix(fix).values()]);
+}
+
+test.each([
+  ['maxSessionTimeout = "60000"', "maxSessionTimeout = 60000"],
+  ['initLimit = "10"', "initLimit = 10"],
+  ['jvm { heap = "4096" }', "jvm { heap = 4096 }"],
+  ["jvm { heap = 4 GB }", "jvm { heap = 4GB }"],
+  ["dataDir = '/data'", 'dataDir = "/data"'],
+  ["dataDir = \u201c/data\u201d", 'dataDir = "/data"'],
+  ["initLimit = 10;", "initLimit = 10"],
+])("%s has a safe fix", (before, after) => {
+  expect(safeResults(fixesOf(cluster(before)))).toEqual([cluster(after)]);
+});
+
+test.each([
+  "jvm { heap = 4 }",
+  "ids = { z1: 1, z2: 1, z3: 3 }",
+  "clientPort = 2888",
+  "tickTim = 3000",
+  "tickTime = 5M",
+  "; initLimit = 10",
+  "dataDir = '/${data}'",
+])("%s has only suggestions", (settings) => {
+  const fixes = fixesOf(cluster(settings));
+  expect(fixes).not.toEqual([]);
+  expect(safeResults(fixes)).toEqual([]);
+});
+
+test("no fix replaces an interpolation with its value", () => {
+  expect(fixesOf(cluster('maxClientCnxns = "${limit}0"', "let limit = 100"))).toEqual([]);
+});
+
+test("a fix that changes a variable is a suggestion", () => {
+  expect(fixesOf(cluster("maxClientCnxns = $limit", 'let limit = "100"'))).toMatchObject([{ safe: false }]);
+});
+
+function read(datum: Datum, option: Option): { isValid: boolean; fixes: readonly Fix[] } {
+  const fixes: Fix[] = [];
+  const value = readValue(datum, option, ({ fix }) => void (fix && fixes.push(fix)));
+  return { isValid: value !== undefined, fixes };
+}
+
+test("for every option, a valid value in quotes is fixed by removing them, and no other fix is safe", () => {
+  const options = [...linkedBuiltinTargets().daemons.values()].flatMap(({ options: all, releases }) =>
+    [...all.values()].flatMap((facts) => [0, -1].flatMap((at) => optionIn(facts, releases.at(at) ?? "") ?? [])),
+  );
+  const wrong: string[] = [];
+  let fixed = 0;
+  for (const option of options) {
+    for (const text of ["-1", "0", "4", "60000", "0.5", "30s", "5M", "1024B", "2GB", "true", "yes"]) {
+      const [bare, inQuotes] = [read(word(text), option), read(quoted(text), option)];
+      const results = safeResults([...bare.fixes, ...inQuotes.fixes]);
+      const needsFix = bare.isValid && !inQuotes.isValid;
+      if (results.some((result) => result !== text) || (needsFix && results.length === 0))
+        wrong.push(`${option.name} = "${text}"`);
+      fixed += results.length;
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(fixed).toBeGreaterThan(1000);
+});

@@ -1,0 +1,82 @@
+// Tests that compiling and then importing a cluster preserves its meaning, for every cluster file in the repository.
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { analysisOf } from "../../../helpers/analyze.ts";
+import { corpusClusters } from "../../../helpers/corpus.ts";
+import { runs } from "../../../helpers/fuzz.ts";
+import { importAgain } from "../../../helpers/import-again.ts";
+import { validCluster } from "../../../helpers/valid-cluster.ts";
+
+const programs = corpusClusters().filter(({ checked }) => checked.roles.some(({ members }) => members.length > 0));
+
+test.each(programs)("$name", async ({ checked }) => {
+  const { comparison, questions, diagnostics, text, skipped } = await importAgain(checked);
+  expect(questions).toEqual([]);
+  // A firewall is the only thing that import reports instead of recovering.
+  const hasFirewall = checked.nodes.some(({ firewall }) => firewall !== undefined);
+  const reasons = skipped.map(({ reason }) => reason).filter((reason) => !reason.startsWith("invisible characters"));
+  expect([...new Set(reasons)], text).toEqual(hasFirewall ? [expect.stringContaining("recover a firewall")] : []);
+  const errors = diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code);
+  expect(errors, text).toEqual([]);
+  const different = comparison?.filter(({ differences }) => differences.length > 0);
+  expect(different, text).toEqual([]);
+});
+
+test("generated clusters, with values that are hard to quote", async () => {
+  await fc.assert(
+    fc.asyncProperty(validCluster(), async (source) => {
+      const { checked } = analysisOf(source);
+      // A few values are rejected, such as a name that starts with `-`.
+      fc.pre(checked !== undefined);
+      const { comparison, text } = await importAgain(checked);
+      const different = comparison?.flatMap(({ service, differences }) =>
+        differences.map((each) => ({ service, ...each })),
+      );
+      expect(different, text).toEqual([]);
+    }),
+    runs(200),
+  );
+});
+
+test("generated files aren't reported as not imported", async () => {
+  const { checked } = analysisOf(`
+    cluster c { os = debian12 }
+    node m[1..2] at 10.0.0.[1..2]
+    ensemble one on m1
+    ensemble two on m2 { log_dir = "/srv/log" }
+  `);
+  if (checked === undefined) throw new Error("not a valid cluster");
+  expect((await importAgain(checked)).skipped).toEqual([]);
+});
+
+test("options from a JSON file and from variables without a common prefix, and no variable of a start script", async () => {
+  const { checked } = analysisOf(`
+    cluster c { os = debian12 }
+    node m[1..2] at 10.0.0.[1..2]
+    ensemble one on m1 { packaging = container }
+    ensemble two on m2 { packaging = confluent  jute.maxbuffer = 4MB }
+    masters on m1 { zk = one/mesos }
+    framework mesos-dns on m1 { resolvers = ["10.0.0.53"]  ttl = 30 }
+    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050" }
+  `);
+  if (checked === undefined) throw new Error("not a valid cluster");
+  const { text } = await importAgain(checked);
+  expect(text.slice(text.indexOf("ensemble"))).toMatchInlineSnapshot(`
+    "ensemble main on m1 { packaging = container }
+
+    ensemble ensemble2 on m2 {
+      packaging      = confluent
+      jute.maxbuffer = 4194304
+    }
+
+    masters on m1 { zk = main/mesos }
+    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050" }
+
+    framework mesos-dns on m1 {
+      zk        = main/mesos
+      ttl       = 30
+      resolvers = """["10.0.0.53"]"""
+    }
+    "
+  `);
+});

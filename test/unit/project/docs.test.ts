@@ -1,0 +1,161 @@
+// Checks the example output, generated tables and links in the documentation. `npm run docs` updates the first two.
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync, readdirSync, symlinkSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { formatted } from "../../../.config/format.mjs";
+import { groups } from "../../../site/guides.ts";
+import { runExamples } from "../../helpers/console.ts";
+import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts";
+import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
+import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
+import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
+import { temporaryFolder } from "../../helpers/folder.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const read = (page: string): string => readFileSync(join(root, page), "utf8");
+const pages = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).flatMap((name) =>
+  name.endsWith(".md") ? [`docs/${name}`] : [],
+);
+
+const daemons = [...linkedBuiltinTargets().daemons.values()];
+const tables = {
+  contracts: contractsTable(daemons),
+  uniform: uniformOptions(daemons),
+  transitions: transitionsTable(daemons),
+  upgrades: upgradesTable(daemons),
+  "java-ranges": javaRangesTable(daemons),
+  "java-defaults": javaDefaultsTable([...linkedBuiltinTargets().platforms.values()]),
+};
+
+/** Replaces the tables that are made from the checks and the data of the daemons. */
+async function withTables(text: string, page: string): Promise<string> {
+  let updated = text;
+  for (const [name, table] of Object.entries(tables)) {
+    const place = new RegExp(`(?<=<!-- ${name} -->\\n)[^]*(?=<!-- /${name} -->)`);
+    updated = updated.replace(place, () => `\n${table}\n\n`);
+  }
+  return updated === text ? text : formatted(page, updated);
+}
+
+test.each(["README.md", ...pages])("%s shows what mesosc prints", async (page) => {
+  const folder = temporaryFolder();
+  for (const name of ["docs", "fixtures"]) symlinkSync(join(root, name), join(folder, name));
+  const updated = await runExamples(read(page), "console", { folder });
+  await expect(await withTables(updated, page)).toMatchFileSnapshot(join(root, page));
+});
+
+const pictures = {
+  clusterd: "docs/examples/clusterd.mesos",
+  racks: "docs/examples/racks.mesos",
+  kafka: "docs/examples/kafka.mesos",
+};
+
+test.each(Object.entries(pictures))("the picture %s shows %s", async (name, cluster) => {
+  const { stdout } = spawnSync("node", ["dist/mesosc.js", "graph", cluster], { cwd: root, encoding: "utf8" });
+  await expect(stdout).toMatchFileSnapshot(join(root, `docs/pictures/${name}.svg`));
+});
+
+/** The anchors that GitHub gives the headings of a page. */
+function anchorsOf(page: string): string[] {
+  const headings = read(page).match(/(?<=^#+ ).*$/gm) ?? [];
+  return headings.map((heading) =>
+    heading
+      .replace(/[^\w\- ]/g, "")
+      .replaceAll(" ", "-")
+      .toLowerCase(),
+  );
+}
+
+test.each([
+  "README.md",
+  "ARCHITECTURE.md",
+  "CHANGELOG.md",
+  "grammar/language.md",
+  "editors/vscode/README.md",
+  ...pages,
+])("the links of %s work", (page) => {
+  const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
+  const broken = links.filter(([, path = "", anchor = ""]) => {
+    const target = path === "" ? page : join(dirname(page), path);
+    return !existsSync(join(root, target)) || (anchor !== "" && !anchorsOf(target).includes(anchor));
+  });
+  expect(broken.map(([link]) => link)).toEqual([]);
+});
+
+test("docs/platforms.md says where each tarball has to be", () => {
+  const layouts = [...linkedBuiltinTargets().daemons.values()].flatMap(({ packagings }) =>
+    Object.values(packagings).flat(),
+  );
+  const paths = layouts.flatMap(({ prefix = [] }) => prefix.map(({ path }) => path.replace("{release}", "VERSION")));
+  const page = read("docs/platforms.md");
+  expect(paths.filter((path) => !page.includes(`| \`${path}\``))).toEqual([]);
+});
+
+test("docs/platforms.md has the control groups of each operating system", () => {
+  const rows = read("docs/platforms.md").split("\n");
+  const wrong = [...linkedBuiltinTargets().platforms.values()].filter(({ name, cgroups }) => {
+    const row = rows.find((each) => each.startsWith("|") && each.includes(`\`${name}\``));
+    return row !== undefined && row.split("|").at(-2)?.trim() !== cgroups;
+  });
+  expect(wrong.map(({ name }) => name)).toEqual([]);
+});
+
+test("the README, and so the website, lists each page exactly once", () => {
+  expect(groups().map(({ title }) => title)).toEqual([
+    "Get started",
+    "Configure",
+    "Operate",
+    "Reference",
+    "Contribute",
+  ]);
+  const listed = groups().flatMap(({ texts }) => texts.map(({ file }) => file));
+  expect(listed.filter((file) => file.startsWith("docs/")).sort()).toEqual(pages.toSorted());
+});
+
+test.each(["docs/playbook.md", "docs/records.md"])("the source files that %s names exist", (page) => {
+  const paths = read(page).match(/(?<=`)(?:src|targets|test)\/[\w./-]+(?=`)/g) ?? [];
+  expect(paths).not.toEqual([]);
+  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
+
+test("no source in the data or the pages is a bare repository", () => {
+  const data = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".yaml"))
+    .map((name) => `targets/${name}`);
+  const bare = /https:\/\/github\.com\/[\w.-]+\/[\w.-]+\/?(?:[")]| \(|$)/m;
+  expect(
+    [...data, ...pages.filter((page) => page.startsWith("docs/reference/"))].filter((file) => bare.test(read(file))),
+  ).toEqual([]);
+});
+
+test("the changelog and the migration guide start with the current version", () => {
+  const { stdout } = spawnSync("node", ["dist/mesosc.js", "--version"], { cwd: root, encoding: "utf8" });
+  const firstVersionIn = (page: string) => /^## .*?(\d+\.\d+\.\d+)/m.exec(read(page))?.[1];
+  expect(firstVersionIn("CHANGELOG.md")).toBe(stdout.trim());
+  expect(firstVersionIn("docs/migration.md")).toBe(stdout.trim());
+});
+
+test("no page names a release by its day", () => {
+  const months = "January|February|March|April|May|June|July|August|September|October|November|December";
+  const day = new RegExp(`\\b\\d{1,2} (?:${months})\\b|\\b20\\d\\d-\\d\\d-\\d\\d\\b`);
+  // Example output has the expiry dates of certificates.
+  const prose = (page: string): string => read(page).replaceAll(/^```text\n[^]*?^```/gm, "");
+  expect(["README.md", ...pages].filter((page) => day.test(prose(page)))).toEqual([]);
+});
+
+test("the README installs the command where an ordinary user may write", () => {
+  expect(read("README.md").match(/npm install -g \S+ \S+/g)).toEqual(["npm install -g --prefix ~/.local"]);
+});
+
+test.each(["docs/tutorial.md", "docs/zookeeper.md"])("%s refers running servers to import first", (page) => {
+  const [introduction] = read(page).split("```");
+  expect(introduction).toContain("(adopt.md)");
+});
+
+test("all pages unpack the archives of nodes in the same way", () => {
+  const commands = pages.flatMap((page) => read(page).match(/\btar -x.* -C \//g) ?? []);
+  const ofNodes = commands.filter((command) => !command.includes(".tar.gz"));
+  const flags = ofNodes.map((command) => command.replace(/ (?:-|\S+\.tar) /, " "));
+  expect(new Set(flags)).toEqual(new Set(["tar -xpf --recursive-unlink -C /"]));
+});

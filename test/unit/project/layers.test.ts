@@ -1,0 +1,292 @@
+// Enforces the layers and invariants in ARCHITECTURE.md.
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { builtinModules } from "node:module";
+import { basename, dirname, join, relative } from "node:path";
+import { describe, expect, test } from "vitest";
+import ts from "typescript";
+
+const root = join(import.meta.dirname, "../../..");
+
+const map = readFileSync(join(root, "ARCHITECTURE.md"), "utf8");
+
+/** The paths in the first column of the table below a heading. */
+function pathsBelow(heading: string): readonly string[] {
+  const [, section = ""] = map.split(`\n## ${heading}\n`);
+  return [...(section.split("\n## ")[0] ?? "").matchAll(/^\| `(\S+)` +\|/gm)].map(([, path = ""]) => path);
+}
+
+/** A layer imports only from itself and from layers before it. */
+const layers = pathsBelow("Layers");
+
+/** Layers that must not import each other, although one comes before the other. */
+const apart: readonly { readonly from: string; readonly to: string; readonly why: string }[] = [
+  { from: "src/surfaces/cli", to: "src/surfaces/lsp", why: "only `mesosc lsp` may load the language server" },
+  {
+    from: "src/compiler/generate",
+    to: "src/compiler/checks",
+    why: "files are generated from a checked cluster, not from checks",
+  },
+  {
+    from: "src/operations/plan",
+    to: "src/operations/import",
+    why: "plans are made from records, regardless of their source",
+  },
+  {
+    from: "src/compiler/emit",
+    to: "src/compiler/model",
+    why: "the writers don't depend on the meaning of their output",
+  },
+];
+
+/** The paths that may import each third-party package or Node module. */
+const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; readonly why: string }[] = [
+  {
+    name: /^js-yaml$/,
+    may: /^src\/\w+\/(hosts\/|status\/monitoring\/alert-rules\.ts|targets\/parse-yaml\.ts)/,
+    why: "only Compose files, alert rules and the sources of the built-in data are YAML",
+  },
+  {
+    name: /^chevrotain$/,
+    may: /^(grammar|src\/compiler\/syntax)\//,
+    why: "only the parser may depend on the parser library",
+  },
+  { name: /^ajv(\/|$)/, may: /^src\/\w+\/targets\//, why: "manifests are validated where they are loaded" },
+  {
+    name: /^fast-glob$/,
+    may: /^src\/\w+\/workspace\/glob\.ts/,
+    why: "globbing reads the disk",
+  },
+  {
+    name: /^handlebars(\/|$)/,
+    may: /^src\/\w+\/targets\/compile-template\.ts$/,
+    why: "templates are read and rendered in one place",
+  },
+  {
+    name: /^picomatch$/,
+    may: /^src\/\w+\/(workspace\/memory-disk|settings\/exclude)\.ts$/,
+    why: "files on a disk are found by fast-glob",
+  },
+  { name: /^brace-expansion$/, may: /^src\/\w+\/settings\//, why: "only `exclude` globs are expanded" },
+  {
+    name: /^(diff|tar-stream)$/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup)/,
+    why: "archives and differences are output",
+  },
+  {
+    name: /^vscode-languageserver(\/|$)/,
+    may: /^src\/\w+\/lsp\//,
+    why: "only the language server may depend on the protocol",
+  },
+  {
+    name: /^(@peculiar\/x509|reflect-metadata|pkijs|asn1js)$/,
+    may: /^src\/\w+\/certs\/(x509|containers)\.ts$/,
+    why: "only `mesosc certs` may load the libraries that issue certificates",
+  },
+  {
+    name: /^@peculiar\/asn1-/,
+    may: /^src\/support\/certificate-issuer\.ts$/,
+    why: "the build loads this module on demand, so that the X.509 parser doesn't slow down every command",
+  },
+  { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
+  {
+    name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|status\/connection|cli\/)/,
+    why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
+  },
+  {
+    name: /^(node:)?crypto$/,
+    may: /^src\/\w+\/(emit\/|cli\/|certs\/|pem\.ts|backup\/read-backup\.ts)/,
+    why: "only output and backups are hashed, and only `pem.ts` and `certs` read keys",
+  },
+  {
+    name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
+    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|certs|targets|settings|workspace|cli|lsp|library)[/.]/,
+    why: "only the outer layers may handle local paths",
+  },
+];
+
+interface Import {
+  readonly from: string;
+  readonly line: number;
+  readonly specifier: string;
+  /** Erased when compiled. */
+  readonly kind: "type" | "value" | "dynamic";
+}
+
+const files = ["src", "grammar"].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .map((path) => join(folder, path))
+    .filter((path) => path.endsWith(".ts")),
+);
+const imports = files.flatMap(importsOf);
+
+function importsOf(from: string): Import[] {
+  const file = ts.createSourceFile(from, readFileSync(join(root, from), "utf8"), ts.ScriptTarget.ES2022);
+  const found: Import[] = [];
+  const add = (node: ts.Node, specifier: ts.Node, kind: Import["kind"]) => {
+    if (ts.isStringLiteral(specifier)) {
+      found.push({
+        from,
+        line: file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1,
+        specifier: specifier.text,
+        kind,
+      });
+    }
+  };
+  const visit = (node: ts.Node): void => {
+    if (ts.isImportDeclaration(node))
+      add(
+        node,
+        node.moduleSpecifier,
+        node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword ? "type" : "value",
+      );
+    if (ts.isExportDeclaration(node) && node.moduleSpecifier)
+      add(node, node.moduleSpecifier, node.isTypeOnly ? "type" : "value");
+    if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) add(node, node.argument.literal, "type");
+    if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword && node.arguments[0]) {
+      add(node, node.arguments[0], "dynamic");
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(file);
+  return found;
+}
+
+/** The file that a relative import refers to, relative to the repository root. */
+function targetOf({ from, specifier }: Import): string | undefined {
+  return specifier.startsWith(".") ? relative(root, join(root, dirname(from), specifier)) : undefined;
+}
+
+function layerOf(path: string): string {
+  return layers.find((layer) => path === layer || path.startsWith(`${layer}/`)) ?? "";
+}
+
+function place({ from, line, specifier }: Import): string {
+  return `${from}:${line} imports ${specifier}`;
+}
+
+describe("ARCHITECTURE.md", () => {
+  test("names only files and directories that exist", () => {
+    const paths = map.match(/(?<=`)(?:src|test|targets|grammar|site)\/[\w./-]*(?=`)/g) ?? [];
+    expect(paths.length).toBeGreaterThan(layers.length);
+    expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  });
+
+  test("lists all scripts that run on other hosts", () => {
+    const named = pathsBelow("Code that runs elsewhere");
+    const programs = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(?:sh|py)$/.test(path))
+      .map((path) => `targets/${path}`);
+    expect(programs.filter((path) => !named.some((each) => path.startsWith(each)))).toEqual([]);
+  });
+});
+
+describe("layers", () => {
+  test("every file is in a layer", () => {
+    expect(files.filter((file) => layerOf(file) === "")).toEqual([]);
+  });
+
+  test("a layer imports only from layers before it", () => {
+    const wrong = imports.flatMap((each) => {
+      const target = targetOf(each);
+      if (target === undefined || target === "package.json") return [];
+      const [from, to] = [layerOf(each.from), layerOf(target)];
+      return layers.indexOf(to) > layers.indexOf(from) ? [`${place(each)}, but ${to} comes after ${from}`] : [];
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  test("the grammar imports nothing from the compiler", () => {
+    const wrong = imports.filter((each) => each.from.startsWith("grammar/") && targetOf(each)?.startsWith("src/"));
+    expect(wrong.map(place)).toEqual([]);
+  });
+
+  test("independent layers do not import each other", () => {
+    const wrong = imports.flatMap((each) => {
+      const target = targetOf(each);
+      const rule = apart.find(
+        ({ from, to }) => layerOf(each.from) === from && target !== undefined && layerOf(target) === to,
+      );
+      return rule === undefined || each.kind !== "value" ? [] : [`${place(each)}, but ${rule.why}`];
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  test("packages and Node modules are imported only where it is allowed", () => {
+    const builtin = new Set(builtinModules);
+    const wrong = imports.flatMap((each) => {
+      if (each.specifier.startsWith(".")) return [];
+      const rule = allowedImports.find(({ name }) => name.test(each.specifier));
+      if (rule === undefined)
+        return builtin.has(each.specifier.replace(/^node:/, ""))
+          ? []
+          : [`${place(each)}, which has no entry in \`allowedImports\``];
+      return rule.may.test(each.from) ? [] : [`${place(each)}, but ${rule.why}`];
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  test("nothing between parsing and writing uses the clock, the environment or the console", () => {
+    const forbidden = /\b(process\.|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
+    const inside = files.filter(
+      (file) => !/^src\/\w+\/(emit|hosts\/stores|certs|cli|lsp|workspace\/real-disk|library\/api)/.test(file),
+    );
+    const wrong = inside.flatMap((file) => {
+      const lines = readFileSync(join(root, file), "utf8").split("\n");
+      return lines.flatMap((line, index) =>
+        forbidden.test(line) && !/^\s*(\*|\/\/|\/\*)/.test(line) ? [`${file}:${index + 1} ${line.trim()}`] : [],
+      );
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  test("no code names a daemon, a platform or a version", () => {
+    const targets = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" });
+    const names = targets.flatMap((path) => /^(?:platforms\/(.*)\.yaml|(.*)\/options)$/.exec(path)?.slice(1) ?? []);
+    const known = names.filter(Boolean).join("|").replaceAll(".", "\\.");
+    const forbidden = new RegExp(
+      `\\b(since|until): "\\d|compareVersions\\([^)]*"|[=!]== "(${known})"|get\\("(${known})"\\)`,
+    );
+    const wrong = files.flatMap((file) => {
+      const lines = readFileSync(join(root, file), "utf8").split("\n");
+      return lines.flatMap((line, index) => (forbidden.test(line) ? [`${file}:${index + 1} ${line.trim()}`] : []));
+    });
+    expect(wrong).toEqual([]);
+  });
+
+  test("there are no import cycles, including type imports", () => {
+    const next = new Map<string, string[]>();
+    for (const each of imports) {
+      const target = targetOf(each);
+      if (target !== undefined && each.kind !== "dynamic")
+        next.set(each.from, [...(next.get(each.from) ?? []), target]);
+    }
+    const cycles: string[] = [];
+    const done = new Set<string>();
+    const walk = (file: string, path: readonly string[]): void => {
+      if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
+      if (path.includes(file) || done.has(file)) return;
+      for (const target of next.get(file) ?? []) walk(target, [...path, file]);
+      done.add(file);
+    };
+    for (const file of files) walk(file, []);
+    expect(cycles).toEqual([]);
+  });
+
+  test("secrets are only revealed by the code that validates or writes them", () => {
+    const allowed =
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/connection\.ts|cli\/hosts\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts)/;
+    const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
+    expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
+  });
+
+  test("there are no index files", () => {
+    expect(files.filter((file) => basename(file) === "index.ts")).toEqual([]);
+  });
+
+  test("every file starts with a sentence that describes it", () => {
+    expect(
+      files.filter((file) => !/^\/\/ .*[.?]$/m.test(readFileSync(join(root, file), "utf8").split("\n")[0] ?? "")),
+    ).toEqual([]);
+  });
+});

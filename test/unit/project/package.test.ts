@@ -1,0 +1,67 @@
+// The package that `npm pack` writes installs and runs offline, and includes the licenses of its bundled code.
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { runAsync } from "../../helpers/installed.ts";
+
+const root = join(import.meta.dirname, "../../..");
+
+test("the package runs offline, has its licenses, and supports code written for earlier versions", async () => {
+  const folder = temporaryFolder({
+    "package.json": '{ "type": "module" }',
+    "cluster.mesos": "cluster c { os = debian12 }\n",
+  });
+  const ran = async (program: string, ...words: readonly string[]): Promise<string> => {
+    const { status, stdout, stderr } = await runAsync(program, words);
+    expect(status, stderr).toBe(0);
+    return stdout.trim();
+  };
+  const archive = await ran("npm", "pack", root, "--silent", "--pack-destination", folder);
+  await ran("npm", "install", "--silent", "--offline", "--prefix", folder, join(folder, archive));
+  const installed = join(folder, "node_modules/mesosc");
+  expect(await ran(join(folder, "node_modules/.bin/mesosc"), "check", join(folder, "cluster.mesos"))).toBe("");
+  // Users copy built-in targets from the package, and refer to its schemas.
+  cpSync(join(installed, "targets/marathon"), join(folder, "own/marathon"), { recursive: true });
+  expect(readdirSync(join(folder, "own/marathon")).filter((name) => name.startsWith("target."))).toEqual([
+    "target.json",
+  ]);
+  const withCopy = ["check", join(folder, "cluster.mesos"), "--targets", join(folder, "own")];
+  expect(await ran(join(folder, "node_modules/.bin/mesosc"), ...withCopy)).toBe("");
+  expect(readdirSync(join(installed, "targets/schemas"))).toContain("program.json");
+  const licenses = readFileSync(join(installed, "dist/LICENSES.txt"), "utf8");
+  expect(licenses).toMatch(/^chevrotain \d.*\n\n[^]+Apache License/m);
+  expect(licenses).toMatch(/^ajv \d.*\n\n[^]+MIT/m);
+
+  for (const page of ["README.md", "grammar/language.md", "docs/reference/grammar.md"]) {
+    const links = [...readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)];
+    const paths = links.map(([, path = ""]) => join(dirname(page), path));
+    expect(paths.length).toBeGreaterThan(0);
+    expect(
+      paths.filter((path) => !existsSync(join(installed, path))),
+      `links of ${page} to files that aren't in the package`,
+    ).toEqual([]);
+  }
+
+  const sources = ["fdad47d", "dbf0407"].map((release) => join(folder, `${release}.ts`));
+  for (const source of sources)
+    copyFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), source);
+  const flags = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
+  // These programs were written for TypeScript 5. It checks mesosc's declarations, but not its default library.
+  flags.push("--skipDefaultLibCheck");
+  await ran("node", "--no-turbo-inlining", join(root, "node_modules/typescript/lib/tsc.js"), ...flags, ...sources);
+  const printed = await ran("sh", "-c", 'cd "$0" && node fdad47d.js && node dbf0407.js', folder);
+  expect(printed).toBe(`false unknown-declaration error <stdin> 5
+c m1 1 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
+c m2 2 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
+c m3 3 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
+true 0 0
+errors
+cluster c { os = debian12 }
+ string
+ensemble-single a test
+m1 10.0.0.1 debian12 1.11.0 [ '/etc/default/mesos-master' ] /etc/mesos-master
+1 true
+true
+true 1`);
+});

@@ -1,0 +1,144 @@
+// Every command can still open the output directories that released versions of mesosc wrote.
+import { appendFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { PlanJson } from "../../../src/operations/plan/output/plan-json.ts";
+import { mesosc, type Outcome } from "../../helpers/cli.ts";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { run } from "../../helpers/installed.ts";
+
+const released = join(import.meta.dirname, "../../../fixtures/released");
+
+/** The variables with which the archived clusters were compiled. */
+const environment = { AGENT_PASSWORD: "opensesame", TOKEN: "swordfish" };
+
+interface Change {
+  readonly node: string;
+  readonly service: string;
+  readonly kind: string;
+  readonly files?: string;
+  readonly differences: readonly { readonly name: string }[];
+}
+
+/** Unpacks everything that a version wrote. For example, `cluster-tree` is `cluster.mesos` compiled as a tree. */
+function unpacked(release: string) {
+  const folder = temporaryFolder();
+  // Old manifests have no digests of secrets, so the times matter. `tar` keeps them.
+  const { status, stderr } = run("tar", ["-xzf", join(released, release, "outputs.tar.gz"), "-C", folder]);
+  expect(status, stderr).toBe(0);
+  const call = (words: readonly string[], more = {}): Promise<Outcome> =>
+    mesosc(words, { folder, environment: { ...environment, ...more } });
+  return { folder, call };
+}
+
+describe.each([
+  ["fdad47d", "cluster", "tree"],
+  ["fdad47d", "secrets", "tree"],
+  ["fdad47d", "secrets", "tar"],
+  ["dbf0407", "cluster", "tree"],
+  ["dbf0407", "secrets", "tar"],
+  ["dbf0407", "secrets", "ansible"],
+  ["d0070e4", "cluster", "tree"],
+  ["d0070e4", "secrets", "tar"],
+  ["d0070e4", "secrets", "ansible"],
+  ["9857d54", "cluster", "tree"],
+  ["9857d54", "secrets", "tar"],
+  ["9857d54", "secrets", "ansible"],
+])("the output of %s for %s.mesos, as %s", (release, cluster, format) => {
+  const [file, out] = [`${cluster}.mesos`, `${cluster}-${format}`];
+  const compile = ["compile", file, "-o", out, "--format", format];
+
+  test("plan finds the same nodes and versions, and import reads them", async () => {
+    const { call } = unpacked(release);
+    const plan = await call(["plan", file, "--from", out, "--format", "json"]);
+    const { changes } = JSON.parse(plan.results) as { readonly changes: readonly Change[] };
+    expect(changes.filter(({ kind }) => kind !== "changed")).toEqual([]);
+    expect(changes.flatMap(({ differences }) => differences).filter(({ name }) => name === "release")).toEqual([]);
+    expect(plan.messages.includes("warning: the installed versions")).toBe(release === "fdad47d");
+    expect((await call(["import", out])).results).toMatch(/^framework marathon on m\[1\.\.2\]/m);
+  });
+
+  test.runIf(cluster === "secrets")("adding backups only installs their files", async () => {
+    const { folder, call } = unpacked(release);
+    const plan = async (): Promise<PlanJson> =>
+      JSON.parse((await call(["plan", file, "--from", out, "--format", "json"])).results) as PlanJson;
+    const { changes } = await plan();
+    const path = join(folder, file);
+    writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, '$& { backup { to = "/backup" } }'));
+    const withBackups = await plan();
+    expect(withBackups.changes).toEqual(changes);
+    expect(withBackups.bundles?.map(({ kind }) => kind)).toEqual(Array.from({ length: 6 }, () => "added"));
+  });
+
+  test("compile replaces it, a few nodes first, and then finds it up to date", async () => {
+    const { call } = unpacked(release);
+    expect((await call([...compile, "--check"])).messages).not.toContain("error[");
+    // A playbook always covers all nodes.
+    if (format !== "ansible") expect(await call([...compile, "--node", "m1"])).toMatchObject({ exitCode: 0 });
+    expect(await call(compile)).toMatchObject({ exitCode: 0 });
+    expect(await call([...compile, "--check"])).toMatchObject({ exitCode: 0, results: "" });
+  });
+
+  test("compile replaces it with a different format", async () => {
+    const { folder, call } = unpacked(release);
+    const other = format === "tar" ? "ansible" : "tar";
+    expect(await call(["compile", file, "-o", out, "--format", other])).toMatchObject({ exitCode: 0 });
+    expect(readdirSync(join(folder, out))).toContain(other === "tar" ? "m1.tar" : "rollout.yml");
+  });
+
+  test.runIf(cluster === "secrets")("compile writes a new secret, but not over an edited file", async () => {
+    const [{ folder, call }, other] = [unpacked(release), unpacked(release)];
+    const path = format === "tar" ? `${out}/m1.tar` : `${out}/m1/etc/default/marathon`;
+    expect(await call(compile, { TOKEN: "marlin" })).toMatchObject({ exitCode: 0 });
+    expect(readFileSync(join(folder, path), "utf8")).toContain("marlin");
+    appendFileSync(join(other.folder, path), "# by hand\n");
+    const { exitCode, messages } = await other.call(compile);
+    expect(exitCode).toBe(2);
+    expect(messages).toMatch(/^error\[output-edited\]: \S+ was edited/);
+    expect(messages).toContain(path);
+  });
+});
+
+describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
+  const compile = ["compile", "secrets.mesos", "-o", "secrets-ansible", "--format", "ansible"];
+  const plan = ["plan", "secrets.mesos", "--from", "secrets-ansible"];
+  const changesIn = ({ results }: Outcome): readonly Change[] =>
+    (JSON.parse(results) as { readonly changes: readonly Change[] }).changes;
+
+  test.each([
+    ["the playbook", plan],
+    ["import", ["plan", "imported/cluster.mesos"]],
+  ])(
+    "written by %s: only Marathon's Java options and restart delay change, and the other deployed files are unknown",
+    async (_, words) => {
+      const outcome = await unpacked(release).call([...words, "--format", "json"]);
+      expect(outcome.messages).toContain(".deployed");
+      const summaries = changesIn(outcome).map(
+        ({ files, differences }) => files ?? differences.map(({ name }) => name),
+      );
+      const marathon = ["restart_delay", "environment JDK_JAVA_OPTIONS"];
+      expect(summaries).toEqual([...Array.from({ length: 7 }, () => "unknown"), marathon, marathon]);
+    },
+  );
+
+  test("secrets are compared with the key of that version", async () => {
+    const { results } = await unpacked(release).call(plan, { TOKEN: "marlin" });
+    expect(results).toContain("environment TOKEN changed");
+  });
+
+  test("without one, plan predicts from the manifest which archives of the playbook change", async () => {
+    const { folder, call } = unpacked(release);
+    rmSync(join(folder, "secrets-ansible.deployed"));
+    const changes = changesIn(await call([...plan, "--format", "json"]));
+    const archive = (service: string): string =>
+      readFileSync(join(folder, `secrets-ansible/m3/.services/${service}.sh`), "latin1").split(
+        "\n# The archive\n",
+      )[1] ?? "";
+    const before = archive("zookeeper");
+    expect(before).not.toBe("");
+    await call(compile);
+    const planned = changes.find(({ node, service }) => node === "m3" && service === "zookeeper");
+    expect(planned?.files).toBe(archive("zookeeper") === before ? undefined : "changed");
+    expect(changes.find(({ service }) => service === "mesos-master")?.files, "it has a secret").toBe("unknown");
+  });
+});

@@ -1,0 +1,60 @@
+// The examples that users copy into production are safe to deploy.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import fastGlob from "fast-glob";
+import { expect, test } from "vitest";
+import { inVersionRange } from "../../../src/compiler/catalog/version.ts";
+import { ownPortsOn } from "../../../src/compiler/model/network/connections.ts";
+import { noSettings } from "../../../src/compiler/settings/settings.ts";
+import { mesosc } from "../../helpers/cli.ts";
+import { analysisOf } from "../../helpers/analyze.ts";
+
+const root = join(import.meta.dirname, "../../..");
+
+/** The versions with fixes for CVE-2023-44981, CVE-2024-23944 and CVE-2026-79993. */
+const patched = [{ since: "3.8.7", until: "3.8.99" }, { since: "3.9.6" }];
+
+function risksOf(source: string): readonly string[] {
+  const { cluster, diagnostics } = analysisOf(source, { settings: noSettings, withoutSecrets: true });
+  const risks = new Set<string>(diagnostics.map(({ code }) => code.code).filter((code) => code === "runs-as-root"));
+  if (cluster === undefined) return [];
+  for (const { packaging, version, user, node } of cluster.ensembles.flatMap(({ members }) => members)) {
+    // Distributions backport fixes to their packages.
+    const isUpstream = packaging === "tarball" || packaging === "container";
+    if (isUpstream && !patched.some((range) => inVersionRange(range, version))) risks.add(`advisories in ${version}`);
+    if (user === "root") risks.add("runs-as-root");
+    const admitsOperators = ownPortsOn(cluster, node).some(
+      ({ serves, sources }) => serves === "sessions" && sources.some(({ client }) => client?.name === "operators"),
+    );
+    if (node.firewall !== undefined && !admitsOperators) risks.add("the firewall blocks status");
+  }
+  return [...risks];
+}
+
+test("an unsafe example is detected", () => {
+  const source = `cluster c { os = debian13  firewall = nftables }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z* { packaging = tarball }
+client solr at 10.30.0.0/24`;
+  expect(risksOf(source)).toEqual(["runs-as-root", "advisories in 3.8.0", "the firewall blocks status"]);
+});
+
+test("the examples in the documentation and on the website are safe", () => {
+  const files = fastGlob.sync(["README.md", "{docs,grammar}/**/*.{md,mesos}", "site/*.mesos"], { cwd: root });
+  expect(files).toContain("docs/examples/production.mesos");
+  const risks = files.flatMap((file) => {
+    const text = readFileSync(join(root, file), "utf8");
+    const sources = file.endsWith(".md") ? (text.match(/(?<=^```mesos\n)[^]*?(?=^```)/gm) ?? []) : [text];
+    return sources.flatMap(risksOf).map((risk) => `${file}: ${risk}`);
+  });
+  expect(risks).toEqual([]);
+});
+
+test.each(["init", "init --for zookeeper", "init --for solr,prometheus"])(
+  "%s is safe, with its suggestions",
+  async (command) => {
+    const { results } = await mesosc(command.split(" "));
+    expect(results).toContain("ensemble main");
+    expect(risksOf(results.replaceAll(/# (?=firewall =|tls =|client \w+ as)/g, ""))).toEqual([]);
+  },
+);

@@ -1,0 +1,110 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
+import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { mesosc } from "../../../../helpers/cli.ts";
+
+test.each([1, 2, 3, 4, 5, 7, 12, 25])("a file for %d hosts has no problems", async (count) => {
+  const { results } = await mesosc(["init", "--nodes", `10.0.0.[1..${count}]`]);
+  expect(await mesosc(["check", "--strict", "-"], { input: results })).toEqual({
+    exitCode: 0,
+    results: "",
+    messages: "no problems found\n",
+  });
+});
+
+test.each([
+  [["alpha"]],
+  [["alpha", "beta", "gamma.example.com"]],
+  [["m[1..6]"]],
+  [["fe80::1", "10.0.0.1", "x1"]],
+  [[]],
+])("a file for %j has no problems", async (nodes) => {
+  const { results } = await mesosc(nodes.length === 0 ? ["init"] : ["init", "--nodes", ...nodes]);
+  expect((await mesosc(["check", "--strict", "-"], { input: results })).results).toBe("");
+});
+
+test("the commented-out framework is valid", async () => {
+  const { results } = await mesosc(["init"]);
+  const input = results.replace(/^# (?=framework )/m, "");
+  expect(input).toMatch(/^framework /m);
+  expect((await mesosc(["check", "--strict", "-"], { input })).results).toBe("");
+});
+
+test("the commented-out settings are valid", async () => {
+  const { results } = await mesosc(["init"]);
+  const input = results.replace(/^ {2}# (?=\w+ +[={])/gm, "  ");
+  expect(input).toMatch(/^ {2}attributes \{/m);
+  expect((await mesosc(["check", "-"], { input })).results).not.toContain("error");
+});
+
+test.each([...linkedBuiltinTargets().clients.keys()])("an ensemble for %s has no problems", async (client) => {
+  for (const nodes of ["10.0.0.1", "2001:db8::[1..3]", "a,b,c"]) {
+    const { results } = await mesosc(["init", "--for", client, "--nodes", nodes]);
+    expect((await mesosc(["check", "--strict", "-"], { input: results })).messages).toBe("no problems found\n");
+  }
+});
+
+test("Solr's admin UI is allowed to query the state of the servers", async () => {
+  expect((await mesosc(["init", "--for", "solr"])).results).toMatch(/4lw.commands.whitelist = ".*conf.*mntr.*ruok/);
+});
+
+test("several clients are declared, and the ensemble satisfies all of them", async () => {
+  const names = [...linkedBuiltinTargets().clients.keys(), "prometheus"].filter((name) => name !== "plain");
+  for (const flags of [
+    names.flatMap((name) => ["--for", name]),
+    ["--for", names.toReversed().join(), "--for", "solr"],
+  ]) {
+    const { results: input } = await mesosc(["init", ...flags]);
+    expect(input.match(/(?<=^client )\w+/gm)?.sort()).toEqual(names.toSorted());
+    expect(input.match(/maxClientCnxns = .*/g)).toEqual(["maxClientCnxns = 2000"]);
+    expect((await mesosc(["check", "--strict", "-"], { input })).results).toBe("");
+    expect((await mesosc(["fmt", "-"], { input })).results).toBe(input);
+  }
+});
+
+test("an ensemble requires an odd number of hosts", async () => {
+  const { exitCode, messages } = await mesosc(["init", "--for", "kafka", "--nodes", "10.0.0.[1..4]"]);
+  expect(exitCode).toBe(2);
+  expect(messages).toContain("4 servers tolerate no more failures than 3");
+});
+
+test("-o creates a file and never overwrites one", async () => {
+  const folder = temporaryFolder();
+  expect((await mesosc(["init", "-o", "c.mesos"], { folder })).exitCode).toBe(0);
+  const written = readFileSync(join(folder, "c.mesos"), "utf8");
+  expect(written).toBe(
+    (await mesosc(["init"])).results.replaceAll("cluster.mesos", "c.mesos").replace("cluster example", "cluster c"),
+  );
+  expect((await mesosc(["init", "--nodes", "a", "-o", "c.mesos"], { folder })).exitCode).toBe(2);
+  expect(readFileSync(join(folder, "c.mesos"), "utf8")).toBe(written);
+});
+
+test.each([
+  [["-o", "prod.mesos"], "prod.mesos"],
+  [["--for", "kafka", "-o", "kafka.mesos"], "kafka.mesos"],
+  [["-o", "my cluster.mesos"], "'my cluster.mesos'"],
+])("the header of init %j names the file, and recommends import for running servers", async (words, name) => {
+  const folder = temporaryFolder();
+  await mesosc(["init", ...words], { folder });
+  const text = readFileSync(join(folder, words.at(-1) ?? ""), "utf8");
+  const named = [...text.matchAll(/^# +mesosc \S+ (.*?\.mesos'?) /gm)].map(([, file]) => file);
+  expect(new Set(named)).toEqual(new Set([name]));
+  expect(text).toMatch(/already run ZooKeeper.*, use `mesosc import` instead/);
+});
+
+test.each([
+  ["kafka.mesos", "kafka"],
+  ["my cluster.mesos", "my-cluster"],
+  ["1.mesos", "example"],
+  ["cluster.mesos", "example"],
+])("the cluster in %s is called %s", async (file, name) => {
+  const folder = temporaryFolder();
+  await mesosc(["init", "--for", "zookeeper", "-o", file], { folder });
+  expect(readFileSync(join(folder, file), "utf8")).toContain(`\ncluster ${name} {\n`);
+});
+
+test("the file for Mesos explains how to create only a ZooKeeper ensemble", async () => {
+  expect((await mesosc(["init"])).results).toContain("`mesosc init --for kafka`");
+});

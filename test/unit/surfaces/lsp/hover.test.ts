@@ -1,0 +1,195 @@
+// The contents of hovers.
+import { expect, test } from "vitest";
+import type { MarkupContent } from "vscode-languageserver";
+import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
+import { inlineCode } from "../../../../src/surfaces/lsp/hover/cluster-cards.ts";
+import { hover } from "../../../../src/surfaces/lsp/requests/hover.ts";
+import { openTexts, placeAt, type OpenOptions } from "./in-memory.ts";
+
+/** The hover at the `|` in a source. */
+async function hoverAt(marked: string, options: OpenOptions = {}): Promise<string | undefined> {
+  const offset = marked.indexOf("|");
+  const text = marked.replace("|", "");
+  const session = openTexts(text, options);
+  const answer = await hover.answer({ textDocument: { uri: session.uri() }, position: placeAt(text, offset) }, session);
+  return answer === null ? undefined : (answer.contents as MarkupContent).value;
+}
+
+function around(setting: string, role = "masters on m[1..3]"): string {
+  return `cluster c { versions { mesos = 1.11.0 } }
+node m[1..5] at 10.0.0.[1..5] { rack = "r-\${node.name}" }
+node s[1..2] at 10.0.1.[1..2] { rack = "r-\${node.name}" }
+group watchers = m[4..5]
+${role} { ${setting} }
+${role.startsWith("ensemble") ? "" : "ensemble main on m[1..3]"}
+`;
+}
+
+const ensemble = "ensemble main on m[1..3]";
+
+test.each([
+  ["observers = m[4|..5]", "**`m[4..5]`** · 2 nodes"],
+  ["observers = [m4, |m5]", "**`m5`** · 10.0.0.5 · Debian 12"],
+  ["observers = [m[4..|5]]", "**`m[4..5]`** · 2 nodes"],
+  ["observers = watch|ers", "**`m[4..5]`** · 2 nodes"],
+])("the nodes of %s", async (setting, expected) => {
+  expect((await hoverAt(around(setting, ensemble)))?.split("\n")[0]).toBe(expected);
+});
+
+test.each([
+  ["ids|", "- takes a map of server IDs between 1 and 255, such as { m1: 1, m3: 9 }"],
+  ["observers|", "- takes nodes such as zk4, zk[4..5] or [zk4, zk5]"],
+  ["servers|", '- takes a list of addresses with the client port, such as ["zk1:2181", "zk2:2181"]'],
+])("the type of %s", async (key, expected) => {
+  expect(await hoverAt(around(`${key} = x`, ensemble))).toContain(expected);
+});
+
+test("resources", async () => {
+  const agents = "agents on s[1..2]";
+  expect(await hoverAt(around("resources { cp|us = 8 }", agents))).toBe("**`cpus`** · resource\n\nCPUs, for example 8");
+  expect(await hoverAt(around("resources { bog|us = 8 }", agents))).toBe(
+    "**`bogus`** · resource\n\ncustom resource, for frameworks that support it",
+  );
+});
+
+test("variables of libprocess", async () => {
+  expect(await hoverAt(around("environment { LIBPROCESS_|SSL_ENABLED = true }"))).toBe(
+    `**\`LIBPROCESS_SSL_ENABLED\`** · mesos 1.11.0
+
+Enable TLS.
+
+- takes true or false
+- default \`false\`
+
+Requires a key, a certificate and a build with SSL support.`,
+  );
+  expect(await hoverAt(around("environment { TZ| = UTC }"))).toBeUndefined();
+});
+
+const { releases: versions = [], defaultRelease: defaultVersion = "" } =
+  linkedBuiltinTargets().daemons.get("mesos-master") ?? {};
+const known = `${versions.length} versions, 0.19.0 to ${versions.at(-1) ?? ""}`;
+
+const versionCard = (version: string) => hoverAt(around("").replace("1.11.0", version.replace(".", "|.")));
+
+test.each([
+  ["1.9.0", `- one of ${known}\n- used by masters`],
+  ["1.5.15", "- newer than the data in mesosc; treated like `1.5.3`\n- used by masters"],
+  ["0.5.15", `- unknown version; mesosc supports ${known}`],
+])("the version %s", async (version, expected) => {
+  expect(await versionCard(version)).toBe(`**\`${version}\`** · Mesos agent, Mesos master\n\n${expected}`);
+});
+
+test("the default version and the latest version are labeled", async () => {
+  expect(await versionCard(defaultVersion)).toContain("\n- default\n- used by masters");
+  expect(await versionCard(versions.at(-1) ?? "")).toContain(`\n- latest of ${versions.length} versions\n`);
+});
+
+test.each([
+  [
+    "acls = { run_|tasks: [] }",
+    `**\`run_tasks\`** · field of \`acls\` in Mesos master 1.11.0
+
+- takes list of { principals, users }
+- versions: since 0.20.0`,
+  ],
+  [
+    "acls = { update_weights: [{ princi|pals: { type: ANY } }] }",
+    `**\`principals\`** · field of \`acls.update_weights\` in Mesos master 1.11.0
+
+- takes { type, values }
+- required
+- versions: since 1.0.0`,
+  ],
+  [
+    "acls = { run_tasks: [{ principals: { type: A|NY } }] }",
+    `**\`type\`** · field of \`acls.run_tasks.principals\` in Mesos master 1.11.0
+
+- takes SOME | ANY | NONE
+- versions: since 0.20.0`,
+  ],
+  [
+    'credentials = [{ "princip|al": "p", secret: "s" }]',
+    `**\`principal\`** · field of \`credentials\` in Mesos master 1.11.0
+
+- takes string
+- required
+- versions: since 0.19.0`,
+  ],
+])("the field in %s", async (setting, expected) => {
+  expect(await hoverAt(around(setting))).toBe(expected);
+});
+
+test.each([
+  ["let r|el = 1.9.0", {}, "```mesos\nlet rel = 1.9.0\n```"],
+  [
+    "let r|el = 1.9.0",
+    { rel: "1.8.0" },
+    "```mesos\nlet rel = 1.9.0\n```\n\nOverridden by the editor setting `mesosc.definitions`: `1.8.0`",
+  ],
+  [
+    "let rel = 1.9.0\ncluster c { versions { mesos = $r|el } }",
+    { rel: "1.8.0" },
+    "```mesos\nlet rel = 1.9.0\n```\n\nOverridden by the editor setting `mesosc.definitions`: `1.8.0`",
+  ],
+])("%s, with %o", async (text, definitions, expected) => {
+  expect(await hoverAt(text, { definitions })).toBe(expected);
+});
+
+test.each([
+  ["agents on s[1..2]", "**`${node.rack}`** on the nodes of agents\n\n- s1: `r-s1`\n- s2: `r-s2`"],
+  ["masters on m2", "**`${node.rack}`** on the nodes of masters\n\n- m2: `r-m2`"],
+])("a setting of the nodes of %s", async (role, expected) => {
+  expect(await hoverAt(around('hostname = "${node.ra|ck}"', role))).toBe(expected);
+});
+
+test("a setting of nodes in an `on` block and in a node declaration", async () => {
+  const narrowed = around('on m2 { hostname = "${node.ra|ck}" }');
+  expect(await hoverAt(narrowed)).toBe("**`${node.rack}`** on the nodes of m2\n\n- m2: `r-m2`");
+  const declared = 'cluster c\nnode a\nnode b[1..2] { rack = "${node.na|me}" }\n';
+  expect(await hoverAt(declared)).toBe("**`${node.name}`** on the nodes of b[1..2]\n\n- b1: `b1`\n- b2: `b2`");
+});
+
+test("an address pattern", async () => {
+  expect(await hoverAt("cluster c\nnode m[1..3] at 10.0.0.[1..|3]\n")).toContain("· 3 addresses");
+});
+
+test("init systems", async () => {
+  expect(await hoverAt(around("init = sys|temd"))).toMatch(
+    /^\*\*`systemd`\*\* · init system of Amazon Linux 2, Amazon Linux 2023, CentOS 7, …$/,
+  );
+});
+
+test("long and multi-line values are shortened", () => {
+  expect(inlineCode("one\ntwo\nthree\n")).toBe("`one` and 2 more lines");
+  expect(inlineCode("x".repeat(200))).toBe(`\`${"x".repeat(120)}…\``);
+  expect(inlineCode("a`b")).toBe("`` a`b ``");
+});
+
+test("editors without Markdown support get plain text", async () => {
+  const capabilities = { textDocument: { hover: { contentFormat: ["plaintext" as const] } } };
+  expect(await hoverAt(around("").replace("node m[", "node |m["), { capabilities })).toBe(
+    `m[1..5] · 5 nodes
+
+node  address   roles
+m1    10.0.0.1  ensemble main, masters
+m2    10.0.0.2  ensemble main, masters
+m3    10.0.0.3  ensemble main, masters
+m4    10.0.0.4
+m5    10.0.0.5`,
+  );
+  expect(await hoverAt(around("").replace("masters on", "mast|ers on"), { capabilities })).not.toMatch(/---|\*\*|`|\|/);
+});
+
+test("the settings that select a Java version are distinct from the daemon's `version`", async () => {
+  expect(await hoverAt(around('jvm { ho|me = "/opt/jdk8" }', ensemble))).toContain("contains `bin/java`");
+  expect(await hoverAt(around("jvm { ver|sion = 8 }", ensemble))).toContain("major version of the Java");
+});
+
+test("backup settings, and the backups of an ensemble", async () => {
+  expect(await hoverAt(around('backup { to = "/b"  ev|ery = 6h }', ensemble))).toMatch(/interval.*on m1: `6h/s);
+  const overridden = 'backup { to = "/b" }  on m3 { backup { keep = 3 } }';
+  expect(await hoverAt(around(overridden, ensemble).replace("main", "ma|in"))).toContain(
+    "- backups of m1 and m2: every 1h to `/b`, keeping 48\n- backups of m3: every 1h to `/b`, keeping 3",
+  );
+});
