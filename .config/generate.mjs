@@ -2,7 +2,7 @@
 // With `--check`, only reports the files that are stale.
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { readDeclaration } from "./declarations.mjs";
+import { readDeclarations } from "./declarations.mjs";
 import { formatted } from "./format.mjs";
 import { grammarFiles } from "./grammar.mjs";
 import { schemasIn } from "./schemas.mjs";
@@ -22,10 +22,7 @@ const importPath = (list, path) => {
   return specifier.startsWith(".") ? specifier : `./${specifier}`;
 };
 
-const declared = filesIn("src").flatMap((path) => {
-  const declaration = readDeclaration(path, source(path));
-  return declaration === undefined ? [] : [{ path, name: nameOf(path), ...declaration }];
-});
+const declared = filesIn("src").flatMap((path) => readDeclarations(path, source(path)));
 
 /** A map from each file's name to a function that imports its export. */
 function loaders(list, type, folder, prefix = "") {
@@ -60,7 +57,7 @@ export interface CodeEntry {
   readonly layer: string;
   readonly severity: Severity;
   readonly allowable?: false;
-  load(): Promise<{ readonly default: Code }>;
+  load(): Promise<Code>;
 }
 
 // prettier-ignore
@@ -68,8 +65,8 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
 ${declared
   .toSorted((left, right) => (left.name < right.name ? -1 : 1))
   .map(
-    ({ path, name, severity, isAllowable }) =>
-      `  ["${name}", { layer: "${path.split("/")[2]}", severity: "${severity}", ${isAllowable ? "" : "allowable: false, "}load: () => import("${importPath(list, path)}") }],`,
+    ({ path, name, exported, severity, isAllowable }) =>
+      `  ["${name}", { layer: "${path.split("/")[2]}", severity: "${severity}", ${isAllowable ? "" : "allowable: false, "}load: async () => (await import("${importPath(list, path)}")).${exported} }],`,
   )
   .join("\n")}
 ]);

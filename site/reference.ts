@@ -95,7 +95,7 @@ function sourcesHtml(citations: readonly Citation[]): string {
 }
 
 async function diagnosticPages(): Promise<readonly Page[]> {
-  const declared = await Promise.all([...codes.values()].map(async (entry) => (await entry.load()).default));
+  const declared = await Promise.all([...codes.values()].map((entry) => entry.load()));
   return [...declared, ...outputProblems].map((each) => {
     const { code, severity, title, why } = each;
     const path = codePage(code);

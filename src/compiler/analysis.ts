@@ -6,7 +6,7 @@ import { codes } from "./codes.generated.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { fileClashes } from "./generate/file-clashes.ts";
-import secretMissing from "./link/codes/secret-missing.ts";
+import { includeCycle, secretMissing } from "./link/codes.ts";
 import { parseFiles, type FindFiles, type FoundFile } from "./link/includes.ts";
 import { link, type Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
@@ -18,7 +18,6 @@ import type { Targets } from "./targets/target.ts";
 import type { Source } from "./text/source.ts";
 import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
-import includeCycle from "./link/codes/include-cycle.ts";
 
 /** A cluster file and everything that it can refer to. */
 export interface AnalysisInput {

@@ -24,7 +24,7 @@ export interface CodeExample {
 export const examples: readonly CodeExample[] = (
   await Promise.all(
     [...codes.values()].map(async ({ layer, load }) => {
-      const code = (await load()).default;
+      const code = await load();
       return Object.entries(examplesOf(code)).map(([kind, { whole }]): CodeExample => {
         const { before, ...marked } = whole;
         const texts = Object.fromEntries(Object.entries(marked).map(([file, text]) => [file, withoutCarets(text)]));

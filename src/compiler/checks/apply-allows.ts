@@ -7,8 +7,7 @@ import { findAllows, type Allow } from "../syntax/allows.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";
 import { position } from "../text/line-column.ts";
 import type { Source } from "../text/source.ts";
-import allowMalformed from "./codes/allow-malformed.ts";
-import allowUnused from "./codes/allow-unused.ts";
+import { allowMalformed, allowUnused } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 
 type Codes = ReadonlyMap<string, { readonly allowable?: false }>;

@@ -16,7 +16,7 @@ export interface ExampleContext {
 
 /** The declaration of a diagnostic. `Data` is the input of its message functions. */
 export interface Code<Data = never> {
-  /** In kebab case. Matches the file name. */
+  /** In kebab case. A check's file has the same name. */
   readonly code: string;
   readonly severity: Severity;
   /**
@@ -143,7 +143,7 @@ export function replaceText(span: Span, text: string): Fix {
   return { title: `Write \`${text}\``, edits: [{ span, text }] };
 }
 
-/** Declares a code with typed data: `export default declare<{ … }>({ … })`. */
+/** Declares a code with typed data: `export const name = declare<{ … }>({ … })`. */
 export function declare<Data>(code: Code<Data>): Code<Data> {
   return code;
 }

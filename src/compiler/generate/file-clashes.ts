@@ -13,7 +13,7 @@ import {
 } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { ifKnown, isSameText, Secret } from "../../support/secret.ts";
-import fileClash from "./codes/file-clash.ts";
+import { fileClash } from "./codes.ts";
 import { allDrafts, servicesOn } from "./node-drafts.ts";
 import { Quoter } from "./quoter.ts";
 import type { Draft } from "./daemon-files.ts";

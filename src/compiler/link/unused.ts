@@ -8,7 +8,7 @@ import { roleTitle } from "../model/role-title.ts";
 import type { FileSyntax, WordSyntax } from "../syntax/syntax.ts";
 import { visit } from "../syntax/walk.ts";
 import { spanText, type Span } from "../text/source.ts";
-import unusedDeclaration from "./codes/unused-declaration.ts";
+import { unusedDeclaration } from "./codes.ts";
 import type { Declarations } from "./names/declarations.ts";
 import { type Findings, nameIn } from "./names/findings.ts";
 import type { NodeDraft, Nodes } from "./nodes/nodes.ts";

@@ -5,7 +5,7 @@ import { didYouMean } from "../diagnostics/wording.ts";
 import { parseJson, spanAt, type ParsedJson } from "../targets/parse-json.ts";
 import { validateJson } from "../targets/validate/schema-errors.ts";
 import type { Source } from "../text/source.ts";
-import settingsInvalid from "./codes/settings-invalid.ts";
+import { settingsInvalid } from "./codes.ts";
 import settingsSchema from "./settings.schema.json" with { type: "json" };
 import type { Settings } from "./settings.ts";
 

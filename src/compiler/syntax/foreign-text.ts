@@ -19,7 +19,7 @@ import { conflictMarker } from "../text/decode.ts";
 import { position } from "../text/line-column.ts";
 import { nonAscii, withoutLookAlikes } from "../text/look-alikes.ts";
 import type { Source, Span } from "../text/source.ts";
-import syntaxError from "./codes/syntax-error.ts";
+import { syntaxError } from "./codes.ts";
 import * as problems from "./problem.ts";
 
 /** The conflict markers outside comments and strings. */

@@ -13,7 +13,7 @@ import {
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { position } from "../text/line-column.ts";
 import { partOf, type Source, type Span } from "../text/source.ts";
-import syntaxError from "./codes/syntax-error.ts";
+import { syntaxError } from "./codes.ts";
 import { MesosParser } from "./parser.ts";
 import * as problems from "./problem.ts";
 import type { FileSyntax } from "./syntax.ts";

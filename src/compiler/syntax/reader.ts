@@ -6,7 +6,7 @@ import { endOf, isOf, startsLine, type Token, type TokenType } from "../../../gr
 import { diagnose, type Diagnostic, type Fix } from "../diagnostics/code.ts";
 import { maxBrackets } from "../../support/limits.ts";
 import { partOf, spanText, type Source, type Span } from "../text/source.ts";
-import syntaxError from "./codes/syntax-error.ts";
+import { syntaxError } from "./codes.ts";
 import { startsDeclaration } from "./keywords.ts";
 import * as problems from "./problem.ts";
 import type { Syntax, WordSyntax } from "./syntax.ts";

@@ -2,8 +2,7 @@
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { stripInvisible } from "../text/decode.ts";
 import { partOf, spanText, type Source, type Span } from "../text/source.ts";
-import invalidEscape, { type EscapeError } from "./codes/invalid-escape.ts";
-import unterminatedString from "./codes/unterminated-string.ts";
+import { invalidEscape, unterminatedString, type EscapeError } from "./codes.ts";
 import { excerpt } from "./problem.ts";
 import type { InterpolationSyntax, StringSyntax, TextSyntax } from "./syntax.ts";
 

@@ -2,7 +2,7 @@
 import type { Disk } from "../../support/disk.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
-import targetInvalid from "./codes/target-invalid.ts";
+import { targetInvalid } from "./codes.ts";
 import { manifestInCurrentForm, optionsInCurrentForm } from "./legacy-format.ts";
 import { linkTargets } from "./link.ts";
 import type { Targets } from "./target.ts";

@@ -8,7 +8,7 @@ import programSchema from "../../../targets/schemas/program.json" with { type: "
 import shapesSchema from "../../../targets/schemas/shapes.json" with { type: "json" };
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
-import targetInvalid, { type TargetInvalid } from "./codes/target-invalid.ts";
+import { targetInvalid, type TargetInvalid } from "./codes.ts";
 import { parsedInCurrentForm } from "./legacy-format.ts";
 import { parseJson, spanAt, type JsonPath, type ParsedJson } from "./parse-json.ts";
 import { validateJson, type SchemaReference } from "./validate/schema-errors.ts";

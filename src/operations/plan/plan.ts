@@ -6,7 +6,7 @@ import { checks } from "../../compiler/checks/checks.ts";
 import { codes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
-import wayUnsafe from "../../compiler/record/codes/way-unsafe.ts";
+import { wayUnsafe } from "../../compiler/record/codes.ts";
 import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../compiler/record/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";

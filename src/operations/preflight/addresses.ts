@@ -1,6 +1,5 @@
 // Requires that the node has its address, and that its names resolve.
-import addressMissing from "../../compiler/host/codes/address-missing.ts";
-import nameUnresolved from "../../compiler/host/codes/name-unresolved.ts";
+import { addressMissing, nameUnresolved } from "../../compiler/host/codes.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import {
   listenAddress,

@@ -1,9 +1,9 @@
 // Applies allow comments and the severities in mesosc.json to the failures of requirements, and finds the unused comments.
 import type { Analysis } from "../../compiler/analysis.ts";
-import allowUnused from "../../compiler/checks/codes/allow-unused.ts";
+import { allowUnused } from "../../compiler/checks/codes.ts";
 import { codes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import hostUnreachable from "../../compiler/host/codes/host-unreachable.ts";
+import { hostUnreachable } from "../../compiler/host/codes.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { allowsNode, findAllows, type Allow } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";

@@ -1,10 +1,7 @@
 // Requires a destination for a service's backups, the tools of its backup script, and cron if that runs the script.
 import { backupBundles } from "../../compiler/generate/backup.ts";
 import { endpointOf } from "../../compiler/generate/endpoint.ts";
-import diskFull from "../../compiler/host/codes/disk-full.ts";
-import mountMissing from "../../compiler/host/codes/mount-missing.ts";
-import pathInaccessible from "../../compiler/host/codes/path-inaccessible.ts";
-import softwareMissing from "../../compiler/host/codes/software-missing.ts";
+import { diskFull, mountMissing, pathInaccessible, softwareMissing } from "../../compiler/host/codes.ts";
 import type { Code } from "../../compiler/diagnostics/code.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { BackupSettings } from "../../compiler/model/cluster.ts";

@@ -1,6 +1,5 @@
 // Requires `nft` on a node with a firewall, and that a node connects from an address which its peers' firewalls admit.
-import portFiltered from "../../compiler/host/codes/port-filtered.ts";
-import softwareMissing from "../../compiler/host/codes/software-missing.ts";
+import { portFiltered, softwareMissing } from "../../compiler/host/codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
 import { restrictedPorts } from "../../compiler/model/network/connections.ts";

@@ -1,7 +1,5 @@
 // Requires a supported Java that accepts the service's JVM options.
-import javaMismatch from "../../compiler/host/codes/java-mismatch.ts";
-import jvmOptionRejected from "../../compiler/host/codes/jvm-option-rejected.ts";
-import softwareMissing from "../../compiler/host/codes/software-missing.ts";
+import { javaMismatch, jvmOptionRejected, softwareMissing } from "../../compiler/host/codes.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { formatJavaRange, ignoresJavaHome, supportedJava } from "../../compiler/model/java/java-runtime.ts";
 import { launchOf, launchSetting, type LaunchName } from "../../compiler/model/launch.ts";

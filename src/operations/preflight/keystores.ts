@@ -1,6 +1,6 @@
 // Requires valid certificates in the keystores that are already on the host. `check` inspects those that mesosc copies.
 import type { CertificateFacts } from "../../compiler/catalog/option.ts";
-import keystoreUnusable from "../../compiler/host/codes/keystore-unusable.ts";
+import { keystoreUnusable } from "../../compiler/host/codes.ts";
 import { settingOf, settingsOf, type Member } from "../../compiler/model/cluster.ts";
 import { meets } from "../../compiler/model/conditions.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";

@@ -1,11 +1,7 @@
 // Requires the service's user, the files that it reads, and the directories and disks that it writes to.
 import { fillPath } from "../../compiler/generate/placeholders.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import diskFull from "../../compiler/host/codes/disk-full.ts";
-import mountMissing from "../../compiler/host/codes/mount-missing.ts";
-import pathInaccessible from "../../compiler/host/codes/path-inaccessible.ts";
-import taskUserMissing from "../../compiler/host/codes/task-user-missing.ts";
-import userMissing from "../../compiler/host/codes/user-missing.ts";
+import { diskFull, mountMissing, pathInaccessible, taskUserMissing, userMissing } from "../../compiler/host/codes.ts";
 import { settingOf, settingsOf, type Member, type Setting } from "../../compiler/model/cluster.ts";
 import { convertedKeystoreOf } from "../../compiler/model/tls/converted-keystore.ts";
 import { kerberosSpan, keytabsOf } from "../../compiler/model/java/jaas.ts";

@@ -1,5 +1,5 @@
 // Requires that no foreign process holds a port of the service.
-import portTaken from "../../compiler/host/codes/port-taken.ts";
+import { portTaken } from "../../compiler/host/codes.ts";
 import { membersOn } from "../../compiler/model/cluster.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";

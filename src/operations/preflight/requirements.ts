@@ -2,7 +2,7 @@
 import { daemonFiles } from "../../compiler/generate/daemon-files.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { Quoter } from "../../compiler/generate/quoter.ts";
-import requirementUnknown from "../../compiler/host/codes/requirement-unknown.ts";
+import { requirementUnknown } from "../../compiler/host/codes.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { firstOfEach } from "../../support/group-by.ts";

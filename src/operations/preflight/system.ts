@@ -1,7 +1,5 @@
 // Requires enough memory, the declared operating system and cgroups version, and a clock that agrees with the others.
-import clockSkewed from "../../compiler/host/codes/clock-skewed.ts";
-import memoryInsufficient from "../../compiler/host/codes/memory-insufficient.ts";
-import platformMismatch from "../../compiler/host/codes/platform-mismatch.ts";
+import { clockSkewed, memoryInsufficient, platformMismatch } from "../../compiler/host/codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
 import { memoryIn } from "../../compiler/model/java/java-options.ts";

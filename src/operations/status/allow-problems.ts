@@ -6,8 +6,7 @@ import { allowsNode } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";
-import serviceDown from "../../compiler/record/codes/service-down.ts";
-import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
+import { serviceDown, statusUnknown } from "../../compiler/record/codes.ts";
 
 /** Codes with causes that only one source can detect: probes, or the files of hosts (such as a difference in a variable). */
 const codesFrom = {

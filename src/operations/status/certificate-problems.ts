@@ -1,10 +1,12 @@
 // Finds the presented certificates that expire, differ from the cluster file, or couldn't be read.
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import certificateDiffers from "../../compiler/record/codes/certificate-differs.ts";
-import certificateExpired from "../../compiler/record/codes/certificate-expired.ts";
-import certificateExpiring from "../../compiler/record/codes/certificate-expiring.ts";
-import certificateUnknown from "../../compiler/record/codes/certificate-unknown.ts";
+import {
+  certificateDiffers,
+  certificateExpired,
+  certificateExpiring,
+  certificateUnknown,
+} from "../../compiler/record/codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";

@@ -6,10 +6,13 @@ import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../compiler/record/compare.ts";
 import type { RecordValue } from "../../compiler/record/record.ts";
 import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../compiler/record/value.ts";
-import leaderMissing from "../../compiler/record/codes/leader-missing.ts";
-import serviceDiffers, { type DifferenceData } from "../../compiler/record/codes/service-differs.ts";
-import serviceDown from "../../compiler/record/codes/service-down.ts";
-import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
+import {
+  leaderMissing,
+  serviceDiffers,
+  serviceDown,
+  statusUnknown,
+  type DifferenceData,
+} from "../../compiler/record/codes.ts";
 import { isSameSetting, printSettingName } from "../../compiler/record/setting-name.ts";
 import { withHiddenValues } from "../plan/changes/hidden-values.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";

@@ -1,9 +1,7 @@
 // Checks the scheduled backups of a server, with the listing that the collector took on its host.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatInterval } from "../../compiler/model/backup.ts";
-import backupFailed from "../../compiler/record/codes/backup-failed.ts";
-import backupOverdue from "../../compiler/record/codes/backup-overdue.ts";
-import backupUnknown from "../../compiler/record/codes/backup-unknown.ts";
+import { backupFailed, backupOverdue, backupUnknown } from "../../compiler/record/codes.ts";
 import type { NodeFiles } from "../hosts/files/node-files.ts";
 import { formatAgo } from "../backup/amounts.ts";
 import { isOverdue, lastBackup, parseListing, type BackupListing, type UnknownListing } from "../backup/listing.ts";

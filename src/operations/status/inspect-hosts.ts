@@ -3,14 +3,16 @@ import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
-import bundleDiffers from "../../compiler/record/codes/bundle-differs.ts";
-import fileOverrides from "../../compiler/record/codes/file-overrides.ts";
-import serviceDiffers from "../../compiler/record/codes/service-differs.ts";
-import serviceDown from "../../compiler/record/codes/service-down.ts";
-import serviceDisabled from "../../compiler/record/codes/service-disabled.ts";
-import serviceUnknown from "../../compiler/record/codes/service-unknown.ts";
-import serviceUnmanaged from "../../compiler/record/codes/service-unmanaged.ts";
-import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
+import {
+  bundleDiffers,
+  fileOverrides,
+  serviceDiffers,
+  serviceDisabled,
+  serviceDown,
+  serviceUnknown,
+  serviceUnmanaged,
+  statusUnknown,
+} from "../../compiler/record/codes.ts";
 import {
   compareServices,
   isSameService,

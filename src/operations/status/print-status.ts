@@ -7,7 +7,7 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
-import type { DifferenceData } from "../../compiler/record/codes/service-differs.ts";
+import type { DifferenceData } from "../../compiler/record/codes.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import { formatAgo } from "../backup/amounts.ts";

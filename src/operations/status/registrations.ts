@@ -2,9 +2,7 @@
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { frameworkName } from "../../compiler/model/health.ts";
-import agentUnknown from "../../compiler/record/codes/agent-unknown.ts";
-import serviceUnregistered from "../../compiler/record/codes/service-unregistered.ts";
-import statusUnknown from "../../compiler/record/codes/status-unknown.ts";
+import { agentUnknown, serviceUnregistered, statusUnknown } from "../../compiler/record/codes.ts";
 import { isObject } from "../../support/json.ts";
 import { isAt } from "./service.ts";
 import { isResponding, type Problem, type Registration, type ServiceStatus } from "./status.ts";

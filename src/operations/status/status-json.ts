@@ -1,7 +1,7 @@
 // The output of `mesosc status --format json`. `npm run generate` derives its JSON Schema from these types.
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { fileRange, type FileRange } from "../../compiler/diagnostics/file-range.ts";
-import type { DifferenceData } from "../../compiler/record/codes/service-differs.ts";
+import type { DifferenceData } from "../../compiler/record/codes.ts";
 import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
 import { formatInstant, formatName } from "./certificate-problems.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";

@@ -5,7 +5,7 @@ import type { Disk } from "../../support/disk.ts";
 import { isGlob } from "../../compiler/link/names/glob.ts";
 import type { FindFiles, FoundFile } from "../../compiler/link/includes.ts";
 import { diagnose } from "../../compiler/diagnostics/code.ts";
-import settingsInvalid from "../../compiler/settings/codes/settings-invalid.ts";
+import { settingsInvalid } from "../../compiler/settings/codes.ts";
 import { matchesExclude } from "../../compiler/settings/exclude.ts";
 import { readSettings } from "../../compiler/settings/read-settings.ts";
 import {

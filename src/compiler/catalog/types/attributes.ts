@@ -1,7 +1,6 @@
 // Agent attributes: named strings, numbers and ranges.
 import { diagnose } from "../../diagnostics/code.ts";
-import attributeAltered from "../codes/attribute-altered.ts";
-import attributesMalformed from "../codes/attributes-malformed.ts";
+import { attributeAltered, attributesMalformed } from "../codes.ts";
 import { plainText, showDatum, type Datum, type DatumEntry } from "../datum.ts";
 import type { Option } from "../option.ts";
 import type { Report } from "../value-type.ts";

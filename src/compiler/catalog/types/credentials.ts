@@ -1,7 +1,6 @@
 // Mesos credentials: principals and secrets, in the format that the version expects.
 import { diagnose } from "../../diagnostics/code.ts";
-import emptyValue from "../codes/empty-value.ts";
-import wrongType from "../codes/wrong-type.ts";
+import { emptyValue, wrongType } from "../codes.ts";
 import { plainText, type Datum } from "../datum.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
 import { isKnown, revealOutline, Secret, type Text } from "../../../support/secret.ts";

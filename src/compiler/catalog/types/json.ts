@@ -1,6 +1,6 @@
 // JSON, written as a literal or as a string.
 import { diagnose } from "../../diagnostics/code.ts";
-import wrongType from "../codes/wrong-type.ts";
+import { wrongType } from "../codes.ts";
 import { partSpan, plainText, showDatum, type Datum } from "../datum.ts";
 import { jsonDatum } from "../json-datum.ts";
 import type { Option } from "../option.ts";

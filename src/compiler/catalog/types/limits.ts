@@ -1,6 +1,6 @@
 // Checks values against the limits of their option.
 import { diagnose } from "../../diagnostics/code.ts";
-import outOfRange from "../codes/out-of-range.ts";
+import { outOfRange } from "../codes.ts";
 import { showDatum, type Datum } from "../datum.ts";
 import { describeLimits, describeRange, overflows, type Limits } from "../number-range.ts";
 import type { Option } from "../option.ts";

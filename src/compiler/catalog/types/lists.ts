@@ -1,9 +1,6 @@
 // Lists of words, ranges, weights and hosts.
 import { diagnose } from "../../diagnostics/code.ts";
-import duplicateValue from "../codes/duplicate-value.ts";
-import emptyValue from "../codes/empty-value.ts";
-import outOfRange from "../codes/out-of-range.ts";
-import wrongType from "../codes/wrong-type.ts";
+import { duplicateValue, emptyValue, outOfRange, wrongType } from "../codes.ts";
 import { plainText, showDatum, splitDatum, type Datum, type DatumEntry } from "../datum.ts";
 import { joinTexts, revealOutline, type Text } from "../../../support/secret.ts";
 import type { Option } from "../option.ts";

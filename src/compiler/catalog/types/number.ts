@@ -1,6 +1,6 @@
 // Booleans and numbers.
 import { diagnose } from "../../diagnostics/code.ts";
-import wrongType from "../codes/wrong-type.ts";
+import { wrongType } from "../codes.ts";
 import { plainText, showDatum } from "../datum.ts";
 import type { Limits } from "../number-range.ts";
 import type { Value } from "../value.ts";

@@ -1,6 +1,6 @@
 // Parsing shared by resources and attributes, which are both `name:value` pairs in Mesos.
 import { diagnose, type Code } from "../../diagnostics/code.ts";
-import emptyValue from "../codes/empty-value.ts";
+import { emptyValue } from "../codes.ts";
 import { plainText, splitDatum, type Datum, type DatumEntry } from "../datum.ts";
 import type { Option } from "../option.ts";
 import type { Report, ValueType } from "../value-type.ts";

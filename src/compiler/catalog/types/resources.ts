@@ -1,9 +1,7 @@
 // Agent resources: named numbers, ranges and sets, optionally reserved for roles.
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
 import { spanText } from "../../text/source.ts";
-import resourceUnusual from "../codes/resource-unusual.ts";
-import resourcesMalformed from "../codes/resources-malformed.ts";
-import unitMissing from "../codes/unit-missing.ts";
+import { resourcesMalformed, resourceUnusual, unitMissing } from "../codes.ts";
 import { plainText, showDatum, splitDatum, type Datum, type DatumEntry } from "../datum.ts";
 import type { Option } from "../option.ts";
 import type { Value } from "../value.ts";

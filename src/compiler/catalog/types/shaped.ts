@@ -2,12 +2,7 @@
 import { replaceText, diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
-import duplicateValue from "../codes/duplicate-value.ts";
-import fieldMissing from "../codes/field-missing.ts";
-import fieldUnknown from "../codes/field-unknown.ts";
-import notInEnum from "../codes/not-in-enum.ts";
-import outOfRange from "../codes/out-of-range.ts";
-import wrongType from "../codes/wrong-type.ts";
+import { duplicateValue, fieldMissing, fieldUnknown, notInEnum, outOfRange, wrongType } from "../codes.ts";
 import { plainText, showDatum, type Datum, type DatumEntry } from "../datum.ts";
 import { isIPv4, isIPv6 } from "../ip-address.ts";
 import type { Option } from "../option.ts";

@@ -1,7 +1,7 @@
 // Users who authenticate to ZooKeeper with a password, rendered as a JAAS configuration file.
 import { diagnose } from "../../diagnostics/code.ts";
 import { revealOutline, Secret } from "../../../support/secret.ts";
-import emptyValue from "../codes/empty-value.ts";
+import { emptyValue } from "../codes.ts";
 import type { DatumEntry } from "../datum.ts";
 import type { Option } from "../option.ts";
 import type { Report, ValueType } from "../value-type.ts";

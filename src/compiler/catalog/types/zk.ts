@@ -1,8 +1,6 @@
 // ZooKeeper connection strings (`zk://host:port,…/path` or `host:port,…`), paths, and the address of the master.
 import { diagnose } from "../../diagnostics/code.ts";
-import emptyValue from "../codes/empty-value.ts";
-import wrongType from "../codes/wrong-type.ts";
-import zkMalformed, { withheld, type ZkFault } from "../codes/zk-malformed.ts";
+import { emptyValue, withheld, wrongType, zkMalformed, type ZkFault } from "../codes.ts";
 import { partSpan, plainText, type Datum } from "../datum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isKnown, joinTexts, revealOutline, Secret, type Text } from "../../../support/secret.ts";

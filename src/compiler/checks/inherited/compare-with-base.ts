@@ -9,9 +9,7 @@ import type { Cluster, EnsembleServer, Node, Role, Setting } from "../../model/c
 import { isLoopback } from "../../model/network/loopback.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { isWritten, settingSpan, spanKey, writtenKey } from "../../model/spans.ts";
-import clusterOverlap from "../codes/cluster-overlap.ts";
-import secretShared from "../codes/secret-shared.ts";
-import valueInherited from "../codes/value-inherited.ts";
+import { clusterOverlap, secretShared, valueInherited } from "../codes.ts";
 
 /** The help of these codes already says which amendment to write. */
 export const baseCodes: ReadonlySet<string> = new Set([clusterOverlap.code, secretShared.code, valueInherited.code]);

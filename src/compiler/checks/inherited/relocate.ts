@@ -2,7 +2,7 @@
 import type { Diagnostic, Fix } from "../../diagnostics/code.ts";
 import { describe, messageOf } from "../../diagnostics/describe.ts";
 import { declarationAround, headOf, titleOf } from "../../link/amend/heads.ts";
-import unusedDeclaration from "../../link/codes/unused-declaration.ts";
+import { unusedDeclaration } from "../../link/codes.ts";
 import type { Linked } from "../../link/link.ts";
 import { spanKey } from "../../model/spans.ts";
 import type { FileSyntax } from "../../syntax/syntax.ts";

@@ -1,5 +1,5 @@
 // environment-unknown: an environment variable that libprocess does not read, or cannot parse.
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { wrongType } from "../../catalog/codes.ts";
 import { describeRange } from "../../catalog/number-range.ts";
 import { type OptionFacts, optionIn } from "../../catalog/option.ts";
 import { inVersions, versionIntervals } from "../../catalog/availability.ts";

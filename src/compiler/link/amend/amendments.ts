@@ -6,7 +6,7 @@ import { didYouMean } from "../../diagnostics/wording.ts";
 import type { DeclarationSyntax, FileSyntax } from "../../syntax/syntax.ts";
 import { childrenOf } from "../../syntax/walk.ts";
 import type { Source } from "../../text/source.ts";
-import amendInvalid from "../codes/amend-invalid.ts";
+import { amendInvalid } from "../codes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { expandPattern } from "../names/patterns.ts";

@@ -12,7 +12,7 @@ import type {
   SelectorSyntax,
 } from "../../syntax/syntax.ts";
 import type { Span } from "../../text/source.ts";
-import amendInvalid from "../codes/amend-invalid.ts";
+import { amendInvalid } from "../codes.ts";
 
 /** Both declarations have the same kind. The result is an ordinary declaration at the location of the amendment. */
 export function mergeDeclarations(

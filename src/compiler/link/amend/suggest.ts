@@ -3,7 +3,7 @@ import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { messageOf } from "../../diagnostics/describe.ts";
 import type { FileSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
-import duplicateName from "../codes/duplicate-name.ts";
+import { duplicateName } from "../codes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import { declarationAround, titleOf } from "./heads.ts";
 

@@ -1,11 +1,11 @@
 // Reads a client's ZooKeeper session: its ensemble, its path and its settings.
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { wrongType } from "../../catalog/codes.ts";
 import { plainText, showDatum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { Client, ClientSession, Written } from "../../model/clients/client.ts";
-import ensembleMissing from "../codes/ensemble-missing.ts";
+import { ensembleMissing } from "../codes.ts";
 import type { ClientContext } from "../context.ts";
 import type { Block, Entry } from "../values/blocks.ts";
 import { clientOptions } from "../values/language-settings.ts";

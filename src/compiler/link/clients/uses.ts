@@ -1,7 +1,7 @@
 // Resolves a client's `uses` to roles.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import emptyValue from "../../catalog/codes/empty-value.ts";
+import { emptyValue } from "../../catalog/codes.ts";
 import { partSpan, plainText, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { diagnose } from "../../diagnostics/code.ts";
@@ -11,7 +11,7 @@ import type { ClientUse } from "../../model/clients/client.ts";
 import type { Role } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { unknownName } from "../codes.ts";
 import type { ClientContext } from "../context.ts";
 
 type Access = ClientUse["access"];

@@ -22,10 +22,7 @@ import {
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Targets } from "../../targets/target.ts";
 import { partOf, type Span } from "../../text/source.ts";
-import amendInvalid from "../codes/amend-invalid.ts";
-import duplicateName from "../codes/duplicate-name.ts";
-import nameMalformed from "../codes/name-malformed.ts";
-import unknownDeclaration from "../codes/unknown-declaration.ts";
+import { amendInvalid, duplicateName, nameMalformed, unknownDeclaration } from "../codes.ts";
 import { nameFault } from "./legal-name.ts";
 import { misplacedSections } from "../values/blocks.ts";
 

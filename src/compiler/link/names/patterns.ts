@@ -1,6 +1,6 @@
 // Expands patterns such as `slave[01..40]` or `10.0.[1..2].[1..20]`.
 import { maxNodes } from "../../../support/limits.ts";
-import type { PatternFault } from "../codes/pattern-malformed.ts";
+import type { PatternFault } from "../codes.ts";
 
 /** An error and its offsets in the pattern. `end` is exclusive. */
 export interface PatternProblem {

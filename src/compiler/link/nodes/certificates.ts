@@ -6,7 +6,7 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { isCertificateName } from "../../model/tls/certificates.ts";
 import { featureOf, membersOf, type CertificateSettings, type Role, type Setting } from "../../model/cluster.ts";
 import type { Source } from "../../text/source.ts";
-import certificatesInvalid from "../codes/certificates-invalid.ts";
+import { certificatesInvalid } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { readOptions } from "../roles/sections.ts";
 import type { Entry } from "../values/blocks.ts";

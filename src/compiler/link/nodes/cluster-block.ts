@@ -1,5 +1,5 @@
 // Reads the cluster's block: settings that all nodes share.
-import notInEnum from "../../catalog/codes/not-in-enum.ts";
+import { notInEnum } from "../../catalog/codes.ts";
 import { plainText, showDatum, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
@@ -11,15 +11,13 @@ import type { BlockSyntax } from "../../syntax/syntax.ts";
 import type { Cgroups, Targets } from "../../targets/target.ts";
 import { defaultPlatform } from "../../targets/defaults.ts";
 import { misplacedSettings, readBlock, type Block, type Entry } from "../values/blocks.ts";
-import osUnknown from "../codes/os-unknown.ts";
-import unknownSetting from "../codes/unknown-setting.ts";
+import { osUnknown, treatedLike, unknownSetting, versionNewer } from "../codes.ts";
 import { languageNames, languageOption, languageSetting, sectionsIn } from "../values/language-settings.ts";
 import { acceptVersion, unknownVersion } from "../roles/nearest-versions.ts";
 import { readSetting } from "../values/read-setting.ts";
 import type { NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
 import { platformNamed, type NamedPlatform } from "../../targets/newer-platform.ts";
-import versionNewer, { treatedLike } from "../codes/version-newer.ts";
 import { groupBy } from "../../../support/group-by.ts";
 
 /** Keys that aren't valid in the cluster block are reported, but remain in the result. */

@@ -7,7 +7,7 @@ import { nearest } from "../../diagnostics/nearest.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Address, Node } from "../../model/cluster.ts";
 import { addressKind } from "../../model/network/connection-sources.ts";
-import labelUnused from "../codes/label-unused.ts";
+import { labelUnused } from "../codes.ts";
 import type { Block, Entry } from "../values/blocks.ts";
 import { languageOption } from "../values/language-settings.ts";
 import type { NodeView } from "../values/node-view.ts";

@@ -4,7 +4,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
 import type { Address } from "../../model/cluster.ts";
 import { spanText } from "../../text/source.ts";
-import networkMalformed from "../codes/network-malformed.ts";
+import { networkMalformed } from "../codes.ts";
 import { classifyAddress, type AddressText } from "./node-addresses.ts";
 
 export function readNetwork({ text, span }: AddressText, report: Report): Address | undefined {

@@ -1,14 +1,13 @@
 // Validates the addresses of a node declaration, and assigns them to its nodes, one to one and in order.
 import { partSpan, plainText, type Datum } from "../../catalog/datum.ts";
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { NodeSyntax } from "../../syntax/syntax.ts";
 import { partOf, spanText } from "../../text/source.ts";
 import type { Address } from "../../model/cluster.ts";
-import addressCount from "../codes/address-count.ts";
-import patternMalformed from "../codes/pattern-malformed.ts";
+import { addressCount, patternMalformed } from "../codes.ts";
 import { bracketRange, expandPattern } from "../names/patterns.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";

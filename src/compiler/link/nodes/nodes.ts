@@ -1,6 +1,6 @@
 // Creates the nodes: expands patterns, assigns addresses and looks up operating systems.
 import { plainText } from "../../catalog/datum.ts";
-import emptyValue from "../../catalog/codes/empty-value.ts";
+import { emptyValue } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
@@ -8,10 +8,7 @@ import type { Address, Node, NodeSetting } from "../../model/cluster.ts";
 import type { FileSyntax, NodeSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { maxNodes } from "../../../support/limits.ts";
-import duplicateName from "../codes/duplicate-name.ts";
-import limitExceeded from "../codes/limit-exceeded.ts";
-import nameMalformed from "../codes/name-malformed.ts";
-import patternMalformed from "../codes/pattern-malformed.ts";
+import { duplicateName, limitExceeded, nameMalformed, patternMalformed } from "../codes.ts";
 import { compileGlob } from "../names/glob.ts";
 import { nodeNameFault } from "../names/legal-name.ts";
 import { expandPattern } from "../names/patterns.ts";

@@ -1,14 +1,11 @@
 // Resolves the patterns, globs and groups of a selector to distinct nodes, in the order of its terms.
-import outOfRange from "../../catalog/codes/out-of-range.ts";
+import { outOfRange } from "../../catalog/codes.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { maxReferences } from "../../../support/limits.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
-import emptySelector from "../codes/empty-selector.ts";
-import patternMalformed from "../codes/pattern-malformed.ts";
-import referenceCycle from "../codes/reference-cycle.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { emptySelector, patternMalformed, referenceCycle, unknownName } from "../codes.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { expandPattern } from "../names/patterns.ts";

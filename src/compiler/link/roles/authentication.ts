@@ -20,7 +20,7 @@ import { isNameSet } from "../../model/option-values.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import type { Span } from "../../text/source.ts";
-import authenticationInvalid from "../codes/authentication-invalid.ts";
+import { authenticationInvalid } from "../codes.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
 import { makeSetting } from "../values/read-setting.ts";
 import { assignSection } from "./assign-options.ts";

@@ -1,13 +1,13 @@
 // Validates an ensemble's `backup` section, and applies its defaults.
 import { parseDuration } from "../../catalog/types/amount.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { wrongType } from "../../catalog/codes.ts";
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
 import { backupIntervals, formatInterval, type BackupSettings } from "../../model/backup.ts";
 import type { Ensemble, Setting } from "../../model/cluster.ts";
 import { normalizePath } from "../../model/state-directories.ts";
 import { spanText, type Span } from "../../text/source.ts";
-import backupInvalid from "../codes/backup-invalid.ts";
+import { backupInvalid } from "../codes.ts";
 import { sectionOptions } from "../values/language-settings.ts";
 import type { EffectiveSection } from "./cascade.ts";
 

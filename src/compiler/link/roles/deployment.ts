@@ -1,6 +1,5 @@
 // Resolves a service's version, packaging, init system, user and prefix, which can be set at every cascade level.
-import notInEnum from "../../catalog/codes/not-in-enum.ts";
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { notInEnum, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { compareVersions, inVersionRange, type Version } from "../../catalog/version.ts";
@@ -9,10 +8,7 @@ import { nearest } from "../../diagnostics/nearest.ts";
 import type { Deployment, Origin } from "../../model/cluster.ts";
 import type { LayoutFacts, Platform, DaemonTarget } from "../../targets/target.ts";
 import { isWithin, type Span } from "../../text/source.ts";
-import initUnsupported from "../codes/init-unsupported.ts";
-import packagingUnsupported from "../codes/packaging-unsupported.ts";
-import prefixUnused from "../codes/prefix-unused.ts";
-import releaseUnpackaged from "../codes/release-unpackaged.ts";
+import { initUnsupported, packagingUnsupported, prefixUnused, releaseUnpackaged } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { acceptPlatform, reportUnknownOs } from "../nodes/cluster-block.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";

@@ -5,7 +5,7 @@ import { nearest } from "../../diagnostics/nearest.ts";
 import type { Cluster, Ensemble, Masters, Member, Role } from "../../model/cluster.ts";
 import type { AgentsSyntax, FrameworkSyntax, MastersSyntax, RoleSyntax, SelectorSyntax } from "../../syntax/syntax.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { unknownName } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import type { Declarations } from "../names/declarations.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";

@@ -5,7 +5,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
 import type { Span } from "../../text/source.ts";
-import versionNewer, { treatedLike } from "../codes/version-newer.ts";
+import { treatedLike, versionNewer } from "../codes.ts";
 
 /** The maximum number of versions that a diagnostic lists. */
 const maxListed = 12;

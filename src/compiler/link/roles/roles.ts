@@ -5,7 +5,7 @@ import { roleTitle } from "../../model/role-title.ts";
 import type { RoleSyntax } from "../../syntax/syntax.ts";
 import type { RoleKind } from "../../catalog/data-types.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
-import roleConflict from "../codes/role-conflict.ts";
+import { roleConflict } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { roleSpan } from "../names/declarations.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";

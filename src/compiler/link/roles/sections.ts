@@ -1,5 +1,5 @@
 // Reads the sections `service`, `jvm`, `backup`, `kerberos` and `environment` of a role.
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { wrongType } from "../../catalog/codes.ts";
 import { isPrintable, printableText, rejectValue } from "../../catalog/types/text.ts";
 import { revealOutline } from "../../../support/secret.ts";
 import { diagnose } from "../../diagnostics/code.ts";
@@ -8,8 +8,7 @@ import type { Entry, SectionArea } from "../values/blocks.ts";
 import type { EnvironmentVariable, Member, Setting } from "../../model/cluster.ts";
 import { isLaunchName } from "../../model/launch.ts";
 import { variableFile } from "../../model/layout-of.ts";
-import nameMalformed from "../codes/name-malformed.ts";
-import unknownSetting from "../codes/unknown-setting.ts";
+import { nameMalformed, unknownSetting } from "../codes.ts";
 import { sectionOptions, type BuiltInSection } from "../values/language-settings.ts";
 import { isVariableName } from "../names/legal-name.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";

@@ -1,8 +1,7 @@
 // Default ZooKeeper URLs for roles. A missing ensemble or missing masters are reported only for the first role.
 import type { HostPort } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import ensembleMissing from "../codes/ensemble-missing.ts";
-import mastersMissing from "../codes/masters-missing.ts";
+import { ensembleMissing, mastersMissing } from "../codes.ts";
 import type { Masters } from "../../model/cluster.ts";
 import { roleWithVerb } from "../../model/role-title.ts";
 import type { LinkContext } from "../context.ts";

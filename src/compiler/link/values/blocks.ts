@@ -4,9 +4,7 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { BlockSyntax, NarrowingSyntax, SectionSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
-import duplicateSetting from "../codes/duplicate-setting.ts";
-import unknownSetting from "../codes/unknown-setting.ts";
-import amendInvalid from "../codes/amend-invalid.ts";
+import { amendInvalid, duplicateSetting, unknownSetting } from "../codes.ts";
 
 /** The location of a key: the block itself, or one of its sections. */
 export type Area =

@@ -11,8 +11,7 @@ import type { Client } from "../../model/clients/client.ts";
 import type { CertificateSettings } from "../../model/cluster.ts";
 import { isText } from "../../text/decode.ts";
 import type { Span } from "../../text/source.ts";
-import certificatesInvalid from "../codes/certificates-invalid.ts";
-import secretMissing from "../codes/secret-missing.ts";
+import { certificatesInvalid, secretMissing } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import type { MissingSecret, SecretUse } from "./functions.ts";
 

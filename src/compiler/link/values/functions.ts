@@ -9,9 +9,7 @@ import { spanKey } from "../../model/spans.ts";
 import type { WordSyntax } from "../../syntax/syntax.ts";
 import { isText } from "../../text/decode.ts";
 import type { Span } from "../../text/source.ts";
-import fileMissing from "../codes/file-missing.ts";
-import secretMissing from "../codes/secret-missing.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { fileMissing, secretMissing, unknownName } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import { checkBlanks, checkContents } from "./pasted-text.ts";
 

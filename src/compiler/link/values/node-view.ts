@@ -3,7 +3,7 @@ import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { InterpolationSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { unknownName } from "../codes.ts";
 import { type Findings, nameIn } from "../names/findings.ts";
 
 export interface NodeView {

@@ -6,9 +6,7 @@ import { visit } from "../../syntax/walk.ts";
 import { conflictIn, invisibleIn, stripInvisible } from "../../text/decode.ts";
 import { describeLookAlike, nonAscii, withoutLookAlikes } from "../../text/look-alikes.ts";
 import { partOf, spanText, type Span } from "../../text/source.ts";
-import conflictMarker from "../codes/conflict-marker.ts";
-import invisibleCharacter from "../codes/invisible-character.ts";
-import lookAlikeCharacter from "../codes/look-alike-character.ts";
+import { conflictMarker, invisibleCharacter, lookAlikeCharacter } from "../codes.ts";
 
 /** Checks the contents of a file or a variable. `span` covers the call that reads it. */
 export function checkContents(text: string, place: string, span: Span, report: Report): void {

@@ -6,7 +6,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { Setting, Origin } from "../../model/cluster.ts";
-import secretInSource from "../codes/secret-in-source.ts";
+import { secretInSource } from "../codes.ts";
 import type { Entry } from "./blocks.ts";
 import { literalSecrets } from "./literal-secrets.ts";
 import type { NodeView } from "./node-view.ts";

@@ -1,8 +1,7 @@
 // Resolves variables, interpolations and calls in values, for one node or for all nodes.
 import { maxReferences } from "../../../support/limits.ts";
 import { joinTexts, type Text } from "../../../support/secret.ts";
-import outOfRange from "../../catalog/codes/out-of-range.ts";
-import wrongType from "../../catalog/codes/wrong-type.ts";
+import { outOfRange, wrongType } from "../../catalog/codes.ts";
 import { showDatum, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { allOf } from "../../catalog/value-type.ts";
@@ -18,8 +17,7 @@ import type {
   WordSyntax,
 } from "../../syntax/syntax.ts";
 import type { Span } from "../../text/source.ts";
-import referenceCycle from "../codes/reference-cycle.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { referenceCycle, unknownName } from "../codes.ts";
 import type { Findings } from "../names/findings.ts";
 import { reportTwice } from "./blocks.ts";
 import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";

@@ -1,5 +1,5 @@
 // Limits the size of values. Variables that each use another one twice could otherwise expand to gigabytes.
-import outOfRange from "../../catalog/codes/out-of-range.ts";
+import { outOfRange } from "../../catalog/codes.ts";
 import type { Datum } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { maxValueSize } from "../../../support/limits.ts";

@@ -3,8 +3,7 @@ import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.t
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { WordSyntax } from "../../syntax/syntax.ts";
 import { spanText, type Span } from "../../text/source.ts";
-import interpolationMissing from "../codes/interpolation-missing.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { interpolationMissing, unknownName } from "../codes.ts";
 import type { Declarations } from "../names/declarations.ts";
 
 export type Names = Pick<Declarations, "lets" | "nodeKeys">;

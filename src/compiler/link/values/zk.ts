@@ -1,5 +1,5 @@
 // Reads ZooKeeper URLs: ensembles by name, `zk://` URLs, and the parts that some daemons take separately.
-import zkMalformed from "../../catalog/codes/zk-malformed.ts";
+import { zkMalformed } from "../../catalog/codes.ts";
 import { partSpan, plainText, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
@@ -8,7 +8,7 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Text } from "../../../support/secret.ts";
 import type { Span } from "../../text/source.ts";
-import unknownName from "../codes/unknown-name.ts";
+import { unknownName } from "../codes.ts";
 import { languageOption } from "./language-settings.ts";
 import type { Findings } from "../names/findings.ts";
 

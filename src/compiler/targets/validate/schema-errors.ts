@@ -3,7 +3,7 @@ import { Ajv, type ErrorObject } from "ajv";
 import { listOf } from "../../catalog/condition.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { memoize } from "../../../support/memoize.ts";
-import type { TargetInvalid } from "../codes/target-invalid.ts";
+import type { TargetInvalid } from "../codes.ts";
 import { listText, pathText, spanAt, type JsonPath, type ParsedJson } from "../parse-json.ts";
 
 /** A string that is or contains a reference, as declared by `refersTo` or `keysReferTo` in the schema. */

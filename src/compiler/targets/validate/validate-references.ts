@@ -3,7 +3,7 @@ import { familyOf } from "../../catalog/option.ts";
 import { fieldKinds } from "../../catalog/shape.ts";
 import type { Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
-import type { TargetInvalid } from "../codes/target-invalid.ts";
+import type { TargetInvalid } from "../codes.ts";
 import { placeholders, placeholdersIn, secretFileNamed, settingNamed, viewPaths } from "../available-values.ts";
 import { listText } from "../parse-json.ts";
 import { targetError, type TargetFile } from "../parse-target-file.ts";

@@ -2,7 +2,7 @@
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { lineAt, lineStart } from "../../text/line-column.ts";
-import targetInvalid from "../codes/target-invalid.ts";
+import { targetInvalid } from "../codes.ts";
 import { viewShapes } from "../available-values.ts";
 import { listText, pathText, type JsonPath, type ParsedJson } from "../parse-json.ts";
 import { targetError } from "../parse-target-file.ts";

@@ -5,7 +5,7 @@ import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts
 import { missingAbility } from "../../../compiler/model/abilities.ts";
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
-import wayUnsafe from "../../../compiler/record/codes/way-unsafe.ts";
+import { wayUnsafe } from "../../../compiler/record/codes.ts";
 import type { Change } from "../../../compiler/record/compare.ts";
 import { isSecret, isServerList } from "../../../compiler/record/value.ts";
 import { acceptsPreviousCredential, credentialChanges } from "../strategy/previous-credential.ts";

@@ -3,7 +3,7 @@ import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts
 import type { CheckedCluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { effectiveText, optionOf } from "../../../compiler/model/member-settings.ts";
 import { durationOf, formatTime } from "../../../compiler/model/timing.ts";
-import wayUnsafe from "../../../compiler/record/codes/way-unsafe.ts";
+import { wayUnsafe } from "../../../compiler/record/codes.ts";
 import type { DowntimeLimitFacts } from "../../../compiler/targets/target.ts";
 import { roleOfStep } from "./dependents.ts";
 import { serviceName } from "../groups.ts";

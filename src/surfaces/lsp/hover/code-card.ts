@@ -9,7 +9,7 @@ export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | 
 
 /** The Markdown version of the `mesosc explain CODE` page. */
 export async function codePage(name: string): Promise<string> {
-  const code = (await codes.get(name)?.load())?.default;
+  const code = await codes.get(name)?.load();
   if (code === undefined) return `Unknown code ${name}.\n`;
   const { severity, title, why } = code;
   const { bad, good } = examplesOf(code);

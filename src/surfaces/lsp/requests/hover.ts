@@ -52,8 +52,7 @@ async function hoverComment({ file, offset, source }: FilePosition): Promise<Hov
     const start = comment.span.start + index;
     if (offset < start || offset > start + word.length) continue;
     const code = await codes.get(word)?.load();
-    if (code !== undefined)
-      return { text: codeSummary(code.default), span: { source, start, end: start + word.length } };
+    if (code !== undefined) return { text: codeSummary(code), span: { source, start, end: start + word.length } };
   }
   return undefined;
 }

@@ -31,7 +31,7 @@ async function suggestCodes(following: string): Promise<Suggestions> {
   const allowable = [...codes].filter(([, entry]) => entry.allowable !== false);
   return Promise.all(
     allowable.map(async ([label, entry]): Promise<Suggestion> => {
-      const { default: code } = await entry.load();
+      const code = await entry.load();
       return { kind: "code", label, detail: code.title, documentation: codeSummary(code), snippet: label + following };
     }),
   );

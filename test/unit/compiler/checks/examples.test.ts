@@ -51,7 +51,7 @@ const fixable: readonly string[] = [
 
 test("the generated list matches each code's declaration", async () => {
   const listed = [...codes].map(([code, { severity, allowable }]) => ({ code, severity, allowable }));
-  const declarations = await Promise.all([...codes.values()].map(async ({ load }) => (await load()).default));
+  const declarations = await Promise.all([...codes.values()].map(({ load }) => load()));
   expect(listed).toEqual(declarations.map(({ code, severity, allowable }) => ({ code, severity, allowable })));
 });
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { codes } from "../../../../src/compiler/codes.generated.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { examplesOf } from "../../../../src/compiler/diagnostics/examples.ts";
-import settingsInvalid from "../../../../src/compiler/settings/codes/settings-invalid.ts";
+import { settingsInvalid } from "../../../../src/compiler/settings/codes.ts";
 import { readSettings } from "../../../../src/compiler/settings/read-settings.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { validCluster, clusterWithWarning } from "../../surfaces/cli/cluster-files.ts";

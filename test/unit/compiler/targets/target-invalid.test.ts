@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { describe as words } from "../../../../src/compiler/diagnostics/describe.ts";
 import { validateTargets } from "../../../../src/compiler/targets/validate/validate-targets.ts";
-import targetInvalid from "../../../../src/compiler/targets/codes/target-invalid.ts";
+import { targetInvalid } from "../../../../src/compiler/targets/codes.ts";
 import { examplesOf, type Example } from "../../../../src/compiler/diagnostics/examples.ts";
 
 const none = {

@@ -212,12 +212,12 @@ async function codeAnswer(code: PageCode, flags: Flags, shell: Shell): Promise<A
 async function codeNamed(name: string): Promise<PageCode | undefined> {
   // Accepts a code as `check` prints it: `error[quorum-wrong]:`.
   const wanted = name.replace(/^(?:error|warning|information)?\[(.*)\]:?$/, "$1");
-  return (await codes.get(wanted)?.load())?.default ?? outputProblems.find(({ code }) => code === wanted);
+  return (await codes.get(wanted)?.load()) ?? outputProblems.find(({ code }) => code === wanted);
 }
 
 async function allCodes(shell: Shell): Promise<Answer> {
   const declared = await Promise.all(
-    [...codes.values()].map(async (entry) => ({ layer: entry.layer, code: (await entry.load()).default })),
+    [...codes.values()].map(async (entry) => ({ layer: entry.layer, code: await entry.load() })),
   );
   const all: readonly { readonly layer: string; readonly code: PageCode }[] = [
     ...declared,

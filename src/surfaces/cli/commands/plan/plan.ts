@@ -28,7 +28,7 @@ import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type Shell } from "../../shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
-import syntaxError from "../../../../compiler/syntax/codes/syntax-error.ts";
+import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 
 /** The state that a plan compares the cluster file with. */

@@ -1,0 +1,93 @@
+// The diagnostics about allow comments, and about differences between environments.
+import { declare, declareError, fromWords } from "../diagnostics/code.ts";
+
+export const allowMalformed = declareError({
+  code: "allow-malformed",
+  title: "invalid allow comment",
+  why: `An allow comment must name a known code and give a reason, so that later readers know why the problem was allowed. The syntax is \`# mesosc: allow CODE reason\`.`,
+  bad: `
+ensemble main on m[1..3]  # mesosc: allow ensemble-single
+                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ add a reason`,
+  good: "ensemble main on m1  # mesosc: allow ensemble-single a laptop",
+  ...fromWords,
+});
+
+export const allowUnused = declare<{ readonly code: string; readonly why: "no-finding" | "not-allowable" }>({
+  code: "allow-unused",
+  severity: "warning",
+  title: "unused allow comment",
+  why: `An allow comment that remains after its problem is fixed would hide the next occurrence without review. A comment applies to its own line or, if it is on a line by itself, to the next line. Errors that would prevent the cluster from running, such as unknown names or missing options, cannot be allowed.`,
+  bad: `
+masters on m[1..3]  # mesosc: allow masters-single a laptop
+                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ unused`,
+  good: ["m[1..3]", "m1"],
+  message: ({ code, why }) =>
+    why === "not-allowable"
+      ? `\`${code}\` cannot be allowed, because the cluster would not run`
+      : `there is no \`${code}\` here to allow`,
+  label: () => "unused",
+  help: ({ why }) => (why === "not-allowable" ? "fix the error, and remove the comment" : "remove the comment"),
+});
+
+export const clusterOverlap = declare({
+  code: "cluster-overlap",
+  severity: "error",
+  title: "overlap with the base cluster",
+  why: `A cluster that amends another one inherits everything that it doesn't change. With the same name, it can take over the other cluster's output directory and state file. With the same hosts, its rollout targets the other cluster's services. With the same path in the same ZooKeeper ensemble, its masters and frameworks join the other cluster's leader elections.`,
+  bad: {
+    "cluster.mesos": `
+include "prod.mesos"
+amend cluster staging
+      ^^^^^^^^^^^^^^^ inherited from prod.mesos`,
+    "prod.mesos": `
+cluster prod { os = debian12 }
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk*`,
+  },
+  good: ["cluster staging", "cluster staging\namend node zk[1..3] at 10.1.0.[1..3]"],
+  complete: true,
+  ...fromWords,
+});
+
+export const secretShared = declare({
+  code: "secret-shared",
+  severity: "warning",
+  title: "secret shared with the base cluster",
+  why: `An inherited \`secret(…)\` reads the same variable or file as in the base cluster, because a path is relative to the file that contains it. Anyone with access to a staging host then has a password or a private key for production.`,
+  bad: {
+    "cluster.mesos": `
+include "prod.mesos"
+amend cluster staging
+      ^^^^^^^^^^^^^^^ inherited from prod.mesos
+amend node zk[1..3] at 10.1.0.[1..3]`,
+    "prod.mesos": `
+cluster prod { os = debian12 }
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk* { users { app = secret("file:prod/app") } }`,
+  },
+  good: ["prod/app", "${cluster.name}/app"],
+  context: { otherFiles: { "prod/app": "Zr8kq2LmX4", "staging/app": "Hw3nb7TcV9" } },
+  complete: true,
+  ...fromWords,
+});
+
+export const valueInherited = declare({
+  code: "value-inherited",
+  severity: "warning",
+  title: "value specific to the base cluster",
+  why: `Some values are rarely correct for two clusters. An inherited backup command copies staging's archives to production's destination. An inherited host name, address or alias sends staging's traffic to production. Inherited source addresses make the firewall admit production's nodes instead of staging's. Inherited client addresses admit production's applications to staging, and not staging's own.`,
+  bad: {
+    "cluster.mesos": `
+include "prod.mesos"
+amend cluster staging
+      ^^^^^^^^^^^^^^^ inherited from prod.mesos
+amend node zk[1..3] at 10.1.0.[1..3]`,
+    "prod.mesos": `
+cluster prod { os = debian12 }
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk* { backup { to = "/backup"  after = "rsync $1 vault:prod/" } }`,
+  },
+  good: ["vault:prod", "vault:${cluster.name}"],
+  complete: true,
+  ...fromWords,
+});

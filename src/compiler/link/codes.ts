@@ -1,0 +1,742 @@
+// The diagnostics about names, settings, nodes and roles that cannot be resolved.
+import { declare, declareError, fromWords, type Words } from "../diagnostics/code.ts";
+import { didYouMean, formatList, pluralize } from "../diagnostics/wording.ts";
+import { maxNodes } from "../../support/limits.ts";
+
+export const addressCount = declareError<{
+  readonly pattern: string;
+  readonly nodes: number;
+  readonly addresses: number;
+  /** The corrected pattern, if the names or addresses look like a range without brackets. */
+  readonly range?: string | undefined;
+}>({
+  code: "address-count",
+  title: "mismatch between address count and node count",
+  why: `Addresses are assigned to nodes in order. If there is one too many or too few, every node after the gap gets its neighbor's address: masters fail to bind to an address of a different host, and agents register under the wrong name.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..4]
+                ^^^^^^^^^^^^^ 4 addresses for 3 nodes`,
+  good: ["1..4", "1..3"],
+  message: ({ pattern, nodes, addresses }) =>
+    `\`${pattern}\` declares ${pluralize(nodes, "node")}, but there ${addresses === 1 ? "is" : "are"} ${countAddresses(addresses)}`,
+  label: ({ nodes, addresses }) => `${countAddresses(addresses)} for ${pluralize(nodes, "node")}`,
+  help: ({ range }) => range && `write ranges in brackets: \`${range}\``,
+});
+
+function countAddresses(count: number): string {
+  return pluralize(count, "address", "addresses");
+}
+
+export const amendInvalid = declareError({
+  code: "amend-invalid",
+  title: "invalid `amend` or `drop`",
+  why: `\`amend\` and \`drop\` change a declaration of an included file. If that declaration or setting is renamed or removed, the change no longer applies. Ignoring it would give this cluster the values that the change was meant to replace.`,
+  bad: {
+    "cluster.mesos": `
+include "common.mesos"
+cluster staging
+node zk[1..3] at 10.1.0.[1..3]
+amend ensemble mian { tickTime = 3000 }
+               ^^^^ did you mean \`main\`?`,
+    "common.mesos": `
+ensemble main on zk*`,
+  },
+  good: ["mian", "main"],
+  complete: true,
+  ...fromWords,
+});
+
+export const authenticationInvalid = declareError({
+  code: "authentication-invalid",
+  title: "incomplete or conflicting authentication settings",
+  why: `A ZooKeeper server has one SASL mechanism for its clients, and one for the other servers. Each is either passwords or Kerberos. To combine \`kerberos\` with \`users\`, set \`clients = false\` in \`kerberos\`. To combine it with \`peer_users\`, set \`peers = false\`.
+
+mesosc generates one JAAS file from these three sections, so they can't be combined with a JAAS file of your own.`,
+  complete: true,
+  bad: `
+cluster c { os = debian12 }
+node zk[1..3] at zk[1..3].example.com
+ensemble main on zk* {
+  peer_users { quorum = secret("env:QUORUM_PASSWORD") }
+  kerberos {
+  ^^^^^^^^ conflicts with \`peer_users\`
+    principal = "zookeeper/_HOST@EXAMPLE.COM"
+    keytab    = "/etc/zookeeper/zookeeper.keytab"
+  }
+}`,
+  good: ['.keytab"', '.keytab"\n    peers     = false'],
+  context: { environment: { QUORUM_PASSWORD: "s3cr3t" } },
+  ...fromWords,
+});
+
+export const backupInvalid = declareError({
+  code: "backup-invalid",
+  title: "invalid backup settings",
+  why: `\`backup\` requires \`to\`, the directory for the archives. It has no default, because only you know which disk will survive the loss of the data.
+
+Backups run at fixed times of the day, from a systemd timer or from cron. \`every\` must therefore divide an hour (such as 15m) or a day (such as 6h), or be 1d or 7d. With 45m, for example, cron would run at :00 and :45, so every second interval would be 15 minutes.`,
+  bad: `
+ensemble main on m[1..3] { backup { to = "/backup/zookeeper"  every = 45m } }
+                                                                      ^^^ doesn't divide an hour`,
+  good: ["45m", "30m"],
+  ...fromWords,
+});
+
+export const certificatesInvalid = declareError({
+  code: "certificates-invalid",
+  title: "invalid certificate settings or files",
+  why: `\`mesosc certs\` renews a certificate when less than \`renew_before\` of its \`validity\` remains. Unless \`renew_before\` is the shorter of the two, every run would replace all certificates, and every rollout would restart the servers.
+
+mesosc copies \`ca.pem\` and the nodes' files to the hosts unchanged, and \`ca.pem\` is also committed. So \`ca.pem\` must not contain a private key, and a node's file must contain only the node's own. Some tools export a CA's certificate together with its key.
+
+Git ignores the files with keys, so a renewal in a different checkout updates only the .crt files here. Compiling would then deploy the replaced keys again.`,
+  bad: `
+cluster c { certificates { validity = 30d  renew_before = 60d } }
+                                                          ^^^ new certificates would be due at once`,
+  good: ["60d", "10d"],
+  ...fromWords,
+});
+
+export const clientIncomplete = declareError({
+  code: "client-incomplete",
+  title: "incomplete client",
+  why: `A known product, such as Kafka, uses the only ensemble by default. Any other client must specify what it connects to: \`zk\` for a ZooKeeper session, or \`uses\` for the ports of roles. Otherwise, mesosc would check nothing for the client, and the firewall would block it.`,
+  bad: `
+client billing at 10.32.0.7
+^^^^^^^^^^^^^^ requires \`zk\` or \`uses\``,
+  good: ["10.32.0.7", "10.32.0.7 { zk = main/billing }"],
+  ...fromWords,
+});
+
+export const conflictMarker = declare<{ readonly place: string; readonly line: number }>({
+  code: "conflict-marker",
+  severity: "error",
+  title: "unresolved merge conflict",
+  why: `If Git can't merge two changes, it writes both into the file, between lines of \`<<<<<<<\`, \`=======\` and \`>>>>>>>\`. mesosc would copy these lines to the nodes, where the daemon would read them as part of a password or of its configuration.`,
+  bad: `
+masters on m[1..3] { whitelist = file("merged.txt") }
+                                 ^^^^^^^^^^^^^^^^^^ conflict on line 1`,
+  good: ["merged.txt", "hosts.txt"],
+  context: {
+    otherFiles: { "merged.txt": "<<<<<<< HEAD\ns1\n=======\ns2\n>>>>>>> main\n", "hosts.txt": "s1.example.com\n" },
+  },
+  message: ({ place }) => `${place} contains Git conflict markers`,
+  label: ({ line }) => `conflict on line ${line}`,
+  help: () => "resolve the merge conflict: keep one side, and remove the marker lines",
+});
+
+export const duplicateName = declareError({
+  code: "duplicate-name",
+  title: "duplicate name",
+  why: `Names must be unique. Two nodes with the same name would share a directory, and the second would overwrite the first. Two frameworks with the same name would share their state in ZooKeeper and elect a single leader. Node names are also host names, which are not case-sensitive.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3]
+node m3      at 10.0.0.4
+     ^^ already declared`,
+  good: "node m[1..3] at 10.0.0.[1..3]",
+  ...fromWords,
+});
+
+export const duplicateSetting = declareError({
+  code: "duplicate-setting",
+  title: "duplicate setting",
+  why: `If a setting appears twice at the same level, it is ambiguous which value takes precedence. Daemons can be just as strict: a Mesos daemon does not start with a duplicate flag. A more specific block can override a setting, but two blocks at the same level cannot set it for the same node.`,
+  bad: `
+masters on m[1..3] {
+  offer_timeout = 30s
+  offer_timeout = 1min
+  ^^^^^^^^^^^^^ duplicate
+}`,
+  good: ["offer_timeout = 1min", "on m3 { offer_timeout = 1min }"],
+  ...fromWords,
+});
+
+export const emptySelector = declareError({
+  code: "empty-selector",
+  title: "selector that matches no nodes",
+  why: `A role without nodes does not run, and settings without nodes have no effect. The cluster would be missing a service or setting that the cluster file declares. Usually, a pattern is misspelled, or the nodes were renamed and the selector was not updated.`,
+  bad: `
+agents on a[1..2], agent*
+                   ^^^^^^ no matching node`,
+  good: [", agent*", ""],
+  ...fromWords,
+});
+
+export const ensembleExternal = declareError({
+  code: "ensemble-external",
+  title: "settings for an external ensemble",
+  why: `\`servers\` declares an ensemble that is managed elsewhere. mesosc generates ZooKeeper URLs that point to it, but no files for it. Nodes and ZooKeeper settings in the same declaration would have no effect on the running servers.`,
+  bad: `
+ensemble shared { servers = ["zk1:2181", "zk2:2181", "zk3:2181"]  tickTime = 2000 }
+                                                                  ^^^^^^^^ no effect`,
+  good: ["  tickTime = 2000", ""],
+  ...fromWords,
+});
+
+export const ensembleMissing = declareError({
+  code: "ensemble-missing",
+  affects: "options",
+  title: "missing ZooKeeper ensemble",
+  why: `Masters use ZooKeeper to elect a leader, and agents and frameworks use it to find that leader. A master without a ZooKeeper URL still starts, but elects itself leader. Three such masters form three separate clusters without reporting an error.`,
+  bad: `
+cluster c
+node m[1..3] at 10.0.0.[1..3]
+masters on m[1..3]
+^^^^^^^ no ensemble`,
+  good: ["masters", "ensemble main on m[1..3]\nmasters"],
+  complete: true,
+  ...fromWords,
+});
+
+export const fileMissing = declareError({
+  code: "file-missing",
+  title: "file not found",
+  why: `\`file("PATH")\` copies the contents of a local file to the nodes. Without that file, the daemon would read an empty configuration file.`,
+  bad: `
+masters on m[1..3] { whitelist = file("/root/hosts.txt") }
+                                 ^^^^^^^^^^^^^^^^^^^^^^^ cannot be read`,
+  good: ["/root/hosts.txt", "hosts.txt"],
+  context: { otherFiles: { "hosts.txt": "s1.example.com\n" } },
+  ...fromWords,
+});
+
+export const includeCycle = declareError({
+  code: "include-cycle",
+  title: "circular include",
+  why: `Each file is read once, starting from the main file. A circular include is usually a wrong path that points back to a file that is already included.`,
+  bad: {
+    "cluster.mesos": `
+cluster c
+include "nodes.mesos"
+ensemble main on m[1..3]
+masters on m[1..3]`,
+    "nodes.mesos": `
+node m[1..3] at 10.0.0.[1..3]
+include "cluster.mesos"
+        ^^^^^^^^^^^^^^^ includes cluster.mesos again`,
+  },
+  good: ['\ninclude "cluster.mesos"', ""],
+  complete: true,
+  ...fromWords,
+});
+
+export const includeNotFound = declareError({
+  code: "include-not-found",
+  title: "included file not found",
+  why: `An include is a path or a glob pattern, relative to the file that contains it. A pattern that matches no files is also an error, because renaming a directory would otherwise silently remove its nodes from the cluster.`,
+  bad: {
+    "cluster.mesos": `
+cluster c
+include "racks/*.mesos"
+        ^^^^^^^^^^^^^^^ not found
+ensemble main on m[1..3]
+masters on m[1..3]`,
+    "nodes.mesos": "node m[1..3] at 10.0.0.[1..3]",
+  },
+  good: ["racks/*.mesos", "nodes.mesos"],
+  complete: true,
+  ...fromWords,
+});
+
+export const initUnsupported = declareError({
+  code: "init-unsupported",
+  title: "unsupported init system",
+  why: `A host ignores service definitions for an init system that it does not run. The generated files would look correct, but no service would start after the next boot.`,
+  bad: `
+cluster c { os = debian12  init = upstart }
+                                  ^^^^^^^ not supported on debian12`,
+  good: ["upstart", "systemd"],
+  ...fromWords,
+});
+
+export const interpolationMissing = declare<{ readonly text: string; readonly nearest: string }>({
+  code: "interpolation-missing",
+  severity: "warning",
+  title: "reference without interpolation",
+  why: `An unquoted word is a literal string, even if it contains a dot. With \`rack = node.rack\`, every agent advertises the same rack, named "node.rack", and frameworks can't spread their tasks across racks. Write \`"\${node.rack}"\` to use the node's value.`,
+  bad: `
+agents on a* { attributes { host = node.name } }
+                                   ^^^^^^^^^ did you mean \`"\${node.name}"\`?`,
+  good: ["node.name", '"${node.name}"'],
+  message: ({ text }) => `\`${text}\` is a literal string, not a reference`,
+  label: ({ nearest }) => didYouMean(nearest, undefined),
+  help: ({ text }) => `if you mean the literal string, write \`"${text}"\``,
+});
+
+export const invisibleCharacter = declare<{
+  readonly place: string;
+  readonly character: string;
+  readonly help?: string;
+}>({
+  code: "invisible-character",
+  severity: "warning",
+  title: "invisible character in a file",
+  why: `Text copied from a wiki page, a chat or a password manager can contain zero-width spaces, no-break spaces and other characters that are invisible or look like a space. Daemons treat them as part of the value, so a password that contains one is rejected for no visible reason.
+
+mesosc ignores these characters in cluster files, but it copies secrets and other files to the nodes unchanged. It removes only a file's byte order mark, its Windows line endings, and the final newline of a secret. Spaces, tabs and empty lines around a secret remain part of it.`,
+  bad: `
+masters on m[1..3] { whitelist = file("pasted.txt") }
+                                 ^^^^^^^^^^^^^^^^^^ contains U+200B`,
+  good: ["pasted.txt", "hosts.txt"],
+  context: { otherFiles: { "pasted.txt": "s1.example.com\u200b\n", "hosts.txt": "s1.example.com\n" } },
+  message: ({ place }) => `${place} contains an invisible character`,
+  label: ({ character }) => `contains ${character}`,
+  help: ({ help }) => help ?? "retype the value instead of pasting it",
+});
+
+export const labelUnused = declare<Words>({
+  code: "label-unused",
+  severity: "warning",
+  title: "unused node label",
+  why: `Any setting in a node's block that mesosc doesn't define is a label. A label has an effect only if a value refers to it, as in \`"\${node.disk}"\`, or if it names a failure domain: \`rack\`, \`zone\`, \`datacenter\`, \`region\` or \`domain\`.
+
+Options of a daemon belong in the block of its role. In a node's block they are ignored, so ZooKeeper would keep its data in the default directory. With a different name for a failure domain, such as \`az\`, mesosc doesn't check whether a quorum survives the loss of that domain. Labels that only document a node, such as \`owner\`, aren't reported.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3] { az = a }
+                                ^^ did you mean \`zone\`?`,
+  good: ["az", "zone"],
+  ...fromWords,
+});
+
+export const limitExceeded = declareError({
+  code: "limit-exceeded",
+  title: "limit exceeded",
+  why: `The limits on the number of files and nodes are far above the size of the largest real clusters. Exceeding one usually indicates a typo in a range, or a bug in a script that generates the cluster file. mesosc stops at the limit, because continuing could take hours or exhaust memory.`,
+  bad: `
+node m[1..3]   at 10.0.0.[1..3]
+node s[1..100000]
+     ^^^^^^^^^^^^ exceeds the limit`,
+  good: `
+node m[1..3]   at 10.0.0.[1..3]
+node s[1..100] at 10.0.1.[1..100]
+agents on s*`,
+  ...fromWords,
+});
+
+export const lookAlikeCharacter = declare({
+  code: "look-alike-character",
+  severity: "warning",
+  title: "look-alike character in a string",
+  why: `Input methods for Chinese and Japanese produce full-width punctuation, word processors replace hyphens and quotes, and some Cyrillic and Greek letters look like Latin ones. A daemon treats these as different characters, so it doesn't recognize the name, path or option. In the name of a JVM option, this is an error, because Java doesn't start.
+
+mesosc reports only strings that are otherwise ASCII. Text in other scripts, and typographic dashes and quotes in a phrase, are accepted.`,
+  bad: `
+ensemble main on m[1..3] { dataDir = "/srv/zk\u2013data" }
+                                             ^ write \`-\``,
+  good: ["\u2013", "-"],
+  ...fromWords,
+});
+
+export const mastersMissing = declareError({
+  code: "masters-missing",
+  affects: "options",
+  title: "cluster without masters",
+  why: `Agents and frameworks register with the leading master. If there is no master, an agent waits indefinitely without reporting an error, and a framework receives no offers.`,
+  bad: `
+cluster c
+node m[1..3] at 10.0.0.[1..3]
+node a[1..2] at 10.0.1.[1..2]
+ensemble main on m[1..3]
+agents on a[1..2]
+^^^^^^ no masters`,
+  good: ["agents", "masters on m[1..3]\nagents"],
+  complete: true,
+  ...fromWords,
+});
+
+export const missingCluster = declareError<null>({
+  code: "missing-cluster",
+  title: "missing cluster declaration",
+  why: `The cluster's name is used in the manifest and for \`\${cluster.name}\`, and its block contains settings that all nodes share. A file without a cluster declaration is usually meant to be included by another file.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3]
+^^^^ no \`cluster\` in this file
+ensemble main on m[1..3]
+masters on m[1..3]`,
+  good: ["node", "cluster c\nnode"],
+  complete: true,
+  message: () => "missing `cluster` declaration",
+  label: () => "no `cluster` in this file",
+  help: () => "add `cluster NAME`, or compile the file that includes this one",
+});
+
+export const myidRange = declareError<{ readonly node: string; readonly id: string }>({
+  code: "myid-range",
+  title: "server ID out of range",
+  why: `ZooKeeper stores the server ID in one byte of each session ID. It silently accepts an ID of 256, but two servers can then issue the same session IDs, so one client can take over another client's session.`,
+  bad: `
+ensemble main on m[1..3] { ids = { m3: 256 } }
+                                       ^^^ must be between 1 and 255`,
+  good: ["256", "255"],
+  message: ({ node, id }) => `${node} has ZooKeeper server ID ${id}, but IDs must be between 1 and 255`,
+  label: () => "must be between 1 and 255",
+});
+
+export const myidUnknown = declareError({
+  code: "myid-unknown",
+  title: "server ID for a non-member",
+  why: `Each entry in \`ids\` must name a member of the ensemble. Any other entry has no effect, and the intended member keeps the ID derived from its position in the selector. After the next restart, that ID may not match its \`myid\` file, or two members may use the same ID.`,
+  bad: `
+ensemble main on m[1..3] { ids = { m1: 1, m4: 9 } }
+                                          ^^ not a member`,
+  good: ["m4", "m3"],
+  ...fromWords,
+});
+
+export const nameMalformed = declareError({
+  code: "name-malformed",
+  title: "invalid name",
+  why: `Names are used for directories, services and parts of paths. A node called \`../etc\` would be written outside the output directory. Names can therefore contain only letters, digits, \`.\`, \`-\` and \`_\`, and must start and end with a letter, digit or \`_\`.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3]
+node ../../etc/passwd at 10.0.0.9
+     ^^^^^^^^^^^^^^^^ must not contain \`/\``,
+  good: "node m[1..3] at 10.0.0.[1..3]",
+  ...fromWords,
+});
+
+export const networkMalformed = declareError({
+  code: "network-malformed",
+  title: "invalid network",
+  why: `A network consists of its first address and a prefix length, such as 10.30.0.0/24. An address like 10.30.0.5/24, as \`ip address\` prints it, could mean one host or 256. mesosc doesn't guess, because the network determines which hosts the firewall admits.`,
+  bad: `
+client kafka at 10.30.0.5/24
+                ^^^^^^^^^^^^ not the network's first address`,
+  good: ["10.30.0.5/24", "10.30.0.0/24"],
+  ...fromWords,
+});
+
+export const optionDeprecated = declare({
+  code: "option-deprecated",
+  severity: "warning",
+  title: "deprecated option",
+  why: `The selected version still accepts the option, but a later version may remove it and then fail to start. If only the name is deprecated, mesosc always writes the name that the version prefers, regardless of which one you use: \`slave_ping_timeout\` and \`agent_ping_timeout\` are the same setting.`,
+  bad: `
+cluster c { versions { mesos = 1.11.0 } }
+masters on m[1..3] { slave_ping_timeout = 20s }
+                     ^^^^^^^^^^^^^^^^^^ use \`agent_ping_timeout\``,
+  good: ["slave_ping_timeout", "agent_ping_timeout"],
+  ...fromWords,
+});
+
+export const optionRemoved = declareError({
+  code: "option-removed",
+  title: "removed option",
+  why: `A daemon rejects a removed option like any other unknown option, so a service that ran for years can fail to start after an upgrade. To see what an upgrade would break, run \`mesosc check --as marathon=1.5.0 cluster.mesos\` first.`,
+  bad: `
+cluster c { os = centos7  versions { marathon = 1.5.0 } }
+framework marathon on m[1..2] { max_tasks_per_offer = 5 }
+                                ^^^^^^^^^^^^^^^^^^^ use \`max_instances_per_offer\``,
+  good: ["max_tasks_per_offer", "max_instances_per_offer"],
+  ...fromWords,
+});
+
+export const optionTooNew = declareError({
+  code: "option-too-new",
+  title: "option that requires a newer version",
+  why: `A daemon rejects options that were added in a later version. It prints its usage and exits, and the init system restarts it in a loop. Online documentation usually describes the latest version and rarely states when an option was added.
+
+Some options were also backported to patch versions of older branches. For example, an option can exist in 1.4.3 and 1.5.2 but not in 1.5.0, so an upgrade can make an option unavailable.`,
+  bad: `
+cluster c { versions { mesos = 0.23.0 } }
+masters on m[1..3] { max_completed_frameworks = 10 }
+                     ^^^^^^^^^^^^^^^^^^^^^^^^ available since 0.24.2`,
+  good: ["0.23.0", "0.24.2"],
+  ...fromWords,
+});
+
+export const optionUnknown = declareError({
+  code: "option-unknown",
+  title: "unknown option",
+  why: `Most daemons reject unknown options. mesos-master prints "Failed to load unknown flag" and its usage, and the init system restarts it in a loop. ZooKeeper accepts an unknown key and turns it into a Java system property, so the setting you meant silently keeps its default.`,
+  bad: `
+masters on m[1..3] { registri = replicated_log }
+                     ^^^^^^^^ did you mean \`registry\`?`,
+  good: ["registri", "registry"],
+  ...fromWords,
+});
+
+export const osUnknown = declareError({
+  code: "os-unknown",
+  title: "unknown operating system",
+  why: `The operating system determines the init system and its version, and therefore what a service definition can contain. Upstart on Enterprise Linux 6 does not support \`setuid\`, and an old systemd rejects units written for a new one. If mesosc guessed, services might not start at boot.`,
+  bad: `
+cluster c { os = debain12 }
+                 ^^^^^^^^ did you mean \`debian12\`?`,
+  good: ["debain12", "debian12"],
+  ...fromWords,
+});
+
+export const packagingUnsupported = declareError({
+  code: "packaging-unsupported",
+  title: "unsupported packaging for this version or OS",
+  why: `Each packaging reads its configuration from different files, which can also change between versions. If mesosc generated files for a packaging that does not exist, the installed daemon would ignore them and start with its defaults.`,
+  bad: `
+cluster c { versions { mesos = 0.23.0 } }
+masters on m[1..3] { packaging = apache }
+                                 ^^^^^^ not available for 0.23.0`,
+  good: ["apache", "mesosphere"],
+  ...fromWords,
+});
+
+const faults = {
+  unclosed: { problem: "has an unclosed `[`", label: "missing `]`" },
+  unopened: { problem: "has an unmatched `]`", label: "missing `[`" },
+  nested: { problem: "has nested brackets", label: "brackets cannot be nested" },
+  "empty-brackets": { problem: "has empty brackets", label: "empty" },
+  "empty-item": { problem: "has an extra comma", label: "missing item" },
+  item: { problem: "must have a range or a list in its brackets", label: "expected 1..3 or a,b,c" },
+  dash: { problem: "uses `-` instead of `..` for a range", label: "use `..`" },
+  letters: { problem: "has a range of letters", label: "list each letter, separated by commas" },
+  descending: { problem: "has a reversed range", label: "start must not be greater than end" },
+  padding: {
+    problem: "has a zero-padded range whose ends differ in length",
+    label: "use the same number of digits for both",
+  },
+  "too-large": { problem: "has a number that is too large", label: "at most 15 digits" },
+  "too-many": { problem: `expands to more than ${maxNodes} names`, label: "too many" },
+};
+
+export type PatternFault = keyof typeof faults;
+
+export const patternMalformed = declareError<{ readonly pattern: string; readonly fault: PatternFault }>({
+  code: "pattern-malformed",
+  title: "invalid pattern",
+  why: `A pattern expands to an exact list of names: \`m[1..3]\` is m1, m2 and m3, \`m[01..10]\` pads the numbers with zeros, and \`rack[a,b]\` is a list. mesosc rejects ambiguous patterns, because addresses are assigned in the order of the expansion.`,
+  bad: `
+node m[3..1] at 10.0.0.[1..3]
+       ^^^^ start must not be greater than end`,
+  good: ["3..1", "1..3"],
+  message: ({ pattern, fault }) => `\`${pattern}\` ${faults[fault].problem}`,
+  label: ({ fault }) => faults[fault].label,
+  help: ({ fault }) =>
+    fault === "dash"
+      ? "write ranges as [1..3]"
+      : fault === "letters"
+        ? "ranges are only for numbers; write a list as [a,b,c]"
+        : undefined,
+});
+
+export const prefixUnused = declare({
+  code: "prefix-unused",
+  severity: "warning",
+  title: "prefix without a tarball",
+  why: `\`prefix\` is the directory where a tarball was unpacked. Packages install their executables in fixed locations, and the generated service definitions use those locations, so the prefix is ignored.`,
+  bad: `
+masters on m[1..3] { prefix = "/opt/mesos" }
+                     ^^^^^^ no effect`,
+  good: ["prefix", "packaging = tarball  prefix"],
+  ...fromWords,
+});
+
+export const productUnknown = declare({
+  code: "product-unknown",
+  severity: "warning",
+  title: "unknown client product",
+  why: `A client can have any name, but mesosc checks the requirements of known products only, and \`mesosc client-config\` prints only a connection string for the others. A misspelled product would silently lose both. To name a client of a known product, write \`client PRODUCT as NAME\`.`,
+  bad: `
+client kafak at 10.31.0.0/24 { zk = main/kafka }
+       ^^^^^ did you mean \`kafka\`?`,
+  good: ["kafak", "kafka"],
+  ...fromWords,
+});
+
+export const referenceCycle = declareError<{ readonly what: "variable" | "group"; readonly path: readonly string[] }>({
+  code: "reference-cycle",
+  title: "circular reference",
+  why: `\`let\` variables and groups can refer to each other in any order. If the references form a cycle, none of them can be resolved.`,
+  bad: `
+let A = $B
+let B = $A
+        ^^ refers back to \`A\``,
+  good: `
+let A = $B
+let B = "/var/lib/mesos"
+masters on m[1..3] { work_dir = $A }`,
+  message: ({ what, path }) => `${what} \`${path[0] ?? ""}\` refers to itself: ${path.join(" → ")}`,
+  label: ({ path }) => `refers back to \`${path[0] ?? ""}\``,
+});
+
+export const releaseUnpackaged = declare({
+  code: "release-unpackaged",
+  severity: "warning",
+  title: "version without a package",
+  why: `Each version of Debian and Ubuntu packages exactly one version of ZooKeeper. That version runs regardless of what the cluster file specifies, so mesosc generates the files for it. Options from newer versions are errors, because the packaged version would silently ignore them: with \`sslQuorum = true\`, ZooKeeper 3.4.13 on Debian 11 still sends all traffic unencrypted.
+
+If \`versions\` does not set \`zookeeper\`, mesosc uses the packaged version.
+
+Likewise, each version of Kafka and of Confluent Platform bundles one version of ZooKeeper. If the cluster file names no version, or one that none of them bundles, mesosc checks the options against a version that doesn't run, unless you replaced the jar files yourself.`,
+  bad: `
+cluster c { os = debian12  versions { zookeeper = 3.9.5 } }
+                                                  ^^^^^ debian12 provides 3.8.0`,
+  good: `
+cluster c { os = debian12  versions { zookeeper = 3.9.5 } }
+ensemble main on m[1..3] { packaging = tarball }`,
+  ...fromWords,
+});
+
+export const roleConflict = declareError<{ readonly nodes: readonly string[]; readonly role: string }>({
+  code: "role-conflict",
+  title: "duplicate service on a node",
+  why: `A host can run several agents, but each needs its own service, files, directories and ports. mesosc names these after the role: the service of \`agents gpu\` is \`mesos-slave-gpu\` on a host that also runs other agents. Two declarations without a name would write the same files.
+
+Usually, the intent is a single agent with different settings on some nodes. Put those settings in an \`on\` block.`,
+  bad: `
+agents on a[1..2]
+agents on a2 { attributes { gpu = yes } }
+          ^^ already selected by \`agents\``,
+  good: `
+agents on a[1..2] {
+  on a2 { attributes { gpu = yes } }
+}`,
+  message: ({ nodes, role }) =>
+    `${formatList(nodes)} would run the same service twice: two \`${role}\` declarations select ${nodes.length === 1 ? "it" : "them"}`,
+  label: ({ role }) => `already selected by \`${role}\``,
+  help: ({ role }) =>
+    `use an \`on\` block for settings that differ; to run a second service, give it a name: \`${role} NAME on …\``,
+});
+
+export const secretInSource = declare<{ readonly key: string }>({
+  code: "secret-in-source",
+  severity: "warning",
+  title: "hard-coded secret",
+  why: `A cluster file ends up in repositories, reviews and backups, and so does every secret in it, for as long as the history exists. mesosc keeps secrets out of its messages, manifests and diffs, but it cannot protect the cluster file itself.`,
+  bad: `
+masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
+                                                              ^^^^^^^^ visible to anyone who can read this file`,
+  good: ['"s3cr3t"', 'secret("env:P_SECRET")'],
+  context: { environment: { P_SECRET: "s3cr3t" } },
+  message: ({ key }) => `\`${key}\` contains a hard-coded secret`,
+  label: () => "visible to anyone who can read this file",
+  help: () => 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`',
+});
+
+export const secretMissing = declareError({
+  code: "secret-missing",
+  title: "missing secret",
+  why: `mesosc reads secrets from the environment or from files when it generates the output, so that they stay out of the cluster file. A missing secret would become an empty credential. Masters reject empty credentials, and a framework may leave its API unprotected.
+
+Only \`compile\` requires all secrets. \`status\` requires those that it uses to authenticate. The other commands and the editor work without secrets, unless mesosc.json sets \`"severities": { "secret-missing": "error" }\`.`,
+  bad: `
+masters on m[1..3] {
+  credentials = [{ principal: "p", secret: secret("env:P_SECRTE") }]
+                                           ^^^^^^^^^^^^^^^^^^^^^^ not set or empty
+}`,
+  good: ["P_SECRTE", "P_SECRET"],
+  context: { environment: { P_SECRET: "s3cr3t" } },
+  ...fromWords,
+});
+
+export const unknownDeclaration = declareError<{
+  readonly keyword: string;
+  readonly nearest: string | undefined;
+  readonly known: readonly string[];
+  /** Where the keyword belongs, if it is that of a section. */
+  readonly advice?: string | undefined;
+}>({
+  code: "unknown-declaration",
+  title: "unknown declaration",
+  why: `Each declaration starts with a keyword. Silently ignoring an unknown one could drop hosts from the cluster: a misspelled \`agents\` block would produce a cluster with masters and no agents.`,
+  bad: `
+master on m[1..3]
+^^^^^^ did you mean \`masters\`?`,
+  good: ["master", "masters"],
+  message: ({ keyword }) => `unknown declaration \`${keyword}\``,
+  label: ({ nearest }) => didYouMean(nearest, "unknown declaration"),
+  help: ({ known, advice }) => advice ?? `available declarations: ${known.join(", ")}`,
+});
+
+export const unknownName = declareError<{
+  /** The kind of name: `node or group`, `variable`, `ensemble`, `framework`. */
+  readonly what: string;
+  /** The scope that lacks the name, such as `node m1`. Defaults to the cluster file. */
+  readonly of?: string | undefined;
+  readonly names: readonly string[];
+  readonly nearest: string | undefined;
+  readonly advice?: string | undefined;
+}>({
+  code: "unknown-name",
+  title: "unknown name",
+  why: `Names must be declared: nodes with \`node\`, \`$NAME\` with \`let\` or \`-D\`, and the first part of \`main/mesos\` with \`ensemble\`. Ignoring an unknown name could leave a host without configuration, or pass an empty value to a daemon.`,
+  bad: `
+node master[1..3] at 10.0.0.[1..3]
+ensemble main on master[1..3]
+masters on master[1..2], mester3
+                         ^^^^^^^ did you mean \`master3\`?`,
+  good: ["mester3", "master3"],
+  message: ({ what, names, of }) => {
+    const shown = names.slice(0, 5).map((name) => `\`${name}\``);
+    const more = names.length > 5 ? ` and ${names.length - 5} more` : "";
+    return of === undefined
+      ? `unknown ${what} ${shown.join(", ")}${more}`
+      : `${of} has no ${what} ${shown.join(", ")}${more}`;
+  },
+  label: ({ nearest }) => didYouMean(nearest, "not declared"),
+  help: ({ advice }) => advice,
+});
+
+export const unknownSetting = declareError<{
+  readonly key: string;
+  /** The block that contains the key: `the cluster block`, `service`. */
+  readonly place: string;
+  readonly nearest: string | undefined;
+  /** The fix, if there is a better one than the most similar name. */
+  readonly advice?: string | undefined;
+  /** Set if the key is known, but was written as a section. */
+  readonly isSetting?: boolean;
+}>({
+  code: "unknown-setting",
+  title: "unknown setting",
+  why: `Each block accepts only the settings that its declaration uses. \`cluster\` and \`node\` take settings that all daemons share, a role takes the options of its daemon, and a section has its own keys. mesosc rejects unknown settings, because they would have no effect.`,
+  bad: `
+cluster c { packging = mesosphere }
+            ^^^^^^^^ did you mean \`packaging\`?`,
+  good: ["packging", "packaging"],
+  message: ({ key, place, isSetting = false }) =>
+    isSetting ? `\`${key}\` is a setting, not a section` : `unknown setting \`${key}\` in ${place}`,
+  label: ({ nearest, isSetting = false }) => (isSetting ? "takes a value" : didYouMean(nearest, "unknown setting")),
+  help: ({ advice }) => advice,
+});
+
+/** `what` is the kind of declaration, such as `let` or `node`. */
+export const unusedDeclaration = declare<Words & { readonly what: string }>({
+  code: "unused-declaration",
+  severity: "warning",
+  title: "unused declaration",
+  why: `An unused declaration is either a leftover or a sign that a selector matches the wrong nodes. mesosc generates no files for a node without a role, so its agent is missing from the cluster, and no host reports an error.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3]
+node spare   at 10.0.0.9
+     ^^^^^ no role`,
+  good: `
+node m[1..3] at 10.0.0.[1..3]
+node spare   at 10.0.0.9
+agents on spare`,
+  ...fromWords,
+});
+
+export const versionNewer = declare<Words>({
+  code: "version-newer",
+  severity: "warning",
+  title: "version newer than the data in mesosc",
+  why: `mesosc has no data about this version, and assumes that it behaves like the newest known version of the same series, or else like the newest known version. Paths, image tags and plans use the version that you wrote.
+
+The assumption usually holds for a patch release. mesosc can't report options that the new version removed, defaults that it changed, or upgrade steps that it requires. An unknown option is passed to the daemon as a string, with this warning, but an unknown value of a known option is still an error. Read the release notes.
+
+For a newer operating system, mesosc assumes the init system, cgroups version and packages of the newest known version of the distribution. If its ZooKeeper package is newer, set that version in \`versions\`.`,
+  bad: `
+cluster c { versions { zookeeper = 3.8.40 } }
+                                   ^^^^^^ treated like zookeeper 3.8.7
+ensemble main on m[1..3] { packaging = tarball }`,
+  good: ["3.8.40", "3.8.4"],
+  ...fromWords,
+});
+
+/** `name` is the version in the cluster file, and `like` the known version whose data applies. */
+export function treatedLike(name: string, like: string): Words {
+  return {
+    message: `${name} is newer than the data in this version of mesosc`,
+    label: `treated like ${like}`,
+    help: "check the number and read the release notes, or upgrade mesosc",
+  };
+}
