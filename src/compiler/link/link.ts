@@ -26,9 +26,8 @@ import type { MissingSecret, SecretUse } from "./values/functions.ts";
 import type { CompilerHost } from "./values/compiler-host.ts";
 import { createResolver, type Resolver } from "./values/resolve.ts";
 import { checkStrings } from "./values/pasted-text.ts";
-import { applyAmendments, findAmendments, type Amendments } from "./amend/amendments.ts";
+import { applyAmendments, findAmendments, suggestAmend, type Amendments } from "./amend/amendments.ts";
 import { inheritanceOf, type Inheritance } from "./amend/inheritance.ts";
-import { suggestAmend } from "./amend/suggest.ts";
 import type { Includes } from "./includes.ts";
 
 /** The main file and its included files, in include order. */

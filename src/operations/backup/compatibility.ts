@@ -1,9 +1,9 @@
-// Decides whether the servers of an ensemble can start from a backup.
+// Chooses the ensemble for a backup, and decides whether its servers can start from that backup.
 import { compareVersions, inVersionRange, versionParts, type Version } from "../../compiler/catalog/version.ts";
 import type { Ensemble, Member } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
 import type { UnreadableBackupFacts } from "../../compiler/targets/facts/rollout-facts.ts";
-import { incompatible } from "./archive-codes.ts";
+import { incompatible, otherEnsemble } from "./archive-codes.ts";
 import { refusal, type VerifiedBackup } from "./verify.ts";
 
 /** Throws `OutputError` if a server can't read the backup, with its version and options in the cluster file. */
@@ -40,4 +40,27 @@ function unknownFormat(writer: Version, member: Member): Pick<UnreadableBackupFa
     problem: "version {version} took it, whose data format this version of mesosc has no information about",
     help: "set `version = {version}` in the ensemble, or upgrade mesosc",
   };
+}
+
+/**
+ * `candidates` are the ensembles of the cluster that the operator's flags permit. Throws `OutputError` if the backup
+ * belongs to none of them, unless `clone` is set and the choice is unambiguous.
+ */
+export function chooseEnsemble(
+  { archive, metadata }: VerifiedBackup,
+  cluster: string,
+  candidates: readonly Ensemble[],
+  { clone }: { readonly clone: boolean },
+): Ensemble {
+  const namesake = candidates.find(({ name }) => name === metadata.ensemble);
+  if (namesake !== undefined && metadata.cluster === cluster) return namesake;
+  const chosen = namesake ?? (candidates.length === 1 ? candidates[0] : undefined);
+  if (chosen !== undefined && clone) return chosen;
+  const names = chosen?.name ?? candidates.map(({ name }) => name).join(" or ");
+  throw refusal(otherEnsemble, {
+    archive,
+    source: `ensemble ${metadata.ensemble} in cluster ${metadata.cluster}`,
+    target: `ensemble ${names} in cluster ${cluster}`,
+    flags: [...(clone ? [] : ["--clone"]), ...(chosen === undefined ? ["--ensemble NAME"] : [])].join(" and "),
+  });
 }

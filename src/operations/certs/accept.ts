@@ -6,7 +6,6 @@ import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { assess, buildPath, distinct, expiryOf, isRoot, shortName, type Certificates } from "./assess.ts";
 import { rejected } from "./codes.ts";
 import { readCertificates } from "./containers.ts";
-import { handshakeError } from "./handshake.ts";
 import {
   assessEntry,
   chainPem,
@@ -20,6 +19,8 @@ import {
 } from "./inventory.ts";
 import { companionsOf } from "./layout.ts";
 import { isSignedWithSha1, keyPem, missingKeyUsages, publicKeyOf } from "./x509.ts";
+import { Duplex, PassThrough } from "node:stream";
+import { connect, createServer, type TLSSocket } from "node:tls";
 
 export interface DeliveredFile {
   readonly path: string;
@@ -183,4 +184,36 @@ function installCandidate(inventory: Inventory, { entry, key, path }: Candidate)
   install(inventory, entry, key, path.slice(0, -1));
   entry.action = "accepted";
   if (isAnswered) for (const file of [request, requestKey]) inventory.directory.remove(file);
+}
+
+/** In PEM format. */
+interface Credentials {
+  readonly key: string;
+  readonly cert: string;
+  readonly ca: string;
+}
+
+/**
+ * Verifies a certificate with a TLS handshake in memory, which applies all of OpenSSL's rules, such as name constraints.
+ * The reason why a peer rejects the certificate, if it does. Both ends present the same certificate.
+ */
+async function handshakeError(credentials: Credentials, isServer: boolean): Promise<string | undefined> {
+  const [up, down] = [new PassThrough(), new PassThrough()];
+  let client: TLSSocket | undefined;
+  try {
+    return await new Promise((resolve, reject) => {
+      const server = createServer({ ...credentials, requestCert: true, rejectUnauthorized: false }, (peer) => {
+        peer.on("error", reject);
+        resolve(peer.authorized ? undefined : String(peer.authorizationError).toLowerCase().replaceAll("_", " "));
+      });
+      server.on("tlsClientError", reject).emit("connection", Duplex.from({ readable: up, writable: down }));
+      const socket = Duplex.from({ readable: down, writable: up });
+      client = connect({ ...credentials, socket, rejectUnauthorized: isServer, checkServerIdentity: () => undefined });
+      client.on("error", reject);
+    });
+  } catch (error) {
+    return (error as Error).message.replace(/^.*::/, "");
+  } finally {
+    client?.destroy();
+  }
 }

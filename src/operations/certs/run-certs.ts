@@ -7,18 +7,19 @@ import {
 } from "../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { acceptCertificates, type DeliveredFile } from "./accept.ts";
-import { assessDates } from "./assess.ts";
+import { assessDates, type Certificates } from "./assess.ts";
 import type { CertsJson } from "./certs-json.ts";
 import { caDates, damaged, interrupted } from "./codes.ts";
 import { CertificateDirectory } from "./directory.ts";
 import { findExposedKeys, rejectOutputDirectory } from "./exposure.ts";
-import { chainPem, readChain, readEntry, updateClientTrust, type Inventory } from "./inventory.ts";
+import { chainPem, readChain, readEntry, updateClientTrust, type Entry, type Inventory } from "./inventory.ts";
 import { issueCertificates, type IssueOptions } from "./issue.ts";
-import { updateStores } from "./java-stores.ts";
 import { companionsOf } from "./layout.ts";
 import { reportOf } from "./report.ts";
 import { writeRequests } from "./requests.ts";
 import type { Subject } from "./x509.ts";
+import { randomBytes } from "node:crypto";
+import { createKeyStore, createTrustStore, storeMatches } from "./containers.ts";
 
 export interface CertsOptions extends IssueOptions {
   /** The path of the certificate directory, for messages. */
@@ -85,4 +86,40 @@ function checkCaDates({ directory, entries, trusted, policy, problems }: Invento
     if (reason !== undefined && entries.some(({ chain }) => chain.at(-1)?.checkIssued(ca)))
       problems.push(outputProblem(caDates, { path, reason, isEarly: state === "not-yet-valid" }));
   }
+}
+
+/**
+ * Keeps the clients' PKCS#12 stores in step with their certificates.
+ * Does nothing for a client that has no stores, unless they are requested.
+ */
+async function updateStores(
+  { directory }: Inventory,
+  entry: Entry,
+  trusted: Certificates,
+  { isRequested, check }: { readonly isRequested: boolean; readonly check: boolean },
+): Promise<void> {
+  const { required, key, chain } = entry;
+  const { keyStore, trustStore, password: passwordFile } = companionsOf(required.file);
+  if (!directory.has(passwordFile)) {
+    if (!isRequested && !directory.has(keyStore)) return;
+    directory.write(passwordFile, randomBytes(18).toString("hex"));
+  }
+  if (key === undefined) return;
+  const password = String(directory.read(passwordFile)).replace(/\r?\n$/, "");
+  // Java rejects other passwords.
+  if (!/^[ -~]+$/.test(password))
+    throw directory.damaged(
+      passwordFile,
+      "is not one line of printable ASCII characters",
+      "choose such a password, or remove the file to get a random one",
+    );
+  const isCurrent = async (file: string, certificates: Certificates): Promise<boolean> => {
+    const content = directory.read(file);
+    return content !== undefined && (await storeMatches(content, certificates, password));
+  };
+  const [hasChain, hasCas] = [await isCurrent(keyStore, chain), await isCurrent(trustStore, trusted)];
+  if (!hasChain) directory.write(keyStore, await createKeyStore(required.name, key, chain, password));
+  if (!hasCas) directory.write(trustStore, await createTrustStore(trusted, password));
+  const changed = check ? "outdated" : "written";
+  entry.stores = { keyStore, trustStore, passwordFile, state: hasChain && hasCas ? "current" : changed };
 }

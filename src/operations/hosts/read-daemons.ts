@@ -1,16 +1,17 @@
 // Determines which daemons run on a host, and with which arguments, by reading its files as the start scripts do.
 import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
-import type { Platform, Targets } from "../../compiler/targets/target.ts";
-import { configuredServices } from "./init/configured-services.ts";
+import type { DaemonTarget, LayoutFacts, Platform, Targets } from "../../compiler/targets/target.ts";
 import { findDaemons, type KnownVersion, type HostContext } from "./find-daemons.ts";
-import type { ServiceDefinition } from "./init/service-definition.ts";
-import { fillPath } from "./layouts/layouts.ts";
+import { serviceWith, type ServiceDefinition } from "./init/service-definition.ts";
+import { fillPath, layoutsOf, startCommandsOf } from "./layouts/layouts.ts";
 import type { NodeFiles } from "./files/node-files.ts";
 import { runningProcesses } from "./processes/processes.ts";
 import type { DaemonArguments } from "./daemon-arguments.ts";
 import { isSameDaemon, withProcesses } from "./processes/running.ts";
-import { definedServices, hasBootInformation, servicesOn } from "./init/services.ts";
+import { definedServices, hasBootInformation, isDisabled, servicesOn } from "./init/services.ts";
 import { withStopped } from "./processes/stopped-daemons.ts";
+import { memoize } from "../../support/memoize.ts";
+import { memoizeFiles } from "./files/memoize-files.ts";
 
 /** Returns the daemons that start at boot or, if the files don't show that, the daemons that are configured. */
 export function readDaemons(
@@ -72,4 +73,42 @@ function withoutGeneratedLibrary(daemons: readonly DaemonArguments[]): readonly 
       value === library && daemon.layout.service.environment?.[name] === "{libmesos}";
     return { ...daemon, environment: new Map([...daemon.environment].filter((each) => !isOwn(...each))) };
   });
+}
+
+/**
+ * Infers services from their configuration files when no start file defines them.
+ * Finds the packaged services whose configuration on the host differs from the package's defaults.
+ */
+function configuredServices(files: NodeFiles, daemons: Iterable<DaemonTarget>): readonly ServiceDefinition[] {
+  return [...daemons].flatMap((target) => finderFor(target)(files));
+}
+
+const finderFor = memoize((target: DaemonTarget) => memoizeFiles((files) => findServices(target, files)));
+
+function findServices(target: DaemonTarget, files: NodeFiles): readonly ServiceDefinition[] {
+  const layouts = layoutsOf(target).map(({ layout }) => layout);
+  const installed = layouts.filter((layout) =>
+    startCommandsOf(layout).some(([path = ""]) => files.resolve(path) !== undefined),
+  );
+  // Several packages use the same files in /etc. Prefer the installed package, or else take the first.
+  const names = new Map<string, string>();
+  for (const layout of [...installed, ...layouts]) {
+    const path = customizedFileOf(layout, files);
+    if (path !== undefined && !names.has(path)) names.set(path, layout.service.name);
+  }
+  return [...new Set(names.values())].filter((name) => !isDisabled(files, name)).map((name) => serviceWith({ name }));
+}
+
+/** The layout's first file that exists on the host and differs from the packaged default. */
+function customizedFileOf(layout: LayoutFacts, files: NodeFiles): string | undefined {
+  for (const facts of layout.files) {
+    const place = facts.path.replace("{instance}", "");
+    if (facts.shared === true || facts.link !== undefined || place.includes("{")) continue;
+    const paths = facts.layout === undefined ? [place] : files.list(place).map((name) => `${place}/${name}`);
+    const customized = paths.find(
+      (path) => files.resolve(path) !== undefined && files.read(path) !== layout.packaged?.[path],
+    );
+    if (customized !== undefined) return customized;
+  }
+  return undefined;
 }

@@ -20,9 +20,10 @@ import { separateClusters } from "./roles/separate-clusters.ts";
 import { allSkipped, type Skipped } from "./report/skipped.ts";
 import { importedRecord, withoutIgnoredOptions } from "./imported-record.ts";
 import { createExtractedFiles, type ExtractedFile, type ExtractedFiles } from "./settings/extracted-files.ts";
-import { otherMembersOf } from "./roles/other-members.ts";
 import { printQuestion } from "./report/question.ts";
 import { withoutStopped } from "./roles/stopped-services.ts";
+import { compareNames } from "../../compiler/link/names/collapse-ranges.ts";
+import { hostsUsedBy, isLocalOn } from "./nodes/host-names.ts";
 
 export interface ImportOptions {
   readonly name: string;
@@ -131,4 +132,21 @@ function clusterFileOf(
 /** Links the cluster file even if it has errors. */
 function linkClusterFile({ main, find, targets, host }: AnalysisInput): Cluster | undefined {
   return link({ files: parseFiles(main, find).files, mainSource: main.source }, targets, host).cluster;
+}
+
+/**
+ * Finds the members of a cluster that its configuration mentions, but whose files weren't provided.
+ * Returns one name or address for each host, as the configuration has it.
+ */
+function otherMembersOf({ nodes, absent, hostName }: ImportedCluster): readonly string[] {
+  const given = new Set(nodes.map(({ name }) => name).filter((name) => !absent.has(name)));
+  const byNode = new Map<string, string>();
+  for (const { name, address = name } of nodes) if (absent.has(name)) byNode.set(name, address);
+  for (const node of nodes) {
+    for (const host of node.daemons.flatMap(hostsUsedBy)) {
+      const name = hostName(host);
+      if (!isLocalOn(node, host) && !given.has(name) && !byNode.has(name)) byNode.set(name, host);
+    }
+  }
+  return [...byNode.values()].sort(compareNames);
 }

@@ -2,8 +2,8 @@
 import { daemonFiles } from "../../compiler/generate/daemon-files.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { Quoter } from "../../compiler/generate/quoter.ts";
-import { requirementUnknown } from "../../compiler/host/codes.ts";
-import type { Cluster, Node } from "../../compiler/model/cluster.ts";
+import { portTaken, requirementUnknown } from "../../compiler/host/codes.ts";
+import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -15,10 +15,18 @@ import { javaRequirements } from "./java.ts";
 import { keystoreRequirements } from "./keystores.ts";
 import { directoryRequirements, fileRequirements, userRequirements } from "./paths.ts";
 import { peerRequirements } from "./peers.ts";
-import { portRequirements } from "./ports.ts";
-import { softwareFailure, type Requirement, type ServiceContext } from "./requirement.ts";
+import {
+  failure,
+  softwareFailure,
+  type Requirement,
+  type ServiceContext,
+  type ServiceRequirement,
+} from "./requirement.ts";
 import { softwareRequirements } from "./software.ts";
 import { cgroupsRequirements, systemRequirements } from "./system.ts";
+import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
+import { layoutOf } from "../../compiler/model/layout-of.ts";
+import { portsOf } from "../../compiler/model/network/ports.ts";
 
 export interface PreflightContext {
   /** The state file. It shows which processes the rollout replaces, and whether it changes a version or a user. */
@@ -95,4 +103,46 @@ function withUnknown({ ifUnknown = "correct that, or check it manually", ...requ
   const message = `can't check that ${requirement.claim}: {detail}`;
   const unknown = softwareFailure(requirementUnknown, false, message, ifUnknown);
   return { ...requirement, failures: { ...requirement.failures, unknown } };
+}
+
+/** Requires that no foreign process holds a port of the service. */
+function portRequirements(context: ServiceContext): readonly ServiceRequirement[] {
+  const { member } = context;
+  const owners = ownersOf(context);
+  return portsOf(member).map(({ port, address, purpose, key, optional, span }, index) => {
+    const bound = address ?? (index === 0 ? listenAddress(member) : undefined);
+    const message = `port ${port} (${purpose}) is held by {detail}`;
+    const remedy = `stop that process, or change \`${key}\``;
+    const uncertain = failure(portTaken, false, message, remedy);
+    return {
+      test: "port",
+      arguments: [String(port), withoutBrackets(bound ?? member.node.address?.text ?? member.node.name), ...owners],
+      claim: `port ${port} is free or held by ${context.service.name}`,
+      failures: {
+        held: failure(portTaken, !optional, message, remedy),
+        managed: uncertain,
+        ...(bound === undefined && { elsewhere: uncertain }),
+      },
+      span,
+    };
+  });
+}
+
+/** The services that the rollout restarts or stops on this host, starting with the service itself, and the process that it takes over. */
+function ownersOf({ cluster, member, service, deployed, deployedNode }: ServiceContext): readonly string[] {
+  const layouts = membersOn(cluster, member.node).flatMap((each) => layoutOf(each) ?? []);
+  const services = [
+    service.name,
+    ...layouts.flatMap((layout) => [layout.service.name, ...(layout.switchedOff ?? [])]),
+    ...(deployedNode?.services ?? []).map(({ name }) => name),
+  ];
+  const owners = [...new Set(services)].map((name) => `service:${name}`);
+  if (deployed?.predecessor === undefined) return owners;
+  // The predecessor is the process on the main port.
+  const [main] = portsOf(member);
+  const before = main && deployed.options[main.key];
+  return [
+    ...owners,
+    ...new Set([before, main?.port].flatMap((port) => (Number(port) > 0 ? `port:${Number(port)}` : []))),
+  ];
 }

@@ -2,12 +2,14 @@
 import {
   CodeLensRefreshRequest,
   DidChangeConfigurationNotification,
+  DidChangeWatchedFilesNotification,
   FileChangeType,
   InlayHintRefreshRequest,
   PositionEncodingKind,
   TextDocumentContentRefreshRequest,
   TextDocumentSyncKind,
   type Connection,
+  type Disposable,
   type InitializeParams,
   type ServerCapabilities,
   type WorkspaceFolder,
@@ -25,7 +27,7 @@ import { createProject } from "./project.ts";
 import type { EditorRequest } from "./request.ts";
 import * as requestsByName from "./requests.generated.ts";
 import { createOpener, parseVirtualUri, scheme } from "./virtual-documents.ts";
-import { createWatcher } from "./watchers.ts";
+import { basename } from "node:path";
 
 export interface ServerOptions {
   readonly disk: Disk;
@@ -179,4 +181,35 @@ async function refresh(connection: Connection, { client, virtualDocuments }: Ses
   ];
   // The editor may reject these requests.
   await Promise.allSettled(requests);
+}
+
+const always = [
+  "**/*.mesos",
+  "**/mesosc.json",
+  "**/{target,messages}.json",
+  "**/{options,platforms,shapes,variables,clients}/*.json",
+  "**/*.hbs",
+];
+
+/**
+ * Registers file watchers with the editor, for cluster files, targets, and files that values refer to.
+ * Returns a function that replaces the watched value files.
+ */
+function createWatcher(connection: Connection): (valueFiles: readonly string[]) => void {
+  let globs: readonly string[] = [];
+  let registration: Promise<Disposable | undefined> | undefined;
+  return (valueFiles) => {
+    // Editors resolve globs only inside the workspace, so other files are watched by name. Glob metacharacters in a
+    // name are replaced with `?`.
+    const names = valueFiles.map((path) => `**/${basename(path).replace(/[*?[\]{}]/g, "?")}`);
+    const wanted = [...always, ...new Set(names.sort())];
+    if (String(wanted) === String(globs)) return;
+    globs = wanted;
+    const previous = registration;
+    const watchers = globs.map((globPattern) => ({ globPattern }));
+    registration = connection.client
+      .register(DidChangeWatchedFilesNotification.type, { watchers })
+      .catch(() => undefined);
+    void previous?.then((registered) => registered?.dispose());
+  };
 }

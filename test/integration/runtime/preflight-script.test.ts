@@ -1,7 +1,7 @@
 // Runs the tests of the preflight script against the kernel, Java and OpenSSL, in private namespaces.
 import { describe, expect, test } from "vitest";
 import { preflightCode, preflightReportCode } from "../../../src/compiler/workspace/builtin-targets.ts";
-import { trialOptions } from "../../../src/operations/preflight/trial-options.ts";
+import { trialOptions } from "../../../src/operations/preflight/java.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { withPrivateMounts } from "../private-mounts.ts";

@@ -1,17 +1,18 @@
 // Applies `amend` and `drop` to the declarations of included files, so that linking sees only ordinary declarations.
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, type Words } from "../../diagnostics/code.ts";
+import { diagnose, type Diagnostic, type Words } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import type { DeclarationSyntax, FileSyntax } from "../../syntax/syntax.ts";
 import { childrenOf } from "../../syntax/walk.ts";
-import type { Source } from "../../text/source.ts";
-import { amendInvalid } from "../codes.ts";
+import { partOf, type Source, type Span } from "../../text/source.ts";
+import { amendInvalid, duplicateName } from "../codes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { expandPattern } from "../names/patterns.ts";
-import { headOf, subjectOf, titleOf } from "./heads.ts";
+import { declarationAround, headOf, subjectOf, titleOf } from "./heads.ts";
 import { mergeDeclarations, selectorText } from "./merge.ts";
+import { messageOf } from "../../diagnostics/describe.ts";
 
 /** A declaration and the changes to it. */
 export interface History {
@@ -227,4 +228,25 @@ function mismatch(
     return { message: `\`${title}\` is only a part of \`${titleOf(target)}\``, label: "part of a declaration", help };
   }
   return undefined;
+}
+
+/**
+ * Suggests `amend` for a declaration that repeats one in an included file.
+ * Also moves the error to the including file, if that was linked first. Returns other diagnostics unchanged.
+ */
+export function suggestAmend(diagnostic: Diagnostic, files: readonly FileSyntax[], includes: Includes): Diagnostic {
+  const first = diagnostic.code.code === duplicateName.code ? diagnostic.related[0]?.span : undefined;
+  if (first === undefined) return diagnostic;
+  const isIncluded = (inner: Span, outer: Span): boolean => includedBy(includes)(outer.source).has(inner.source);
+  const [span, included] = isIncluded(first, diagnostic.span) ? [diagnostic.span, first] : [first, diagnostic.span];
+  if (!isIncluded(included, span)) return diagnostic;
+  const [repeated, original] = [declarationAround(span, files), declarationAround(included, files)];
+  if (repeated === undefined || repeated.kind !== original?.kind || repeated.modifier !== undefined) return diagnostic;
+  const help = `to change the included declaration, write \`amend ${titleOf(repeated)}\``;
+  const words = { message: messageOf(diagnostic), label: "already declared", help };
+  const edits = [{ span: partOf(repeated.span, 0, 0), text: "amend " }];
+  return diagnose(duplicateName, span, words, {
+    related: [{ span: included, message: "first declared here" }],
+    fix: { title: "Amend the included declaration", edits },
+  });
 }

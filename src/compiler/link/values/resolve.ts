@@ -5,7 +5,7 @@ import { outOfRange, wrongType } from "../../catalog/codes.ts";
 import { showDatum, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { allOf } from "../../catalog/value-type.ts";
-import { diagnose } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import type { Origin } from "../../model/cluster.ts";
 import type {
   CallSyntax,
@@ -16,16 +16,16 @@ import type {
   ValueSyntax,
   WordSyntax,
 } from "../../syntax/syntax.ts";
-import type { Span } from "../../text/source.ts";
-import { referenceCycle, unknownName } from "../codes.ts";
+import { spanText, type Span } from "../../text/source.ts";
+import { interpolationMissing, referenceCycle, unknownName } from "../codes.ts";
 import type { Findings } from "../names/findings.ts";
 import { reportTwice } from "./blocks.ts";
 import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
-import { missingInterpolation, unknownVariable, type Names } from "./suggestions.ts";
-import { createDependence } from "./node-dependence.ts";
 import { interpolateNode, type NodeView } from "./node-view.ts";
 import { createSizeLimiter } from "./size-limit.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
+import type { Declarations } from "../names/declarations.ts";
 
 export interface Resolver {
   /** Returns undefined if an error was reported. `node` is required if the value depends on the node. */
@@ -221,4 +221,81 @@ function originOf(value: ValueSyntax, { lets, host }: Context): Origin {
     current = lets.get(current.name)?.value ?? current;
   }
   return { kind: "written", span: current.span };
+}
+
+type Names = Pick<Declarations, "lets" | "nodeKeys">;
+
+/** Warns about `node.rack`, but not about `node.example.com`. */
+function missingInterpolation({ text, span }: WordSyntax, names: Names): Diagnostic | undefined {
+  if (!isInterpolable(text, names)) return undefined;
+  const suggestion = `"\${${text}}"`;
+  return diagnose(interpolationMissing, span, { text, nearest: suggestion }, { fix: replaceText(span, suggestion) });
+}
+
+/** The error for `$NAME` or `${NAME}` without a `let`. */
+function unknownVariable(name: string, span: Span, names: Names): Diagnostic {
+  const data = { what: "variable", names: [name] };
+  const isInString = spanText(span).startsWith("${");
+  const path = [name, `node.${name}`].find((each) => isInterpolable(each, names));
+  if (path !== undefined) {
+    const suggestion = isInString ? `\${${path}}` : `"\${${path}}"`;
+    return diagnose(unknownName, span, { ...data, nearest: suggestion }, { fix: replaceText(span, suggestion) });
+  }
+  const near = nearest(name, names.lets.keys());
+  const isLikeEnvironment = /^[A-Z][A-Z\d_]*$/.test(name);
+  if (near !== undefined || !isLikeEnvironment) return diagnose(unknownName, span, { ...data, nearest: near });
+
+  const call = `secret("env:${name}")`;
+  const advice = `variables are not read from the environment; to use an environment variable, add \`let ${name} = ${call}\``;
+  if (isInString) return diagnose(unknownName, span, { ...data, nearest: undefined, advice });
+  return diagnose(unknownName, span, { ...data, nearest: call }, { fix: replaceText(span, call) });
+}
+
+function isInterpolable(path: string, { nodeKeys }: Names): boolean {
+  return path === "cluster.name" || (path.startsWith("node.") && nodeKeys.has(path.slice("node.".length)));
+}
+
+/**
+ * Determines which values can differ between nodes. Only those are resolved for each node.
+ * `definition` returns the value of a variable.
+ */
+function createDependence(definition: (name: string) => ValueSyntax | undefined): (value: ValueSyntax) => boolean {
+  const depends = new Map<ValueSyntax, boolean>();
+
+  function dependsOnNode(value: ValueSyntax, depth: number): boolean {
+    if (value.kind === "word") return false;
+    const known = depends.get(value);
+    if (known !== undefined) return known;
+    // Prevents infinite recursion if a variable refers to itself.
+    depends.set(value, false);
+    const found = depth < maxReferences && refersToNode(value, depth);
+    depends.set(value, found);
+    return found;
+  }
+
+  function refersToNode(value: Exclude<ValueSyntax, WordSyntax>, depth: number): boolean {
+    const within = (inner: ValueSyntax): boolean => dependsOnNode(inner, depth);
+    switch (value.kind) {
+      case "string":
+        return value.parts.some((part) => part.kind === "interpolation" && pathRefersToNode(part.path, depth));
+      case "let-reference":
+        return pathRefersToNode(value.name, depth);
+      case "list":
+        return value.items.some(within);
+      case "map":
+        return value.entries.some(
+          ({ key, value: inner }) => (key.kind === "string" && within(key)) || (inner !== undefined && within(inner)),
+        );
+      case "call":
+        return value.argument !== undefined && within(value.argument);
+    }
+  }
+
+  function pathRefersToNode(path: string, depth: number): boolean {
+    if (path.startsWith("node.")) return true;
+    const value = definition(path);
+    return value !== undefined && dependsOnNode(value, depth + 1);
+  }
+
+  return (value) => dependsOnNode(value, 0);
 }

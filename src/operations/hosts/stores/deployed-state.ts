@@ -4,7 +4,14 @@ import { createNodeFiles, type FileStore } from "../files/node-files.ts";
 import { daemonRecord } from "../daemon-record.ts";
 import { readDaemons } from "../read-daemons.ts";
 import { isObject } from "../../../support/json.ts";
-import { MalformedRecord, optionalString, readList, readMap, readString } from "../../../compiler/record/fields.ts";
+import {
+  MalformedRecord,
+  optionalString,
+  readList,
+  readMap,
+  readString,
+  requiredObject,
+} from "../../../compiler/record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../../../compiler/record/record.ts";
 import { deployedRecord, type StateLine } from "../../../compiler/record/state-file.ts";
 import { readBundle, readService, type DigestOf } from "../../../compiler/record/stored.ts";
@@ -16,11 +23,11 @@ import { entryOf, manifestDamage, openManifest, type OpenManifest } from "../../
 import { damaged, newer } from "../../../compiler/emit/output-codes.ts";
 import { MANIFEST } from "../../../compiler/emit/output.ts";
 import { locate } from "../../../compiler/emit/output-folder.ts";
-import { withManifestDigests } from "./manifest-digests.ts";
 import { readArchive } from "./read-archive.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../../../compiler/emit/problem.ts";
 import { attempt, errnoOf } from "../../../compiler/emit/system.ts";
 import { systemReason } from "../../../compiler/emit/system-reason.ts";
+import { digestOfFiles, type FileSummary } from "../../../compiler/emit/service-files.ts";
 
 /** Names a node whose compiled files are missing. They are needed because its manifest is from an earlier mesosc version. */
 interface MissingFiles {
@@ -217,4 +224,44 @@ async function filesOf(path: string): Promise<FileStore | undefined> {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return directoryStore(path);
   const archive = `${path}.tar`;
   return statSync(archive, { throwIfNoEntry: false })?.isFile() === true ? readArchive(archive) : undefined;
+}
+
+interface ListedFile {
+  /** Undefined in the manifests of 0.1.0. */
+  readonly services: readonly string[] | undefined;
+  /** Undefined for a file with a secret, whose digest in the manifest depends on the secret. */
+  readonly summary: FileSummary | undefined;
+}
+
+/**
+ * Computes the digest of each service's files from the manifest's file list. Records from mesosc 0.4.0 and earlier lack it.
+ * The files of a service stay unknown if one of them contains a secret. Throws `MalformedRecord`.
+ */
+function withManifestDigests(node: NodeRecord, list: unknown, { daemons }: Targets): NodeRecord {
+  const listed = readList(list, "files", readFile);
+  if (listed.some(({ services }) => services === undefined)) return node;
+  const running = node.services.map(({ name }) => name);
+  const services = node.services.map((service) => {
+    const { packagings = {} } = daemons.get(service.program) ?? {};
+    const off =
+      service.switchedOff?.split(" ") ??
+      Object.values(packagings)
+        .flat()
+        .flatMap(({ switchedOff = [] }) => switchedOff);
+    const names = [service.name, ...off.filter((name) => !running.includes(name))];
+    const own = listed.filter((file) => file.services?.some((name) => names.includes(name)));
+    const summaries = own.flatMap(({ summary }) => summary ?? []);
+    return summaries.length < own.length ? service : { ...service, files: digestOfFiles(summaries) };
+  });
+  return { ...node, services };
+}
+
+function readFile(value: unknown, field: string): ListedFile {
+  const file = requiredObject(value, field);
+  const text = (name: string): string => readString(file[name], `${field}.${name}`);
+  const services =
+    file["services"] === undefined ? undefined : readList(file["services"], `${field}.services`, readString);
+  if (services === undefined || file["secret"] === true) return { services, summary: undefined };
+  const [mode, content] = file["kind"] === "link" ? ["", text("target")] : [text("mode"), text("sha256")];
+  return { services, summary: { path: text("path"), mode, owner: text("owner"), group: text("group"), content } };
 }

@@ -1,12 +1,12 @@
 // Reads a node from its files: facts about the host, and the daemons on it.
-import { createNodeFiles, type FileStore, type NodeFiles } from "../../hosts/files/node-files.ts";
+import { createNodeFiles, nameOf, type FileStore, type NodeFiles } from "../../hosts/files/node-files.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { withVendorProperties } from "../../hosts/read-launch.ts";
 import { readDaemons } from "../../hosts/read-daemons.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import type { Predecessor } from "../../../compiler/record/record.ts";
-import type { Platform, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
+import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { deployedBackupOf, unreadBackups, type DeployedBackup } from "../settings/backup-settings.ts";
 import { unreadFirewalls } from "../report/firewalls.ts";
 import { withImpliedOptions } from "../settings/implied-options.ts";
@@ -24,10 +24,14 @@ import {
 import { predecessorOf } from "./predecessor.ts";
 import { separateInstances } from "../roles/separate-instances.ts";
 import { unknownServices } from "../report/unknown-services.ts";
-import { unreadFiles, reportStrayCharacters, type Unread } from "../report/unread-files.ts";
+import { reportStrayCharacters, unreadFiles, type Unread } from "../report/unread-files.ts";
 import { platformNamed } from "../../../compiler/targets/newer-platform.ts";
-import { unsupportedProcesses } from "../report/unsupported-processes.ts";
 import { gapOn } from "../../hosts/processes/stopped-daemons.ts";
+import { parseJavaCommand } from "../../hosts/syntax/java-command.ts";
+import { genericLayoutsOf, isJarOf } from "../../hosts/layouts/layouts.ts";
+import { candidateFor } from "../../hosts/layouts/match-layout.ts";
+import { runningProcesses } from "../../hosts/processes/processes.ts";
+import { commandsOf } from "../../hosts/init/start-commands.ts";
 
 /** The files of one node, plus facts from other sources, such as the manifest of a compile. */
 export interface NodeSource {
@@ -179,3 +183,27 @@ function linesOfUnknown(
 }
 
 const noLines: ImportedDaemon["lines"] = new Map();
+
+/** Reports running daemons that mesosc can't manage, such as Mesos tasks and the ZooKeeper server that HBase starts. */
+function* unsupportedProcesses(files: NodeFiles, { daemons }: Targets): Iterable<Unread> {
+  for (const id of files.read("/mesosc/tasks")?.match(/\d+/g) ?? [])
+    yield { path: `process ${id}`, reason: "it is a Mesos task, which its framework manages" };
+  for (const running of runningProcesses(files)) {
+    const commands = commandsOf(running, files);
+    const java = parseJavaCommand(commands[0]?.words ?? []);
+    if (java === undefined) continue;
+    const {
+      mainClass,
+      classpath: [jar = ""],
+    } = java;
+    for (const target of daemons.values()) {
+      const [generic] = genericLayoutsOf(target);
+      if (generic === undefined || candidateFor(generic, running, commands) !== undefined) continue;
+      const classes = new Map(Object.entries(generic.layout.launch?.unsupportedClasses ?? {}));
+      const ofJar = isJarOf(jar, target) ? `${nameOf(jar)} has arguments other than a configuration file` : undefined;
+      const why = mainClass === undefined ? ofJar : classes.get(mainClass);
+      if (why === undefined) continue;
+      yield { path: running.file ?? "", reason: `mesosc can't manage this ${target.title}: ${why}` };
+    }
+  }
+}

@@ -1,21 +1,24 @@
 // `textDocument/completion`, and `completionItem/resolve`: documentation of the selected option.
 import { CompletionRequest, CompletionResolveRequest, type CompletionItem } from "vscode-languageserver";
 import { declarationDocs } from "../../../compiler/link/values/language-settings.ts";
-import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
+import { declarationWords, modifierWords, type BlockItemSyntax, type Syntax } from "../../../compiler/syntax/syntax.ts";
 import { completionItem, inOrder, type Completions, type Suggestion, type Suggestions } from "../completion-items.ts";
-import { cursorAt } from "../cursor.ts";
+import { cursorAt, type Cursor } from "../cursor.ts";
 import { optionCard } from "../hover/option-card.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestProducts } from "../suggest/clients.ts";
-import { suggestInComment } from "../suggest/comments.ts";
 import { suggestKinds, suggestTerms } from "../suggest/declared-names.ts";
 import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { optionAt, suggestValues } from "../suggest/values.ts";
-import { suggestInheritedDeclarations, suggestInheritedKeys } from "../suggest/inherited.ts";
+import { codes } from "../../../compiler/codes.generated.ts";
+import { codeSummary } from "../hover/code-card.ts";
+import { titleOf } from "../../../compiler/link/amend/heads.ts";
+import { keyOf } from "../../../compiler/link/amend/merge.ts";
+import { includedBy } from "../../../compiler/link/includes.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,
@@ -112,4 +115,79 @@ function suggestDeclarations({ analysis, file }: FilePosition): Suggestions {
       const { form, summary, snippet } = declarationDocs[word];
       return { kind: "keyword", label: word, detail: form, documentation: summary, snippet, rank: 2 };
     });
+}
+
+/** Completions in comments: `mesosc: allow CODE`. */
+async function suggestInComment({ source, offset }: FilePosition, comment: string): Promise<Completions> {
+  const [, typed = ""] = /([^\s]*)$/.exec(comment) ?? [];
+  const tail = /^\S*/.exec(source.text.slice(offset, offset + 200))?.[0] ?? "";
+  const span = { source, start: offset - typed.length, end: offset + tail.length };
+  if (/^(?:#|\/\/)\s*mesosc\s*:\s*allow\s+\S*$/.test(comment)) {
+    const hasReason = /^[ \t]/.test(source.text.slice(span.end, span.end + 1));
+    return { suggestions: await suggestCodes(hasReason ? "" : " "), span };
+  }
+  if (/^(?:#|\/\/)\s*mesosc\s*:\s*\S*$/.test(comment)) {
+    return { suggestions: [{ kind: "keyword", label: "allow", snippet: "allow " }], span };
+  }
+  if (!/^(?:#|\/\/)\s*[a-z]*$/.test(comment)) return { suggestions: [], span };
+  const start = offset - (/[a-z]*$/.exec(comment)?.[0].length ?? 0);
+  const allow: Suggestion = {
+    kind: "keyword",
+    label: "mesosc: allow",
+    detail: "mesosc: allow CODE reason",
+    documentation: "Suppresses one diagnostic on this line or the next. A reason is required.",
+    snippet: "mesosc: allow ",
+  };
+  return { suggestions: [allow], span: { source, start, end: offset } };
+}
+
+async function suggestCodes(following: string): Promise<Suggestions> {
+  const allowable = [...codes].filter(([, entry]) => entry.allowable !== false);
+  return Promise.all(
+    allowable.map(async ([label, entry]): Promise<Suggestion> => {
+      const code = await entry.load();
+      return { kind: "code", label, detail: code.title, documentation: codeSummary(code), snippet: label + following };
+    }),
+  );
+}
+
+/**
+ * Suggests the declarations and settings of included files after `amend` and `drop`.
+ * Undefined unless the cursor is at the keyword or the name after `amend` or `drop`.
+ */
+function suggestInheritedDeclarations(
+  { analysis, source }: FilePosition,
+  { declaration: current, word, following }: Cursor,
+): Suggestions | undefined {
+  const typed = source.text.slice(current?.span.start ?? word.start, word.start);
+  const [, modifier, keyword = ""] = /^(amend|drop) +((?!masters|agents|cluster)[a-z]+ )?$/.exec(typed) ?? [];
+  if (modifier === undefined) return undefined;
+  if (following.length > 0) return [];
+  const included = includedBy(analysis.includes)(source);
+  const declarations = analysis.files.flatMap((file) => (included.has(file.span.source) ? file.declarations : []));
+  const labels = declarations.flatMap((declaration) => {
+    const { kind } = declaration;
+    const last = analysis.amendments.get(declaration)?.written.at(-1) ?? declaration;
+    if (last !== declaration || last.modifier?.text === "drop" || kind === "include" || kind === "unknown-declaration")
+      return [];
+    if (kind === "cluster") return modifier === "amend" ? kind : [];
+    return titleOf(declaration);
+  });
+  return [...new Set(labels)]
+    .filter((label) => label.startsWith(keyword))
+    .map((label) => ({ kind: "value", label: label.slice(keyword.length) }));
+}
+
+function suggestInheritedKeys({ analysis }: FilePosition, { declaration, narrowing, section }: Cursor): Suggestions {
+  if (declaration === undefined) return [];
+  const written = [...(analysis.amendments.get(declaration)?.written ?? [])];
+  let items = written.slice(0, written.indexOf(declaration)).flatMap(itemsIn);
+  for (const outer of [narrowing, section]) {
+    if (outer !== undefined) items = items.filter((item) => keyOf(item) === keyOf(outer)).flatMap(itemsIn);
+  }
+  return [...new Set(items.map(keyOf))].map((label) => ({ kind: "value", label }));
+}
+
+function itemsIn(syntax: Syntax): readonly BlockItemSyntax[] {
+  return "block" in syntax ? (syntax.block?.items ?? []) : [];
 }

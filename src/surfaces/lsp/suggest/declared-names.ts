@@ -1,14 +1,15 @@
 // Completions for declared names: nodes, groups, ensembles and lets.
-import type { DeclarationSyntax, ValueSyntax } from "../../../compiler/syntax/syntax.ts";
+import type { DeclarationSyntax, GroupSyntax, LetSyntax, ValueSyntax } from "../../../compiler/syntax/syntax.ts";
 import type { Node } from "../../../compiler/model/cluster.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { Suggestion, Suggestions } from "../completion-items.ts";
-import { dependentsOf } from "../../../compiler/link/names/cycles.ts";
 import { declaredNodes, selectedNodes } from "../name-at.ts";
 import { firstLine } from "../outline.ts";
 import type { FilePosition } from "../session.ts";
 import { applyAmendments } from "../../../compiler/link/amend/amendments.ts";
+import { visit } from "../../../compiler/syntax/walk.ts";
+import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 
 /** In larger clusters only patterns are suggested, not single nodes. */
 const maxNodes = 200;
@@ -96,4 +97,35 @@ export function nodeKeys({ cluster }: Analysis): ReadonlyMap<string, string> {
   for (const { settings } of cluster?.nodes.slice(0, maxSampled) ?? [])
     for (const { key, text } of settings.values()) if (!keys.has(key)) keys.set(key, text);
   return keys;
+}
+
+/** The declaration's own name, and those of all variables (or groups) that refer to it directly or indirectly. */
+function dependentsOf(
+  declaration: LetSyntax | GroupSyntax,
+  declarations: readonly DeclarationSyntax[],
+): ReadonlySet<string> {
+  const dependents = new Set(declaration.name === undefined ? [] : [declaration.name.text]);
+  const others = declarations.flatMap((other) =>
+    other.kind === declaration.kind && other !== declaration && other.name !== undefined
+      ? [{ name: other.name.text, named: referencedNames(other) }]
+      : [],
+  );
+  for (let count = -1; count < dependents.size;) {
+    count = dependents.size;
+    for (const { name, named } of others) if (named.some((each) => dependents.has(each))) dependents.add(name);
+  }
+  return dependents;
+}
+
+function referencedNames(declaration: DeclarationSyntax): readonly string[] {
+  const named: string[] = [];
+  visit(declaration, (syntax, ancestors) => {
+    if (syntax.kind === "let-reference") named.push(syntax.name);
+    else if (syntax.kind === "interpolation") named.push(syntax.path);
+    else if (syntax.kind === "word" && ancestors.at(-1)?.kind === "selector") {
+      const expansion = expandPattern(syntax.text);
+      if ("names" in expansion) named.push(...expansion.names);
+    }
+  });
+  return named;
 }

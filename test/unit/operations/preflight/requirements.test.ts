@@ -11,7 +11,7 @@ import type { Requirement } from "../../../../src/operations/preflight/requireme
 import { requirementsOf } from "../../../../src/operations/preflight/requirements.ts";
 import { resultsOf, type HostRun } from "../../../../src/operations/preflight/results.ts";
 import { preflightScript, standaloneScript } from "../../../../src/operations/preflight/script.ts";
-import { trialOptions } from "../../../../src/operations/preflight/trial-options.ts";
+import { trialOptions } from "../../../../src/operations/preflight/java.ts";
 import { reveal, Secret } from "../../../../src/support/secret.ts";
 import { analysisOf, type Given } from "../../../helpers/analyze.ts";
 import { goldenCaseInputs } from "../../../helpers/corpus.ts";

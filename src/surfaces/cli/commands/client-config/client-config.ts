@@ -1,6 +1,6 @@
 // `mesosc client-config`: prints the settings that Kafka, Solr and other clients need to connect to an ensemble.
 import { statSync } from "node:fs";
-import { resolve } from "node:path";
+import { posix, resolve } from "node:path";
 import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
@@ -18,8 +18,7 @@ import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
-import { commentOutOtherParts, selectPart } from "./client-parts.ts";
-import { UsageError, unknownName, type ExitCode, type Shell } from "../../shell.ts";
+import { unknownName, UsageError, type ExitCode, type Shell } from "../../shell.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
 
 export const clientConfig: CliCommand = {
@@ -179,4 +178,49 @@ function pathOf(segments: readonly string[], { name }: Ensemble, client: ClientF
     throw new UsageError(`invalid ZooKeeper path ${visible(path)}`, `use a path such as ${name}/${client.name}`);
   }
   return path;
+}
+
+interface Part {
+  /** The base name of the file. */
+  readonly file: string;
+  /** Such as `server.properties on every broker`. */
+  readonly heading: string;
+  readonly body: string;
+  /** The offset of the heading in the settings. */
+  readonly start: number;
+}
+
+/** A comment that names a file, on the first line or after an empty one. */
+const headingLine = /(?<=^|\n\n)(?:#|\/\/|<!--) ((\S+) on every .*?)(?: -->)?\n/g;
+
+function partsOf(settings: string): readonly Part[] {
+  const matches = [...settings.matchAll(headingLine)];
+  return matches.map(({ index: start, 0: line, 1: heading = "", 2: path = "" }, position) => {
+    const body = settings.slice(start + line.length, matches[position + 1]?.index).trimEnd();
+    return { file: posix.basename(path), heading, body, start };
+  });
+}
+
+/**
+ * Splits a client's settings by the file that they belong in.
+ * Omits the headings, because not every file can contain comments.
+ */
+function selectPart(settings: string, file: string): string {
+  const parts = partsOf(settings);
+  if (parts.length === 0) throw new UsageError("--part: this client's settings have no parts", "remove --part");
+  const selected = parts.filter((part) => part.file === posix.basename(file));
+  if (selected.length > 0) return selected.map(({ body }) => `${body}\n`).join("");
+  const files = [...new Set(parts.map((part) => part.file))];
+  throw unknownName(`--part: no settings for ${visible(file)}`, file, files, `available parts: ${files.join(", ")}`);
+}
+
+/** Turns all parts but the first into comments, so that the output can be appended to the product's main file. */
+function commentOutOtherParts(settings: string, { multipleFiles, reader }: ClientFacts): string {
+  const others = multipleFiles === true ? partsOf(settings).slice(1) : [];
+  const comments = others.map(({ heading, body }) => {
+    const text = `${heading}\n${body.replaceAll(/^/gm, "  ")}`;
+    // An XML comment can't contain two hyphens in a row.
+    return reader === "xml" ? `<!-- ${text.replaceAll("--", "-&#45;")}\n-->\n` : `${text.replaceAll(/^/gm, "# ")}\n`;
+  });
+  return settings.slice(0, others[0]?.start) + comments.join("\n");
 }

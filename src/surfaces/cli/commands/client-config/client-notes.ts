@@ -3,12 +3,15 @@ import { shortfall } from "../../../../compiler/checks/clients/client-requiremen
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { jaasSection, javaOptions, presentsCertificate } from "../../../../compiler/generate/connection-settings.ts";
 import type { ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
-import { certificateSubject, clientFiles } from "../../../../compiler/model/clients/client-files.ts";
+import { certificateSubject, clientFiles, type ClientFiles } from "../../../../compiler/model/clients/client-files.ts";
 import type { Client } from "../../../../compiler/model/clients/client.ts";
 import type { Cluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import type { ClientFacts, ClientSetting } from "../../../../compiler/targets/target.ts";
-import { issuedNotes } from "./issued-notes.ts";
 import { valueLiteral } from "../init/starter-file.ts";
+import { existsSync } from "node:fs";
+import { isAbsolute, join, relative } from "node:path";
+import { clientCertificate } from "../../../../compiler/model/tls/certificates.ts";
+import { companionsOf, TRUST } from "../../../../operations/certs/layout.ts";
 
 /** `settings` is the printed text, and `folder` the working directory. */
 export function clientNotes(
@@ -85,4 +88,39 @@ function fileNotes(
 /** The settings that the client requires and that a server doesn't satisfy: missing list items, or a limit that is too low. */
 function unmetSettings({ settings = [] }: ClientFacts, { members }: Ensemble): readonly ClientSetting[] {
   return settings.filter((wanted) => members.some((member) => shortfall(member, wanted) !== undefined));
+}
+
+/**
+ * The notes of `mesosc client-config` about the files that `mesosc certs` issues for a client.
+ * How to obtain each of the client's files, by its path on the client's hosts. `folder` is the working directory.
+ */
+function issuedNotes(
+  name: string,
+  files: ClientFiles,
+  declared: Client | undefined,
+  cluster: Cluster,
+  folder: string,
+): ReadonlyMap<string, string> {
+  const { directory, root } = cluster.certificates;
+  const source = (file: string): string => join(isAbsolute(directory) ? root : relative(folder, root), file);
+  const copy = (file: string, path: string): string => `copy ${source(file)} to ${path}`;
+  const notes = new Map([[files.trustStore, copy(TRUST, files.trustStore)]]);
+  const own = declared && clientCertificate(declared, cluster)?.file;
+  if (own === undefined) {
+    const step = declared === undefined ? `declare \`client ${name}\`` : `set \`tls = true\` for client ${name}`;
+    for (const path of [files.keyStore, files.pkcs12KeyStore])
+      notes.set(path, `to get a certificate for ${path}, ${step} and run \`mesosc certs\``);
+    return notes;
+  }
+  const { chain, keyStore, trustStore, password } = companionsOf(own);
+  // A checkout without keys has only the chain.
+  const isIssued = [own, chain].some((file) => existsSync(join(root, file)));
+  const firstStep = isIssued ? "" : "run `mesosc certs`, and ";
+  return notes
+    .set(files.keyStore, `${firstStep}${copy(own, files.keyStore)}, readable only by the client's user`)
+    .set(
+      files.pkcs12TrustStore,
+      `run \`mesosc certs --pkcs12 ${name}\`, and ${copy(trustStore, files.pkcs12TrustStore)}`,
+    )
+    .set(files.pkcs12KeyStore, `${copy(keyStore, files.pkcs12KeyStore)}; STORE_PASSWORD is in ${source(password)}`);
 }
