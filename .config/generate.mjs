@@ -4,6 +4,7 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { readDeclarations } from "./declarations.mjs";
 import { formatted } from "./format.mjs";
+import { formatFiles } from "./formats.mjs";
 import { grammarFiles } from "./grammar.mjs";
 import { schemasIn } from "./schemas.mjs";
 import { readYaml, wrappedSchemas } from "./targets.mjs";
@@ -38,6 +39,7 @@ function loaders(list, type, folder, prefix = "") {
 }
 
 const lists = {
+  ...formatFiles,
   ...grammarFiles,
 
   "src/compiler/checks/list.generated.ts": (list) => {
@@ -179,7 +181,7 @@ for (const name of ["java", "language", "repositories"])
 const onlyChecks = process.argv.includes("--check");
 for (const [list, print] of Object.entries(lists)) {
   const path = join(root, list);
-  const text = list.endsWith(".svg") ? print(list) : await formatted(path, print(list));
+  const text = /\.(py|svg)$/.test(list) ? print(list) : await formatted(path, print(list));
   if (existsSync(path) && source(list) === text) continue;
   if (!onlyChecks) writeFileSync(path, text);
   else {

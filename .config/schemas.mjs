@@ -10,9 +10,8 @@ const config = { ...DEFAULT_CONFIG, topRef: false, sortProps: false };
 /** What src/compiler/targets/validate/schema-errors.ts adds to JSON Schema. Other programs read the schemas of the output, and don't know these. */
 const ownKeywords = ["expects", "refersTo", "keysReferTo"];
 
-/** Reads the files, and returns functions that make the schema of a type in them. */
-export function schemasIn(files) {
-  const program = ts.createProgram(
+export function programOf(files) {
+  return ts.createProgram(
     files.map((file) => join(root, file)),
     {
       strict: true,
@@ -23,6 +22,11 @@ export function schemasIn(files) {
       noEmit: true,
     },
   );
+}
+
+/** Reads the files, and returns functions that make the schema of a type in them. */
+export function schemasIn(files) {
+  const program = programOf(files);
   const generate = (name, settings) =>
     new SchemaGenerator(program, createParser(program, settings), createFormatter(settings), settings).createSchema(
       name,

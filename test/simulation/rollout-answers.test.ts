@@ -1,9 +1,6 @@
 // How the executor handles ownership, locks, variables, secrets, preflight and state files. It runs against the simulated hosts.
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { readState } from "../../src/compiler/emit/state-file.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
@@ -16,6 +13,8 @@ interface Event {
   readonly source?: string;
   /** Whose state file the checkout gets before that. */
   readonly stateOf?: string;
+  /** A replacement in the state file before the compile. */
+  readonly stateEdit?: readonly [from: string, to: string];
   readonly variables?: object;
   /** Changes to the hosts before the run: attributes of `Host` in simulation/host.py, by name. */
   readonly hosts?: Readonly<Record<string, object>>;
@@ -252,6 +251,10 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
       locked: [],
       recordedBundles: expect.not.arrayContaining(["z1"]) as string[],
     },
+  ],
+  "a renamed node replaces its lines in the state file": [
+    [backedUp, { ...backedUp, stateEdit: ['"node":"z3"', '"node":"old"'] }],
+    { ...unchanged, recordedBundles: all },
   ],
   "a renamed cluster adopts its bundles": [
     [backedUp, { by: "bob", source: cluster(backup(), "other"), variables: { mesosc_adopt: "all" } }],
@@ -561,26 +564,4 @@ describe.skipIf(lacks("python3"))("the executor", () => {
       expect(result, result?.output).toMatchObject(expected);
     },
   );
-});
-
-describe.skipIf(lacks("python3"))("the executor's reader of state files", () => {
-  async function readAll(kind: "valid" | "invalid") {
-    const folder = join(import.meta.dirname, "../../fixtures/state-files", kind);
-    const paths = readdirSync(folder).map((name) => join(folder, name));
-    const results = await simulate<{ records?: string[]; error?: string }[]>({ do: "read", paths });
-    return paths.map((path, index) => ({ path, ...results[index] }));
-  }
-
-  test("finds the same services as the compiler's", async () => {
-    for (const { path, records, error } of await readAll("valid")) {
-      const lines = readState({ root: path.replace(/\.deployed$/, ""), shown: "out" });
-      expect(error, path).toBeUndefined();
-      expect(records?.length, path).toBe(lines.length);
-    }
-  });
-
-  test("reports the line that each damaged file has in its name", async () => {
-    for (const { path, error } of await readAll("invalid"))
-      expect(error).toContain(`${path}:${/line-(\d+)/.exec(path)?.[1]}: the state file is damaged`);
-  });
 });

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 from contextlib import nullcontext
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 from unittest.mock import patch
 
@@ -21,11 +22,15 @@ from .world import World
 BUNDLE_COMMANDS = ("deliver", "remove_bundle", "open_ports", "close_ports")
 
 
-def read_state_file(path: str) -> dict[str, object]:
+def read_state_file(path: str) -> int | str:
+    """The number of records that survive writing the file back, or the error."""
     try:
-        return {"records": [record.line for record in state_file.read(Path(path))]}
+        state = state_file.read(Path(path))
     except RolloutError as error:
-        return {"error": str(error)}
+        return str(error)
+    with TemporaryDirectory() as folder:
+        state_file.write(Path(folder, "copy"), state)
+        return len(list(state_file.read(Path(folder, "copy"))))
 
 
 class Case:
@@ -43,6 +48,7 @@ class Case:
             state = (
                 self.projects[event.get("stateOf", name)].state if name in self.projects or "stateOf" in event else ""
             )
+            state = state.replace(*event.get("stateEdit", ("", "")))
             self.projects[name] = LoadedProject(
                 self.folder / name / "out", compile_in(self.folder / name, event["source"], state)
             )

@@ -1,4 +1,5 @@
 // The record of a cluster: the configuration of each service on each host, independent of where it was read from.
+// These types also define the state file: run `npm run generate` after changing them.
 import type { Version } from "../catalog/version.ts";
 import type { Launch } from "../model/launch.ts";
 import type { SecretDigest, Text } from "../../support/secret.ts";
@@ -23,11 +24,17 @@ export interface NodeRecord {
 
 /** A named set of node-level files. */
 export interface BundleRecord {
-  /** `zookeeper-backup` */
+  /**
+   * `zookeeper-backup`
+   * @minLength 1
+   */
   readonly name: string;
   /** The service that the files work with. */
   readonly service?: string | undefined;
-  /** Named as in the cluster file. */
+  /**
+   * Named as in the cluster file.
+   * @default {}
+   */
   readonly settings: Readonly<Record<string, RecordText>>;
   /** A digest of its files without their secrets and of its commands, or `driftedFiles`. Undefined if it is unknown. */
   readonly files?: string | undefined;
@@ -40,9 +47,15 @@ export function bundleId(name: string): string {
 
 /** The configuration that a daemon starts with. A missing field is unknown, and isn't compared. */
 export interface ServiceRecord {
-  /** `mesos-slave` */
+  /**
+   * `mesos-slave`
+   * @minLength 1
+   */
   readonly name: string;
-  /** The name of its target: `mesos-agent`. */
+  /**
+   * The name of its target: `mesos-agent`.
+   * @minLength 1
+   */
   readonly program: string;
   /** The name of its role in the cluster file: `main`. */
   readonly role?: string | undefined;
@@ -57,15 +70,27 @@ export interface ServiceRecord {
   readonly id?: number | undefined;
   /** Other services in its package that must not run on the host: `mesos-master`. Earlier records lack it. */
   readonly switchedOff?: string | undefined;
-  /** `open_files`, `restart`, …, named as in the `service` section of a cluster file. */
+  /**
+   * `open_files`, `restart`, …, named as in the `service` section of a cluster file.
+   * @default {}
+   */
   readonly limits?: Readonly<Record<string, string>> | undefined;
-  /** Keyed by the names that this version uses. All other options have their defaults. */
+  /**
+   * Keyed by the names that this version uses. All other options have their defaults.
+   * @default {}
+   */
   readonly options: Readonly<Record<string, RecordValue>>;
-  /** Variables that are not options. */
+  /**
+   * Variables that are not options.
+   * @default {}
+   */
   readonly environment: Readonly<Record<string, RecordText>>;
   /** The installation, if the cluster file describes it: `classpath`, `main_class`, … */
   readonly launch?: Launch | undefined;
-  /** The arguments of the JVM. */
+  /**
+   * The arguments of the JVM.
+   * @default []
+   */
   readonly jvm: readonly RecordText[];
   /** Lets `plan` distinguish a new password between servers from other changes of the JAAS file. Earlier records lack it. */
   readonly peerCredentials?: PeerCredentials | undefined;
@@ -88,7 +113,9 @@ export type AccessParts = Readonly<Record<string, RecordText>>;
 
 /** The effective settings of a declared client's ZooKeeper session. */
 export interface ClientRecord {
+  /** @minLength 1 */
   readonly name: string;
+  /** @minLength 1 */
   readonly ensemble: string;
   /** `10.0.0.1:2181` */
   readonly servers: readonly string[];
@@ -104,12 +131,10 @@ export interface ClientRecord {
   readonly maxBuffer: number | undefined;
 }
 
-export const predecessorKinds = ["process", "service", "runit", "supervisor", "container"] as const;
-
 /** What runs an imported daemon in place of the service that mesosc manages. It has no PID, which may change before the rollout. */
 export interface Predecessor {
   /** A `process` belongs to no service. A `service` of systemd, upstart or SysV has a different name. */
-  readonly kind: (typeof predecessorKinds)[number];
+  readonly kind: "process" | "service" | "runit" | "supervisor" | "container";
   /** The name of the service, or of the supervised program. */
   readonly name?: string | undefined;
   /** Set if the daemon runs in a container, whatever starts that. */
@@ -118,7 +143,10 @@ export interface Predecessor {
   readonly entryPoint?: string | undefined;
   /** The configuration file on the daemon's command line. */
   readonly configuration?: string | undefined;
-  /** The files that start the daemon outside the init system, such as `/etc/rc.local`. A supervised program's own file is first. */
+  /**
+   * The files that start the daemon outside the init system, such as `/etc/rc.local`. A supervised program's own file is first.
+   * @default []
+   */
   readonly bootFiles: readonly string[];
 }
 
@@ -159,9 +187,9 @@ export interface ServerAddress {
   /** `2888:3888`, and the server's role if it is an observer. */
   readonly ports: string;
   /** The server's additional addresses, sorted and separated by `|`: `10.1.0.1:2888:3888`. */
-  readonly others?: string;
+  readonly others?: string | undefined;
   /** The client suffix: `2181` or `10.0.0.1:2181`. */
-  readonly client?: string;
+  readonly client?: string | undefined;
 }
 
 /** Resources and attributes by name. The order doesn't matter. */

@@ -1,9 +1,9 @@
 // Parses the state file (`out.deployed`), which has one line of JSON for each service and bundle.
-// The playbook has its own reader; both are tested with the files in fixtures/state-files.
+// The executor's state_file.py accepts the same files.
 import { isObject, parseJson } from "../../support/json.ts";
-import { withoutMark } from "../text/decode.ts";
 import { bundleId, type BundleRecord, type ClusterRecord, type NodeRecord, type ServiceRecord } from "./record.ts";
-import { MalformedRecord, optionalString, requiredObject, requiredString } from "./fields.ts";
+import { MalformedRecord } from "./fields.ts";
+import { readEndedService, readLineFields, readLineFormat } from "./readers.generated.ts";
 import { bundleFormat, readBundle, readService, recordFormat, type DigestOf } from "./stored.ts";
 
 export interface StateLine {
@@ -34,7 +34,7 @@ export function parseState(text: string, digestOf?: DigestOf): readonly StateLin
   for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
     const number = index + 1;
     // Concatenated files can have a byte-order mark on any line.
-    const line = withoutMark(raw);
+    const line = raw.replace(/^\uFEFF+/, "");
     if (/^[ \t]*$/.test(line)) continue;
     try {
       const parsed = parseLine(line, number, digestOf);
@@ -93,27 +93,18 @@ function namesItsCluster({ cluster, node, service }: StateLine): boolean {
 function parseLine(text: string, number: number, digestOf: DigestOf | undefined): StateLine | "newer" {
   const value = parseJson(text);
   if (!isObject(value) || text.includes("\uFFFD")) throw new MalformedRecord(describeUnparsable(text));
-  const { format = recordFormat } = value;
-  if (typeof format !== "number" || !Number.isInteger(format) || format < 1)
-    throw new MalformedRecord("`format` must be a positive integer");
+  const { format = recordFormat } = readLineFormat(value, "");
   if (format > ("bundle" in value ? bundleFormat : recordFormat)) return "newer";
-  const node = {
-    name: requiredString(value["node"], "node"),
-    address: optionalString(value["address"], "address"),
-    os: optionalString(value["os"], "os"),
-    unreached: optionalDate(value["unreached"], "unreached"),
-  };
-  const cluster = optionalString(value["cluster"], "cluster");
-  const hasEnded = optionalDate(value["ended"], "ended") !== undefined;
+  const { node: name, address, os, unreached, cluster, ended } = readLineFields(value, "");
+  const node = { name, address, os, unreached };
+  const hasEnded = ended !== undefined;
   if ("bundle" in value) {
     const bundle = readBundle(value["bundle"], digestOf);
     const line = { number, text, cluster, node, serviceName: bundleId(bundle.name), instance: undefined };
     return { ...line, service: undefined, bundle: hasEnded ? undefined : bundle };
   }
-  const fields = requiredObject(value["service"], "service");
-  const serviceName = requiredString(fields["name"], "service.name");
-  const instance = optionalString(fields["instance"], "service.instance");
-  const service = hasEnded ? undefined : readService(fields, digestOf);
+  const service = hasEnded ? undefined : readService(value["service"], digestOf);
+  const { name: serviceName, instance } = service ?? readEndedService(value["service"], "service");
   return { number, text, cluster, node, serviceName, instance, service };
 }
 
@@ -122,11 +113,6 @@ export function describeUnparsable(line: string): string {
   if (/^(?:<{7}|={7}|>{7}|\|{7})/.test(line)) return "unresolved merge conflict";
   if (/[\0\uFFFD]/.test(line)) return "the line is not text in UTF-8, or in UTF-16 with a byte-order mark";
   return parseJson(line) === undefined ? "the line is truncated or is not JSON" : "the line is not a JSON object";
-}
-
-function optionalDate(value: unknown, field: string): string | undefined {
-  if (value === undefined || (typeof value === "string" && /^\d{4}-\d\d-\d\d$/.test(value))) return value;
-  throw new MalformedRecord(`\`${field}\` must be a date such as "2026-12-21"`);
 }
 
 function serviceOnNode({ node, serviceName }: StateLine): string {

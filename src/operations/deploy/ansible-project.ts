@@ -11,7 +11,7 @@ import { serviceLine } from "../../compiler/record/stored.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { playbookView } from "./ansible-playbook.ts";
 import { bundleNames } from "../plan/changes/bundle-changes.ts";
-import { playbookPlan } from "./playbook-plan.ts";
+import { playbookPlan, type PlaybookPlan } from "./playbook-plan.ts";
 import { playbookPreflight } from "./playbook-preflight.ts";
 import { groupOfMember, serviceName } from "../plan/groups.ts";
 import { interimCluster } from "../plan/strategy/interim.ts";
@@ -19,6 +19,17 @@ import type { Plan } from "../plan/plan.ts";
 import type { Phase } from "../plan/strategy/phase.ts";
 import { groupName, serviceGroups } from "./service-groups.ts";
 import { serviceScripts } from "./service-script.ts";
+
+/** plan.json. `npm run generate` derives the executor's types from this one. */
+export interface PlanFile extends PlaybookPlan {
+  readonly cluster: string;
+  /** The inventory group with all nodes. */
+  readonly inventory: string;
+  /** Addresses by name. */
+  readonly nodes: Readonly<Record<string, string>>;
+  /** See `removedHosts`. */
+  readonly left: Readonly<Record<string, string>>;
+}
 
 /** The deployed state, and the plan that leads from it to the cluster file. */
 export interface PreviousState {
@@ -86,7 +97,7 @@ export function ansibleProject(
     groups: groups.map(({ name, members }) => ({ name, nodes: members.map(({ node }) => node.name) })),
     ...playbookView(plan, bundleNames(cluster, known)),
   };
-  const facts = {
+  const facts: PlanFile = {
     cluster: cluster.name,
     inventory: own,
     nodes: Object.fromEntries(nodes.map(({ name, address }) => [name, address])),

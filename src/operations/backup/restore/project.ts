@@ -15,6 +15,11 @@ export interface RestoreArchive {
   readonly bytes: number;
 }
 
+/** restore.json. `npm run generate` derives the executor's types from this one. */
+export interface RestoreFile extends RestorePlan {
+  readonly archive: RestoreArchive;
+}
+
 /** The playbook changes nothing without this variable. Its value is tied to one archive, so it can't be set permanently. */
 export function confirmation({ sha256 }: RestoreArchive): string {
   return `mesosc_confirm_restore=${sha256.slice(0, 12)}`;
@@ -28,7 +33,7 @@ export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: R
 function restoreFiles(plan: RestorePlan, archive: RestoreArchive): readonly Output[] {
   const files = {
     [restorePlaybook]: playbookText(plan),
-    "restore.json": `${JSON.stringify({ ...plan, archive }, undefined, 1)}\n`,
+    "restore.json": `${JSON.stringify({ ...plan, archive } satisfies RestoreFile, undefined, 1)}\n`,
   };
   return Object.entries(files).map(([path, content]) => ({ kind: "file", path, mode: 0o644, content, secret: false }));
 }

@@ -5,10 +5,10 @@ import { daemonRecord } from "../daemon-record.ts";
 import { readDaemons } from "../read-daemons.ts";
 import { isObject } from "../../../support/json.ts";
 import {
+  listOf,
   MalformedRecord,
+  mapOf,
   optionalString,
-  readList,
-  readMap,
   readString,
   requiredObject,
 } from "../../../compiler/record/fields.ts";
@@ -165,7 +165,7 @@ function factsIn({ address, os, releases = {} }: Entry): NodeFacts {
   return {
     address: optionalString(address, "address"),
     os: optionalString(os, "os"),
-    releases: readMap(releases, "releases", readString),
+    releases: mapOf(readString)(releases, "releases"),
   };
 }
 
@@ -174,8 +174,8 @@ function readNode(name: string, line: string, digestOf: DigestOf | undefined): N
   const entry = parsePrefix(name, line);
   const { address, os } = factsIn(entry);
   if (entry["programs"] === undefined) return undefined;
-  const services = readList(entry["programs"], "programs", (each) => readService(each, digestOf));
-  const bundles = readList(entry["bundles"] ?? [], "bundles", (each) => readBundle(each, digestOf));
+  const services = listOf((each) => readService(each, digestOf))(entry["programs"], "programs");
+  const bundles = listOf((each) => readBundle(each, digestOf))(entry["bundles"] ?? [], "bundles");
   return { name, address, os, services, bundles };
 }
 
@@ -238,7 +238,7 @@ interface ListedFile {
  * The files of a service stay unknown if one of them contains a secret. Throws `MalformedRecord`.
  */
 function withManifestDigests(node: NodeRecord, list: unknown, { daemons }: Targets): NodeRecord {
-  const listed = readList(list, "files", readFile);
+  const listed = listOf(readFile)(list, "files");
   if (listed.some(({ services }) => services === undefined)) return node;
   const running = node.services.map(({ name }) => name);
   const services = node.services.map((service) => {
@@ -260,7 +260,7 @@ function readFile(value: unknown, field: string): ListedFile {
   const file = requiredObject(value, field);
   const text = (name: string): string => readString(file[name], `${field}.${name}`);
   const services =
-    file["services"] === undefined ? undefined : readList(file["services"], `${field}.services`, readString);
+    file["services"] === undefined ? undefined : listOf(readString)(file["services"], `${field}.services`);
   if (services === undefined || file["secret"] === true) return { services, summary: undefined };
   const [mode, content] = file["kind"] === "link" ? ["", text("target")] : [text("mode"), text("sha256")];
   return { services, summary: { path: text("path"), mode, owner: text("owner"), group: text("group"), content } };

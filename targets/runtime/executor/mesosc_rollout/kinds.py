@@ -8,7 +8,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
-Action = Literal["start", "restart", "replace", "copy", "pause", "stop", "rollback", "backup"]
+from .inputs_generated import PlaybookStepAction
+
+Action = Literal[PlaybookStepAction, "rollback"]
 TaskName = Literal["change", "take_over", "pause", "stop", "back_up"]
 Evidence = Literal["deployed", "removed", "backed_up"]
 

@@ -1,94 +1,12 @@
-"""The types of plan.json. src/operations/deploy/playbook-plan.ts writes that file, and documents its fields."""
+"""The plan as the executor uses it: the contents of plan.json, and the progress of each step."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Literal, TypedDict
 
+from .inputs_generated import PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
 from .kinds import KINDS, Action, Kind
-
-Wait = Literal["each", "together", "later"]
-
-
-class NeedsJson(TypedDict):
-    of: list[str]
-    count: int
-
-
-class StepJson(TypedDict):
-    text: str
-    textForOne: str
-    action: Action
-    wait: Wait
-    service: str
-    group: str
-    nodes: list[str]
-    needs: NeedsJson
-    isWhole: bool
-    installs: list[str]
-    source: str
-    settles: bool
-    joins: bool
-    files: str
-    mayInstall: bool
-    movesData: bool
-    drains: bool
-    identityFiles: dict[str, str]
-    clients: str
-
-
-class GroupJson(TypedDict):
-    name: str
-    service: str
-    inventoryGroup: str
-    members: list[str]
-    before: list[str]
-    voters: list[str]
-    isBatched: bool
-    registers: bool
-    until: str
-    stableSeconds: int
-    deadline: int
-    silentDeadline: int
-    backoff: int
-    restartProblems: list[str]
-    registersAs: str
-    files: list[str]
-    watched: list[str]
-    watchedOn: dict[str, list[str]]
-    backupNodes: list[str]
-    protects: list[str]
-    risk: str
-    dataSettings: list[str]
-    inAdvance: dict[str, list[StepJson]]
-
-
-class ClientChange(TypedDict):
-    client: str
-    text: str
-    stop: int
-    confirm: str
-    blocks: int
-
-
-class OptionalPlanJson(TypedDict, total=False):
-    clientChanges: list[ClientChange]
-
-
-class PlanJson(OptionalPlanJson):
-    cluster: str
-    inventory: str
-    nodes: dict[str, str]
-    left: dict[str, str]
-    isKnown: bool
-    change: str
-    registrar: str
-    mayDisconnect: bool
-    problems: list[str]
-    imported: dict[str, str]
-    steps: list[StepJson]
-    groups: list[GroupJson]
 
 
 @dataclass(frozen=True)
@@ -96,7 +14,7 @@ class Step:
     action: Action
     text: str = ""
     text_for_one: str = ""
-    wait: Wait = "each"
+    wait: PlaybookStepWait = "each"
     service: str = ""
     group: str = ""
     nodes: tuple[str, ...] = ()
@@ -149,7 +67,7 @@ class Step:
         return self.joins or host in self.resync
 
     @staticmethod
-    def parse(step: StepJson) -> Step:
+    def parse(step: PlaybookStep) -> Step:
         return Step(
             action=step["action"],
             text=step["text"],
@@ -205,7 +123,7 @@ class Group:
         return len(self.voters) // 2 + 1
 
     @staticmethod
-    def parse(group: GroupJson) -> Group:
+    def parse(group: PlaybookGroup) -> Group:
         return Group(
             name=group["name"],
             service=group["service"],
@@ -250,7 +168,7 @@ class Plan:
     """By node: facts about its imported services, which only the scripts read."""
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
-    client_changes: tuple[ClientChange, ...] = ()
+    client_changes: tuple[PlaybookClientChange, ...] = ()
 
     def group(self, name: str) -> Group:
         """A group that was removed from the cluster file has no members."""
@@ -268,7 +186,7 @@ class Plan:
         return self.nodes.get(host, host)
 
     @staticmethod
-    def parse(plan: PlanJson) -> Plan:
+    def parse(plan: PlanFile) -> Plan:
         return Plan(
             cluster=plan["cluster"],
             inventory=plan["inventory"],

@@ -6,32 +6,12 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from statistics import median_low
-from typing import TypedDict
 
 from ..errors import RolloutError
+from ..inputs_generated import RequirementJson
 from .report import words_after
 
 UNKNOWN = "unknown"
-
-
-class FailureJson(TypedDict, total=False):
-    code: str
-    severity: str
-    software: bool
-    message: str
-    remedy: str
-    allowed: str
-
-
-class RequirementJson(TypedDict, total=False):
-    """src/operations/preflight/requirement-json.ts documents the fields."""
-
-    failures: dict[str, FailureJson]
-    service: str
-    framework: str
-    isForFirewall: bool
-    location: str
-    tolerance: int
 
 
 @dataclass(frozen=True)

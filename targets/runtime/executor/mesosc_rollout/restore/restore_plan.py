@@ -1,4 +1,4 @@
-"""The types of restore.json, which src/operations/backup/restore/project.ts writes, and the archive that it names."""
+"""Reads restore.json, which src/operations/backup/restore/project.ts writes, and the archive that it names."""
 
 from __future__ import annotations
 
@@ -7,23 +7,12 @@ import tarfile
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
-from typing import TypedDict
 
 from ..errors import RolloutError
+from ..inputs_generated import RestoreClient, RestoreFile, RestoreStep
 from ..run import Run
 
 RUN_AGAIN = "Run `mesosc restore` again."
-
-
-class RestoreStepJson(TypedDict):
-    action: str
-    text: str
-
-
-class ClientJson(TypedDict):
-    service: str
-    nodes: list[str]
-    effect: str
 
 
 @dataclass(frozen=True)
@@ -49,8 +38,8 @@ class RestorePlan:
     """By server."""
     voters: tuple[str, ...]
     quorum: int
-    steps: tuple[RestoreStepJson, ...]
-    clients: tuple[ClientJson, ...]
+    steps: tuple[RestoreStep, ...]
+    clients: tuple[RestoreClient, ...]
     other_clients: str
     declared_clients: tuple[str, ...] = ()
 
@@ -71,7 +60,7 @@ class RestorePlan:
 
 def read_restore_plan(run: Run) -> RestorePlan:
     try:
-        plan = json.loads(run.controller.read("restore.json"))
+        plan: RestoreFile = json.loads(run.controller.read("restore.json"))
         return RestorePlan(
             ensemble=plan["ensemble"],
             origin=(plan["backup"]["cluster"], plan["backup"]["ensemble"]),

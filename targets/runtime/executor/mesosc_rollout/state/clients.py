@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..plan import ClientChange, Step
+from ..inputs_generated import PlaybookClientChange
+from ..plan import Step
 from ..run import Run
 from .records import Record
 from .state_file import State
@@ -22,7 +23,7 @@ def awaited(run: Run, index: int | None = None) -> str:
     return _request(run, [each for each in changes if index is None or each["blocks"] == index + 1])
 
 
-def _request(run: Run, due: Sequence[ClientChange]) -> str:
+def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
     """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
     confirmed = run.options.names("clients_updated")
     lines = [f"Client {each['text']}." for each in due if each["client"] not in confirmed and "all" not in confirmed]

@@ -169,7 +169,7 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
     for earlier in state.find(record.address, record.name) if run.project.record(host, record.name) is None else ():
         if "unreached" in earlier.fields:
             record = record.with_fields(unreached=str(earlier.fields["unreached"]))
-    state.put(clients.with_history(record, state))
+    state.replace(clients.with_history(record, state))
 
 
 def _mark_ended(state: State, address: str, services: set[str]) -> None:

@@ -3,17 +3,23 @@
 from __future__ import annotations
 
 import json
+import math
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import cast
 
-Test = Callable[[object], bool]
+from . import readers_generated as readers
+from .fields import MISSING
 
-FORMATS = {"service": 2, "bundle": 3}
 BUNDLE = "bundle@"
 """The prefix of a bundle's name wherever bundles and services are listed together."""
 SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
 """The digest of a secret, in two parts: the fingerprint of the key, and the digest itself."""
+
+
+class NewerFormatError(ValueError):
+    pass
 
 
 @dataclass(frozen=True)
@@ -35,6 +41,11 @@ class Record:
     def instance(self) -> str:
         """Imported containers of one daemon can have the same service name."""
         return str(self.service.get("instance", ""))
+
+    @property
+    def identity(self) -> tuple[object, ...]:
+        """Lines with the same identity must be identical."""
+        return self.fields["node"], self.fields.get("address"), self.name, self.service.get("instance")
 
     @property
     def line(self) -> str:
@@ -61,90 +72,49 @@ class Record:
     @staticmethod
     def parse(line: str) -> Record:
         """Raises ValueError with the reason."""
-        try:
-            fields = json.loads(line)
-        except (ValueError, RecursionError):
-            is_conflict = line.startswith(("<<<<<<<", "|||||||", "=======", ">>>>>>>"))
-            raise ValueError("unresolved merge conflict" if is_conflict else "not a complete line of JSON") from None
-        if "\ufffd" in line:
-            raise ValueError("not text in UTF-8, or in UTF-16 with a byte-order mark")
-        kind = _validate(fields)
-        return Record({name: value for name, value in fields.items() if name != kind}, fields[kind], kind)
+        fields = _parse_object(line)
+        kind = "bundle" if "bundle" in fields else "service"
+        readers.read_line_format(fields, "")
+        if cast(int, fields.get("format", 0)) > readers.FORMATS[kind]:
+            raise NewerFormatError("the line was written by a newer mesosc")
+        readers.read_line_fields(fields, "")
+        body = fields.pop(kind, MISSING)
+        if kind == "bundle":
+            readers.read_bundle_record(body, kind)
+        elif "ended" in fields:
+            readers.read_ended_service(body, kind)
+        else:
+            readers.read_service_record(body, kind)
+        return Record(fields, cast("Mapping[str, object]", body), kind)
 
 
-def _validate(fields: object) -> str:
-    """Returns the kind of the record. Ignores unknown fields."""
+def _number(text: str) -> float | None:
+    """As in JavaScript, 1.0 is an integer, and a number that overflows is serialized as null."""
+    number = float(text)
+    if number.is_integer():
+        return int(number)
+    return number if math.isfinite(number) else None
+
+
+def _reject_constant(name: str) -> None:
+    raise ValueError(f"{name} is not JSON")
+
+
+_DECODER = json.JSONDecoder(parse_int=_number, parse_float=_number, parse_constant=_reject_constant)
+
+
+def _parse_object(line: str) -> dict[str, object]:
+    if line.startswith(("<<<<<<<", "|||||||", "=======", ">>>>>>>")):
+        raise ValueError("unresolved merge conflict")
+    if "\0" in line or "\ufffd" in line:
+        raise ValueError("the line is not text in UTF-8, or in UTF-16 with a byte-order mark")
+    try:
+        fields = _DECODER.decode(line)
+    except (ValueError, RecursionError):
+        raise ValueError("the line is truncated or is not JSON") from None
     if not isinstance(fields, dict):
-        raise ValueError("not a JSON object")
-    kind = "bundle" if "bundle" in fields else "service"
-    version, body = fields.get("format"), fields.get(kind)
-    if isinstance(version, int) and version > FORMATS[kind]:
-        raise ValueError("written by a newer version of mesosc")
-    if not isinstance(body, dict) or "node" not in fields or "name" not in body:
-        raise ValueError(f"the node or the {kind} is missing")
-    if kind == "service" and "program" not in body:
-        raise ValueError("the daemon of the service is missing")
-    for values, types in ((fields, LINE_FIELDS), (body, BUNDLE_FIELDS if kind == "bundle" else SERVICE_FIELDS)):
-        for name in [name for name in types if name in values and not types[name](values[name])]:
-            raise ValueError(f"`{name}` has a wrong value")
-    return kind
-
-
-def _is_string(value: object) -> bool:
-    return isinstance(value, str)
-
-
-def _is_integer(value: object) -> bool:
-    return isinstance(value, int) and not isinstance(value, bool)
-
-
-def _is_date(value: object) -> bool:
-    return isinstance(value, str) and re.fullmatch(r"\d{4}-\d\d-\d\d", value) is not None
-
-
-def _is_text(value: object) -> bool:
-    return isinstance(value, str) or (isinstance(value, dict) and isinstance(value.get("secret"), str))
-
-
-def _is_list(value: object, is_item: Test = _is_text) -> bool:
-    return isinstance(value, list) and all(map(is_item, value))
-
-
-def _is_map(value: object, is_item: Test = _is_string) -> bool:
-    return isinstance(value, dict) and all(map(is_item, value.values()))
-
-
-def _is_option(value: object) -> bool:
-    if not isinstance(value, dict) or "secret" in value:
-        return _is_text(value) or _is_list(value)
-    is_address = _is_string(value.get("host")) and _is_string(value.get("ports"))
-    return is_address or _is_map(value.get("parts")) or _is_list(value.get("servers"), _is_string)
-
-
-LINE_FIELDS: dict[str, Test] = {
-    **dict.fromkeys(("node", "address", "os", "cluster"), _is_string),
-    **dict.fromkeys(("unreached", "ended"), _is_date),
-    "format": _is_integer,
-}
-SERVICE_FIELDS: dict[str, Test] = {
-    **dict.fromkeys(
-        ("name", "program", "role", "instance", "release", "packaging", "init", "user", "files"), _is_string
-    ),
-    "ca": _is_string,
-    "id": _is_integer,
-    "joined": _is_integer,
-    "clients": lambda value: _is_list(value, lambda each: isinstance(each, dict)),
-    "access": lambda value: _is_map(value, lambda parts: _is_map(parts, _is_text)),
-    "limits": _is_map,
-    "options": lambda value: _is_map(value, _is_option),
-    "environment": lambda value: _is_map(value, _is_text),
-    "jvm": _is_list,
-    "predecessor": lambda value: isinstance(value, dict) and _is_string(value.get("kind")),
-}
-BUNDLE_FIELDS: dict[str, Test] = {
-    **dict.fromkeys(("name", "service", "files"), _is_string),
-    "settings": lambda value: _is_map(value, _is_text),
-}
+        raise ValueError("the line is not a JSON object")
+    return fields
 
 
 def differences(left: Record, right: Record) -> list[str]:

@@ -1,22 +1,22 @@
-"""Reads and writes the state file, `out.deployed`. src/compiler/record has the other reader, with the same test cases."""
+"""Reads and writes the state file, `out.deployed`. src/compiler/record/state-file.ts accepts the same files."""
 
 from __future__ import annotations
 
 import codecs
+import json
 import os
-import re
 from collections.abc import Iterator
 from pathlib import Path
 
 from ..errors import RolloutError
-from .records import Record
+from .records import NewerFormatError, Record
 
 
 class State:
     """The records, in the order of their lines."""
 
     def __init__(self) -> None:
-        self._records: dict[tuple[str, str], dict[str, Record]] = {}
+        self._records: dict[tuple[str, str], dict[tuple[object, ...], Record]] = {}
 
     def __iter__(self) -> Iterator[Record]:
         return iter([record for instances in self._records.values() for record in instances.values()])
@@ -25,10 +25,16 @@ class State:
         return list(self._records.get((address, service), {}).values())
 
     def put(self, record: Record) -> None:
-        self._records.setdefault((record.address, record.name), {})[record.instance] = record
+        self._records.setdefault((record.address, record.name), {})[record.identity] = record
+
+    def replace(self, record: Record) -> None:
+        """Like `put`, but also replaces the records of the same service and host that have another node name."""
+        known = self.find(record.address, record.name)
+        records = [record if each.instance == record.instance else each for each in known]
+        self._records[record.address, record.name] = {each.identity: each for each in [*records, record]}
 
     def remove(self, record: Record) -> None:
-        del self._records[record.address, record.name][record.instance]
+        del self._records[record.address, record.name][record.identity]
 
 
 def path_for(project: Path) -> Path:
@@ -39,13 +45,22 @@ def read(file: Path) -> State:
     try:
         content = file.read_bytes()
     except FileNotFoundError:
+        if file.is_symlink():
+            raise RolloutError(f"The state file {file} can't be read: it is a broken symbolic link.") from None
         return State()
     except OSError as error:
         raise RolloutError(f"The state file {file} can't be read: {error.strerror}.") from error
     state = State()
-    for number, line in enumerate(re.split(r"\r\n?|\n", _decode(content)), 1):
+    seen: dict[tuple[object, ...], tuple[int, Record]] = {}
+    for number, line in _lines(content):
         try:
-            _add(state, line.lstrip("\ufeff").strip(" \t"))
+            record = Record.parse(line)
+            first, earlier = seen.setdefault(record.identity, (number, record))
+            if first != number and _canonical(earlier) != _canonical(record):
+                raise ValueError(f"line {first} has a different record for {record.name} on {record.fields['node']}")
+            state.put(record)
+        except NewerFormatError as error:
+            raise RolloutError(f"{file}:{number}: {error}. Update mesosc, and compile again.") from error
         except ValueError as error:
             raise RolloutError(
                 f"{file}:{number}: the state file is damaged: {error}. "
@@ -56,7 +71,8 @@ def read(file: Path) -> State:
 
 def write(file: Path, state: State) -> None:
     """Replaces the file atomically. Raises OSError."""
-    content = "".join(f"{record.line}\n" for record in state).encode()
+    # JSON can contain an escaped surrogate without its pair, which UTF-8 can't encode.
+    content = "".join(f"{record.line}\n" for record in state).encode(errors="backslashreplace")
     if file.is_file() and file.read_bytes() == content:
         return
     partial = file.with_name(f"{file.name}.{os.getpid()}")
@@ -69,15 +85,16 @@ def write(file: Path, state: State) -> None:
             partial.unlink()
 
 
-def _decode(content: bytes) -> str:
+def _lines(content: bytes) -> Iterator[tuple[int, str]]:
+    """Skips blank lines. Concatenated files can have a byte-order mark on any line."""
     is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    text = content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    for number, raw in enumerate(text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), 1):
+        line = raw.lstrip("\ufeff")
+        if line.strip(" \t"):
+            yield number, line
 
 
-def _add(state: State, line: str) -> None:
-    if not line:
-        return
-    record = Record.parse(line)
-    if any(each.instance == record.instance and each != record for each in state.find(record.address, record.name)):
-        raise ValueError(f"an earlier line has a different record for {record.name} at {record.address}")
-    state.put(record)
+def _canonical(record: Record) -> str:
+    """Comparing the records themselves would treat `true` as equal to 1."""
+    return json.dumps({**record.fields, record.kind: record.service}, sort_keys=True)

@@ -1,0 +1,121 @@
+"""Validates the fields of stored records, like src/compiler/record/fields.ts. readers_generated.py combines these functions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+
+Read = Callable[[object, str], None]
+"""Takes a value and the name of its field. Raises ValueError, whose message never contains the value."""
+
+MISSING = object()
+
+
+def _malformed(value: object, field: str, expected: str) -> ValueError:
+    return ValueError(f"`{field}` is missing" if value is MISSING else f"`{field}` must be {expected}")
+
+
+def read_string(value: object, field: str) -> None:
+    if not isinstance(value, str):
+        raise _malformed(value, field, "a string")
+
+
+def required_string(value: object, field: str) -> None:
+    if not isinstance(value, str) or not value:
+        raise _malformed(value, field, "a non-empty string")
+
+
+def read_date(value: object, field: str) -> None:
+    if not isinstance(value, str) or not re.fullmatch(r"\d{4}-\d\d-\d\d", value, re.ASCII):
+        raise _malformed(value, field, 'a date such as "2026-12-21"')
+
+
+def read_integer(value: object, field: str) -> None:
+    if type(value) is not int:
+        raise _malformed(value, field, "an integer")
+
+
+def read_positive(value: object, field: str) -> None:
+    if type(value) is not int or value < 1:
+        raise _malformed(value, field, "a positive integer")
+
+
+def read_boolean(value: object, field: str) -> None:
+    if not isinstance(value, bool):
+        raise _malformed(value, field, "true or false")
+
+
+_ACCEPT_ANY_STRING: set[Read] = {read_string}
+"""Most values are plain strings. Not calling these readers for them speeds up large files."""
+
+
+def one_of(*words: str) -> Read:
+    def read(value: object, field: str) -> None:
+        if value not in words:
+            raise _malformed(value, field, f"one of {', '.join(words)}")
+
+    return read
+
+
+def list_of(read_item: Read) -> Read:
+    def read(value: object, field: str) -> None:
+        if not isinstance(value, list):
+            raise _malformed(value, field, "a list")
+        for index, item in enumerate(value):
+            read_item(item, f"{field}[{index}]")
+
+    return read
+
+
+def map_of(read_item: Read) -> Read:
+    skips_strings = read_item in _ACCEPT_ANY_STRING
+
+    def read(value: object, field: str) -> None:
+        if not isinstance(value, dict):
+            raise _malformed(value, field, "an object")
+        for key, item in value.items():
+            if not (skips_strings and type(item) is str):
+                read_item(item, f"{field}.{key}")
+
+    return read
+
+
+def object_of(readers: Mapping[str, Read], required: Sequence[str]) -> Read:
+    """Ignores unknown fields."""
+    fields = [(key, each, key in required, each in _ACCEPT_ANY_STRING) for key, each in readers.items()]
+
+    def read(value: object, field: str) -> None:
+        if not isinstance(value, dict):
+            raise _malformed(value, field, "an object")
+        for key, read_field, is_required, skips_strings in fields:
+            if key in value:
+                if not (skips_strings and type(value[key]) is str):
+                    read_field(value[key], f"{field}.{key}" if field else key)
+            elif is_required:
+                read_field(MISSING, f"{field}.{key}" if field else key)
+
+    return read
+
+
+def string_or(readers: Mapping[str, Read]) -> Read:
+    """The reader `list` is for a list. Each other one is for an object that has the reader's key."""
+    keys = [key for key in readers if key != "list"]
+    names = " or ".join(f"`{key}`" for key in keys)
+    expected = f"a string, {'a list, ' if 'list' in readers else ''}or an object with {names}"
+
+    def read(value: object, field: str) -> None:
+        if isinstance(value, str):
+            return None
+        if isinstance(value, dict):
+            for key in keys:
+                if key in value:
+                    return readers[key](value, field)
+        elif isinstance(value, list) and "list" in readers:
+            return readers["list"](value, field)
+        raise _malformed(value, field, expected)
+
+    _ACCEPT_ANY_STRING.add(read)
+    return read
+
+
+read_secret = object_of({"secret": required_string}, required=["secret"])
