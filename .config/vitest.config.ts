@@ -1,19 +1,18 @@
-// Vitest configuration for the whole suite. All test files share one pool of workers.
+// Vitest configuration. `--mode` selects the suites of a command; without it, all suites share one pool of workers.
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { defineConfig } from "vitest/config";
-import { BaseSequencer, type TestSpecification } from "vitest/node";
-
-/** Long enough that only a hanging test reaches it, even on a busy machine. */
-const halfAnHour = 1_800_000;
+import { defineConfig, type ViteUserConfig } from "vitest/config";
+import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
+import { waitTimeout } from "../test/helpers/timeouts.ts";
 
 /** The slowest files, in starting order. If one of them started late, the run would end with idle cores. */
 const slowFiles = [
   /\/e2e\//,
-  /\/other-clusters\./,
   /\/vscode\.test/,
   /\/git-install\./,
-  /\/test\/(integration|editors|system|sources)/,
-  /\/(round-trip|every-value|built)\.test|\.slow\.test/,
+  /\/test\/(integration|simulation)\//,
+  /\/test\/unit\/(system|project|editors)\//,
+  /\/(round-trip|every-value|built|certificates|own-ca|order)\.test/,
 ];
 
 class SlowestFirst extends BaseSequencer {
@@ -24,7 +23,27 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-export default defineConfig({
+const failOnSkip: Reporter = {
+  onTestRunEnd(files) {
+    for (const test of files.flatMap(({ children }) => [...children.allTests("skipped")])) {
+      console.error(`Skipped despite NO_SKIP: ${test.module.relativeModuleId} > ${test.fullName}`);
+      process.exitCode = 1;
+    }
+  },
+};
+
+const modes: Readonly<Record<string, ViteUserConfig["test"]>> = {
+  basic: {
+    include: ["test/{unit,simulation}/**/*.test.ts"],
+    // These tests rarely wait, and each additional worker has to load the sources.
+    maxWorkers: Math.min(availableParallelism(), 6),
+  },
+  integration: { include: ["test/{integration,e2e}/**/*.test.ts"] },
+  // Scenarios measure outages, so they must not compete for the CPU.
+  scenarios: { include: ["test/scenarios/*.scenario.ts"], maxWorkers: 1, disableConsoleIntercept: true },
+};
+
+export default defineConfig(({ mode }) => ({
   root: join(import.meta.dirname, ".."),
   test: {
     include: ["test/**/*.test.ts"],
@@ -39,8 +58,10 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     // Most optimized code doesn't run long enough in a worker to repay its compilation.
     execArgv: ["--no-turbo-inlining", ...(process.version.startsWith("v20.") ? ["--interrupt-budget=1000000"] : [])],
-    testTimeout: halfAnHour,
-    hookTimeout: halfAnHour,
-    expect: { requireAssertions: true, poll: { timeout: halfAnHour } },
+    // test/helpers/suites.ts has the timeouts of tests and hooks.
+    expect: { requireAssertions: true, poll: { timeout: waitTimeout } },
+    reporters: [mode === "basic" ? "minimal" : "default", ...(process.env["NO_SKIP"] === "1" ? [failOnSkip] : [])],
+    slowTestThreshold: 10_000,
+    ...modes[mode],
   },
-});
+}));

@@ -15,7 +15,8 @@ function parents(): string[] {
     const named = type === "cgroup" && options.split(",").includes("name=systemd");
     if (type !== "cgroup2" && !named) return [];
     const entry = own.find((line) => (named ? line.includes(":name=systemd:") : line.startsWith("0::")));
-    return entry === undefined ? [] : [join(folder, entry.slice(entry.lastIndexOf(":") + 1))];
+    // A container may see the host's name of its cgroup, but not that directory.
+    return entry === undefined ? [] : [join(folder, entry.slice(entry.lastIndexOf(":") + 1))].filter(existsSync);
   });
 }
 

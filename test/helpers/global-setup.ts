@@ -1,19 +1,26 @@
 // Sets up and cleans up a test run. A killed run can't clean up, so each run first removes earlier leftovers.
+import type { TestProject } from "vitest/node";
 import { seed } from "./fuzz.ts";
 import { sweep } from "./leftovers.ts";
+import { linkPrograms } from "./suites.ts";
 import { beginRun, endRun, missingIn } from "./test-run.ts";
 
-export default function setup(): void {
+export default function setup({ vite: { config } }: TestProject): void {
   // This variable triples Node's startup time, because Node parses all root certificates. Only `npm install` needs it.
   process.env["REGISTRY_CA_CERTS"] = process.env["NODE_EXTRA_CA_CERTS"] ?? "";
   delete process.env["NODE_EXTRA_CA_CERTS"];
+  // Tests compare file modes, and some run programs as other users.
+  process.umask(0o022);
   sweep();
-  const run = beginRun();
+  const run = beginRun({ withGroups: config.mode !== "basic" });
+  linkPrograms(run);
   // Also runs if Vitest crashes or is interrupted. It is prepended because Vitest's listener skips later ones.
   process.prependOnceListener("exit", (status) => {
     const missing = missingIn(run);
     endRun(run);
     if (status !== 0) console.warn(`\nGenerated inputs came from seed ${seed}: FUZZ=${seed} tries all of them.`);
-    if (missing.length > 0) console.warn(`\n SKIPPED tests that need:\n   ${missing.join("\n   ")}\n`);
+    if (missing.length === 0) return;
+    console.warn(`\n SKIPPED tests that need:\n   ${missing.join("\n   ")}\n`);
+    if (config.mode !== "basic") console.warn(" As root on Debian 12, `npm run test:install` installs all programs.\n");
   });
 }

@@ -3,9 +3,9 @@ import { execFile, spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** The path of a program, even if it is in an `sbin` directory that isn't on PATH. */
+/** The path of a program on the PATH. */
 export function findProgram(name: string): string | undefined {
-  const folders = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/local/sbin", "/usr/sbin", "/sbin"];
+  const folders = (process.env["PATH"] ?? "").split(delimiter);
   return folders.map((folder) => join(folder, name)).find(isExecutable);
 }
 
@@ -39,6 +39,7 @@ export function runAsync(program: string, args: readonly string[], input = ""): 
     const child = execFile(findProgram(program) ?? program, args, options, (_, stdout, stderr) => {
       resolve({ status: child.exitCode ?? -1, stdout, stderr });
     });
-    child.stdin?.end(input);
+    // A program may exit without reading its input.
+    child.stdin?.on("error", () => {}).end(input);
   });
 }

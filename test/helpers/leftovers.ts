@@ -1,6 +1,16 @@
 // Finds and removes the leftovers of killed test runs.
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync, statSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  readFileSync,
+  readdirSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  statfsSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { groupNames, removeGroup } from "./cgroups.ts";
@@ -8,7 +18,20 @@ import { groupNames, removeGroup } from "./cgroups.ts";
 const prefix = "mesosc-run-";
 
 /** Where runs create their directories. Memory is preferred, because deleting many small files from a disk is slow. */
-export const bases = { disk: tmpdir(), memory: existsSync("/dev/shm") ? "/dev/shm" : tmpdir() };
+export const bases = { disk: tmpdir(), memory: isUsable("/dev/shm") ? "/dev/shm" : tmpdir() };
+
+/** In a container, /dev/shm is usually small, and its files can't be executed. */
+function isUsable(mountPoint: string): boolean {
+  try {
+    accessSync(mountPoint, constants.W_OK);
+    const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
+    const mount = mounts.findLast((line) => line.includes(` ${mountPoint} `));
+    const { bavail, bsize } = statfsSync(mountPoint);
+    return mount?.includes("noexec") === false && bavail * bsize > 2 ** 30;
+  } catch {
+    return false;
+  }
+}
 
 /** In milliseconds; longer than any run. */
 const day = 86_400_000;

@@ -36,7 +36,7 @@ export const needs = {
   downloads: { advice: "allow access to the registries of Debian, npm, PyPI and Maven", isMet: () => true },
 
   ansible: { debian: "ansible-core", isMet: () => hasPrograms("ansible-playbook") },
-  "ansible-lint": { advice: "pip install --requirement .ci/requirements.txt" },
+  "ansible-lint": { advice: "npm run test:install" },
   bash: { debian: "bash" },
   chromium: {
     debian: "chromium-headless-shell",
@@ -73,7 +73,7 @@ export const needs = {
     isMet: () => succeeds("python3", "-c", "import json, sys; sys.exit(sys.version_info < (3, 9))"),
   },
   rsync: { debian: "rsync" },
-  ruff: { advice: "pip install --requirement .ci/requirements.txt" },
+  ruff: { advice: "npm run test:install" },
   setfacl: { debian: "acl" },
   shellcheck: { debian: "shellcheck" },
   "start-stop-daemon": { debian: "dpkg sysvinit-utils" },

@@ -1,3 +1,19 @@
 // Runs in each worker before each test file. The imported modules are evaluated only once per worker.
+import { beforeEach, expect, vi } from "vitest";
 import "./join-run.ts";
 import "./only-loopback.ts";
+import { basicSuites, pathOf, suiteOf, timeoutOf } from "./suites.ts";
+import { currentRun } from "./test-run.ts";
+import { watch } from "./watchdog.ts";
+
+const file = expect.getState().testPath ?? "";
+const suite = suiteOf(file);
+const timeout = timeoutOf(suite);
+
+process.env["PATH"] = pathOf(currentRun(), suite);
+// The user's Git configuration could sign commits or run hooks. Other suites clone the checkout, and may depend on it.
+if (suite in basicSuites) process.env["GIT_CONFIG_GLOBAL"] = "/dev/null";
+else delete process.env["GIT_CONFIG_GLOBAL"];
+vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
+watch(file, timeout);
+beforeEach(({ task }) => watch(`${file} > ${task.name}`, timeout));

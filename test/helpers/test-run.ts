@@ -13,11 +13,11 @@ export interface Run {
 }
 
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
-export function beginRun(): Run {
+export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
-  const run: Run = { name, folders: [disk, memory], groups: groupsOf(name) };
+  const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);
   return run;

@@ -2,7 +2,7 @@
 import { availableParallelism, loadavg } from "node:os";
 
 /** The timeout in milliseconds for expected events. It is so long that a busy machine alone doesn't reach it. */
-export const waitTimeout = 600_000;
+export const waitTimeout = 300_000;
 
 /** The load that the tests themselves put on a core. */
 const ownLoad = 5;

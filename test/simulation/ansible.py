@@ -1,4 +1,4 @@
-"""Simulates the parts of Ansible that rollout.yml uses. ansible.slow.test.ts compares it with the real one."""
+"""Simulates the parts of Ansible that rollout.yml uses. ansible-replay.test.ts compares it with the real one."""
 
 from __future__ import annotations
 

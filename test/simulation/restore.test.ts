@@ -57,9 +57,11 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
     for (const [index, text] of Object.values(expected).entries()) expect(summaries[index]).toContain(text);
   });
 
-  test.runIf(traced?.startsWith("restore: "))("prints the trace of a scenario", async () => {
-    const lines = await simulate<string[]>({ do: "trace", ...request(), scenario: traced });
-    process.stdout.write(`${lines.join("\n")}\n`);
-    expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
-  });
+  if (traced?.startsWith("restore: ") === true) {
+    test("prints the trace of a scenario", async () => {
+      const lines = await simulate<string[]>({ do: "trace", ...request(), scenario: traced });
+      process.stdout.write(`${lines.join("\n")}\n`);
+      expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
+    });
+  }
 });

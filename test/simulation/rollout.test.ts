@@ -94,16 +94,18 @@ describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {
     `);
   });
 
-  test.runIf(traced?.startsWith("restore: ") === false)("prints the trace of a scenario", async () => {
-    const all = [...typicalRollouts, ...caRotations, ...kinds.flatMap(membershipChanges)];
-    const changes = all.filter(({ name }) => traced?.startsWith(`${name} / `));
-    const lines = await simulate<string[]>({ do: "trace", folder: temporaryFolder(), changes, scenario: traced });
-    process.stdout.write(`${lines.join("\n")}\n`);
-    expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
-  });
+  if (traced?.startsWith("restore: ") === false) {
+    test("prints the trace of a scenario", async () => {
+      const all = [...typicalRollouts, ...caRotations, ...kinds.flatMap(membershipChanges)];
+      const changes = all.filter(({ name }) => traced?.startsWith(`${name} / `));
+      const lines = await simulate<string[]>({ do: "trace", folder: temporaryFolder(), changes, scenario: traced });
+      process.stdout.write(`${lines.join("\n")}\n`);
+      expect(lines.filter((line) => line.includes("VIOLATION"))).toEqual([]);
+    });
+  }
 });
 
-test.each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
+test.skipIf(lacks("python3")).each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
   const changes = [...changesOf(kind, 3), ...sampleOf(changesOf(kind, 7), 4 * scale)];
   expect(changes.filter((change) => !leadsToTheEnd(kind, change)).map(({ name }) => name)).toEqual([]);
 });

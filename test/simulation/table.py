@@ -1,4 +1,4 @@
-"""Runs the short cases of rollout-answers.slow.test.ts, and reads state files."""
+"""Runs the short cases of rollout-answers.test.ts, and reads state files."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Case:
         self.projects: dict[str, LoadedProject] = {}
 
     def play(self, event: dict[str, Any]) -> dict[str, object]:
-        """`Event` in rollout-answers.slow.test.ts describes the fields."""
+        """`Event` in rollout-answers.test.ts describes the fields."""
         name, world = event.get("by", "alice"), self.world
         if "source" in event:
             state = (

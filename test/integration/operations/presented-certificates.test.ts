@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { mesosc, type Outcome } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { certify } from "../../e2e/boot/certificates.ts";
 import { answering } from "../../unit/operations/status/fake-services.ts";
 
@@ -40,7 +41,7 @@ async function statusOf(
   return mesosc(["status", "--timeout", "60", ...flags], { folder });
 }
 
-test("the earliest expiry of the chain is a warning, which keeps the exit code", async () => {
+test.skipIf(lacks("openssl"))("the earliest expiry of the chain is a warning, which keeps the exit code", async () => {
   const folder = certified(9);
   const renew = "x509 -req -in request.pem -CA ca.pem -CAkey ca.key -days 90 -out cert.pem";
   execFileSync("openssl", renew.split(" "), { cwd: folder, stdio: "pipe" });
@@ -54,13 +55,16 @@ test("the earliest expiry of the chain is a warning, which keeps the exit code",
   expect(metrics).toMatch(/^mesosc_service_problems\{.*\} 0$/m);
 });
 
-test.each(["TLSv1.2", "TLSv1.3"] as const)("drift is found although a %s server rejects mesosc", async (maxVersion) => {
-  const { results } = await statusOf(presenting(certified(90), { requestCert: true, maxVersion }), certified(90));
-  expect(results).toMatch(/certificate expiry \S+ +1 unknown, 1 out of sync/);
-  expect(results).toContain("differs from the issued one; compile and roll out");
-});
+test.skipIf(lacks("openssl")).each(["TLSv1.2", "TLSv1.3"] as const)(
+  "drift is found although a %s server rejects mesosc",
+  async (maxVersion) => {
+    const { results } = await statusOf(presenting(certified(90), { requestCert: true, maxVersion }), certified(90));
+    expect(results).toMatch(/certificate expiry \S+ +1 unknown, 1 out of sync/);
+    expect(results).toContain("differs from the issued one; compile and roll out");
+  },
+);
 
-test("an expired certificate is reported, although it is an error for `check`", async () => {
+test.skipIf(lacks("openssl"))("an expired certificate is reported, although it is an error for `check`", async () => {
   const folder = certified(9);
   const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 10 * 86_400_000);
   onTestFinished(() => later.mockRestore());
@@ -74,22 +78,25 @@ test("an expired certificate is reported, although it is an error for `check`", 
   expect((await mesosc(["check"], { folder })).exitCode).toBe(1);
 });
 
-test("with `tls = true`, credentials are sent to a service with a certificate from the current or the previous CA", async () => {
-  const roles = `ensemble main { servers = ["127.0.0.1:1"] }
+test.skipIf(lacks("openssl"))(
+  "with `tls = true`, credentials are sent to a service with a certificate from the current or the previous CA",
+  async () => {
+    const roles = `ensemble main { servers = ["127.0.0.1:1"] }
 masters on m1 { port = PORT  tls = true  credentials = [{ principal: "ops", secret: "moon-42" }] }`;
-  const [folder, former] = [certified(90), certified(90)];
-  const guarded: RequestListener = (request, response) =>
-    request.headers.authorization === undefined ? response.writeHead(401).end() : master(request, response);
-  const status = async (issuer: string): Promise<string> =>
-    (await statusOf(presenting(issuer, {}, guarded), folder, roles)).results;
-  cpSync(join(folder, "ca.pem"), join(folder, "certs/c/ca.pem"));
-  expect(await status(folder)).toContain("leader, certificate expiry");
-  expect(await status(former)).toContain("its certificate can't be verified");
-  cpSync(join(former, "ca.pem"), join(folder, "certs/c/previous/ca.pem"));
-  expect(await status(former)).toContain("leader, certificate expiry");
-});
+    const [folder, former] = [certified(90), certified(90)];
+    const guarded: RequestListener = (request, response) =>
+      request.headers.authorization === undefined ? response.writeHead(401).end() : master(request, response);
+    const status = async (issuer: string): Promise<string> =>
+      (await statusOf(presenting(issuer, {}, guarded), folder, roles)).results;
+    cpSync(join(folder, "ca.pem"), join(folder, "certs/c/ca.pem"));
+    expect(await status(folder)).toContain("leader, certificate expiry");
+    expect(await status(former)).toContain("its certificate can't be verified");
+    cpSync(join(former, "ca.pem"), join(folder, "certs/c/previous/ca.pem"));
+    expect(await status(former)).toContain("leader, certificate expiry");
+  },
+);
 
-test("a certificate that can't be read is unknown", async () => {
+test.skipIf(lacks("openssl"))("a certificate that can't be read is unknown", async () => {
   const roles = masters.replace(tls, `${tls}  LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true`);
   const { results, exitCode } = await statusOf(createHttp(master), certified(90), roles);
   expect(results).toMatch(/certificate at port \d+ is unknown: it doesn't speak TLS/);

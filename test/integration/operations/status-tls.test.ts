@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
+import { lacks } from "../../helpers/needs.ts";
 import { answering } from "../../unit/operations/status/fake-services.ts";
 
 const address = "127.0.95.1";
@@ -40,18 +41,21 @@ function secureServer(listener: RequestListener, options: ServerOptions = {}): S
   return createHttps({ key: readFileSync(file), cert, ...options }, listener);
 }
 
-test("a healthy master without the TLS of the cluster file differs, and is not down", async () => {
-  await listen(createHttp(master), 5050);
-  const results = await statusOf(`masters on m1 { ${tls} }`);
-  expect(results).toContain("leader 1 out of sync\n\nm1 mesos-master TLS off, not on c.mesos:4\n");
-});
+test.skipIf(lacks("openssl"))(
+  "a healthy master without the TLS of the cluster file differs, and is not down",
+  async () => {
+    await listen(createHttp(master), 5050);
+    const results = await statusOf(`masters on m1 { ${tls} }`);
+    expect(results).toContain("leader 1 out of sync\n\nm1 mesos-master TLS off, not on c.mesos:4\n");
+  },
+);
 
-test("a master with TLS that the cluster file doesn't have", async () => {
+test.skipIf(lacks("openssl"))("a master with TLS that the cluster file doesn't have", async () => {
   await listen(secureServer(master), 5050);
   expect(await statusOf("masters on m1")).toContain("leader 1 out of sync\n\nm1 mesos-master TLS on, not off");
 });
 
-test("credentials are not sent without the TLS of the cluster file", async () => {
+test.skipIf(lacks("openssl"))("credentials are not sent without the TLS of the cluster file", async () => {
   const received: unknown[] = [];
   const server = createHttp(({ headers }, response) => {
     received.push(headers.authorization);
@@ -63,7 +67,7 @@ test("credentials are not sent without the TLS of the cluster file", async () =>
   expect(new Set(received)).toEqual(new Set([undefined]));
 });
 
-test("a master that requires a client certificate is unknown, not down", async () => {
+test.skipIf(lacks("openssl"))("a master that requires a client certificate is unknown, not down", async () => {
   await listen(secureServer(master, { requestCert: true }), 5050);
   const results = await statusOf(`masters on m1 { ${tls} }`);
   expect(results).toContain(
@@ -71,13 +75,16 @@ test("a master that requires a client certificate is unknown, not down", async (
   );
 });
 
-test("a service that has a separate port for TLS is found at its port without TLS", async () => {
-  await listen(createHttp(answering({ "/ping": "pong" })), 8080);
-  const results = await statusOf(`masters on m1\nframework marathon on m1 { ${https} }`);
-  expect(results).toContain("m1 marathon TLS off, not on");
-});
+test.skipIf(lacks("openssl"))(
+  "a service that has a separate port for TLS is found at its port without TLS",
+  async () => {
+    await listen(createHttp(answering({ "/ping": "pong" })), 8080);
+    const results = await statusOf(`masters on m1\nframework marathon on m1 { ${https} }`);
+    expect(results).toContain("m1 marathon TLS off, not on");
+  },
+);
 
-test("the port of another service is not tried", async () => {
+test.skipIf(lacks("openssl"))("the port of another service is not tried", async () => {
   await listen(createHttp(answering({ "/ping": "pong" })), 8080);
   const results = await statusOf(`masters on m1 { port = 8080 }\nframework marathon on m1 { ${https} }`);
   expect(results).toContain("m1 marathon connection refused at port 8443");

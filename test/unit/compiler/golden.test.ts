@@ -1,4 +1,4 @@
-// Every golden case matches the actual output. `UPDATE=1 npm run test:unit -- test/unit/compiler/golden.test.ts` rewrites them.
+// Every golden case matches the actual output. `UPDATE=1 npm test -- test/unit/compiler/golden.test.ts` rewrites them.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";

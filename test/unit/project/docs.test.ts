@@ -1,22 +1,18 @@
 // Checks the example output, generated tables and links in the documentation. `npm run docs` updates the first two.
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, readdirSync, symlinkSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { formatted } from "../../../.config/format.mjs";
 import { groups } from "../../../site/guides.ts";
-import { runExamples } from "../../helpers/console.ts";
+import { pages, runsOpenssl, withCurrentOutput } from "../../helpers/doc-pages.ts";
 import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts";
 import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (page: string): string => readFileSync(join(root, page), "utf8");
-const pages = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).flatMap((name) =>
-  name.endsWith(".md") ? [`docs/${name}`] : [],
-);
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];
 const tables = {
@@ -39,9 +35,7 @@ async function withTables(text: string, page: string): Promise<string> {
 }
 
 test.each(["README.md", ...pages])("%s shows what mesosc prints", async (page) => {
-  const folder = temporaryFolder();
-  for (const name of ["docs", "fixtures"]) symlinkSync(join(root, name), join(folder, name));
-  const updated = await runExamples(read(page), "console", { folder });
+  const updated = runsOpenssl(page) ? read(page) : await withCurrentOutput(page);
   await expect(await withTables(updated, page)).toMatchFileSnapshot(join(root, page));
 });
 

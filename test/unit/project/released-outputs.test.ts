@@ -58,17 +58,19 @@ describe.each([
     expect((await call(["import", out])).results).toMatch(/^framework marathon on m\[1\.\.2\]/m);
   });
 
-  test.runIf(cluster === "secrets")("adding backups only installs their files", async () => {
-    const { folder, call } = unpacked(release);
-    const plan = async (): Promise<PlanJson> =>
-      JSON.parse((await call(["plan", file, "--from", out, "--format", "json"])).results) as PlanJson;
-    const { changes } = await plan();
-    const path = join(folder, file);
-    writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, '$& { backup { to = "/backup" } }'));
-    const withBackups = await plan();
-    expect(withBackups.changes).toEqual(changes);
-    expect(withBackups.bundles?.map(({ kind }) => kind)).toEqual(Array.from({ length: 6 }, () => "added"));
-  });
+  if (cluster === "secrets") {
+    test("adding backups only installs their files", async () => {
+      const { folder, call } = unpacked(release);
+      const plan = async (): Promise<PlanJson> =>
+        JSON.parse((await call(["plan", file, "--from", out, "--format", "json"])).results) as PlanJson;
+      const { changes } = await plan();
+      const path = join(folder, file);
+      writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, '$& { backup { to = "/backup" } }'));
+      const withBackups = await plan();
+      expect(withBackups.changes).toEqual(changes);
+      expect(withBackups.bundles?.map(({ kind }) => kind)).toEqual(Array.from({ length: 6 }, () => "added"));
+    });
+  }
 
   test("compile replaces it, a few nodes first, and then finds it up to date", async () => {
     const { call } = unpacked(release);
@@ -86,17 +88,19 @@ describe.each([
     expect(readdirSync(join(folder, out))).toContain(other === "tar" ? "m1.tar" : "rollout.yml");
   });
 
-  test.runIf(cluster === "secrets")("compile writes a new secret, but not over an edited file", async () => {
-    const [{ folder, call }, other] = [unpacked(release), unpacked(release)];
-    const path = format === "tar" ? `${out}/m1.tar` : `${out}/m1/etc/default/marathon`;
-    expect(await call(compile, { TOKEN: "marlin" })).toMatchObject({ exitCode: 0 });
-    expect(readFileSync(join(folder, path), "utf8")).toContain("marlin");
-    appendFileSync(join(other.folder, path), "# by hand\n");
-    const { exitCode, messages } = await other.call(compile);
-    expect(exitCode).toBe(2);
-    expect(messages).toMatch(/^error\[output-edited\]: \S+ was edited/);
-    expect(messages).toContain(path);
-  });
+  if (cluster === "secrets") {
+    test("compile writes a new secret, but not over an edited file", async () => {
+      const [{ folder, call }, other] = [unpacked(release), unpacked(release)];
+      const path = format === "tar" ? `${out}/m1.tar` : `${out}/m1/etc/default/marathon`;
+      expect(await call(compile, { TOKEN: "marlin" })).toMatchObject({ exitCode: 0 });
+      expect(readFileSync(join(folder, path), "utf8")).toContain("marlin");
+      appendFileSync(join(other.folder, path), "# by hand\n");
+      const { exitCode, messages } = await other.call(compile);
+      expect(exitCode).toBe(2);
+      expect(messages).toMatch(/^error\[output-edited\]: \S+ was edited/);
+      expect(messages).toContain(path);
+    });
+  }
 });
 
 describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {

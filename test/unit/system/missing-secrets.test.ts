@@ -21,6 +21,7 @@ import { analysisOf, type Files, type Given } from "../../helpers/analyze.ts";
 import { examples } from "../../helpers/examples.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { goldenCaseInput } from "../../helpers/golden-case.ts";
+import { lacks } from "../../helpers/needs.ts";
 
 const cluster = (masters: string, more = ""): string => `cluster c { os = debian12  versions { mesos = 1.11.0 } }
 node m[1..3] at 10.0.0.[1..3]
@@ -195,7 +196,7 @@ describe("the commands", () => {
     }
   });
 
-  test("plan --since detects changes around a secret", async () => {
+  test.skipIf(lacks("git"))("plan --since detects changes around a secret", async () => {
     const folder = temporaryFolder({ "c.mesos": text });
     for (const words of [
       ["init", "--quiet"],

@@ -10,6 +10,7 @@ import type { ClusterTrees } from "../../../../src/compiler/generate/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { contents, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { lacks } from "../../../helpers/needs.ts";
 import { largeCluster, nodeTree, trees, treesOf, type GivenFile } from "./trees.ts";
 
 const version = "1";
@@ -138,7 +139,7 @@ test("reports a damaged manifest", async () => {
   expect(await shown(trees({ m1: {} }), out)).toContain("output-damaged\n");
 });
 
-test("prints a diff that git can apply", async () => {
+test.skipIf(lacks("git"))("prints a diff that git can apply", async () => {
   const out = join(temporaryFolder(), "out");
   const [first, second] = [largeCluster(2, "a"), largeCluster(3, "b")];
   await writeTree(first, out, { version });

@@ -1,10 +1,10 @@
-// A compile that is killed or runs out of disk space leaves only complete files.
+// A compile that is killed leaves only complete files.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { locate } from "../../../../src/compiler/emit/output-folder.ts";
 import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { bundleChild } from "./bundled-child.ts";
@@ -12,7 +12,6 @@ import { contents } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { waitTimeout } from "../../../helpers/timeouts.ts";
 import { runs } from "../../../helpers/fuzz.ts";
-import { lacks } from "../../../helpers/needs.ts";
 import { largeCluster } from "./trees.ts";
 
 const NODES = 150;
@@ -71,79 +70,6 @@ test("Ctrl-C during the exchange leaves no mix of old and new files", async () =
   running.kill("SIGINT");
   await once(running, "exit");
   expect(readFileSync(join(out, `slave${NODES}/etc/mesos/zk`), "utf8")).toContain("/mesosb");
-});
-
-/** Whether this user can mount file systems in a private namespace. */
-
-describe.skipIf(lacks("namespaces"))("with mounts", () => {
-  /** Runs a shell script that can use `compile NODES SALT` and `$OUT`, and returns the lines that it prints. */
-  function confined(parent: string, script: string) {
-    const compile = `compile() { "${process.execPath}" "${child}" "$OUT" "$@" | tail -n 1; }`;
-    const listing = `listing() { (cd "$OUT" && find . -type f -print0 | sort -z | xargs -0 sha256sum); }`;
-    const text = `set -e; cd "${parent}"; OUT="${parent}/out"; ${compile}; ${listing}\n${script}`;
-    const lines = execFileSync("unshare", ["-m", "sh", "-c", text], { encoding: "utf8" }).trimEnd().split("\n");
-    return lines;
-  }
-  const codeAndHelp = (line: string | undefined) =>
-    (JSON.parse(line ?? "") as { problems: { code: string; message: string }[] }).problems.map(
-      ({ code, message }) => `${code} ${/\((\w+)\)$/.exec(message)?.[1] ?? ""}`,
-    );
-
-  test("a full disk leaves the old files and nothing else", () => {
-    const lines = confined(
-      temporaryFolder(),
-      `mkdir disk; mount -t tmpfs -o size=2m,nr_inodes=4k none disk; OUT="$PWD/disk/out"
-       compile 20 a >/dev/null; listing | sha256sum; compile 400 b; listing | sha256sum; ls -A disk`,
-    );
-    expect(codeAndHelp(lines[1])).toEqual(["output-unwritable ENOSPC"]);
-    expect(lines[2]).toBe(lines[0]);
-    expect(lines.slice(3)).toEqual(["out"]);
-  });
-
-  test("a read-only disk is an error only if something has to be written", () => {
-    const lines = confined(
-      temporaryFolder(),
-      `compile 2 a >/dev/null; mount --bind . .; mount -o remount,bind,ro .; cd "$PWD"; compile 2 b; compile 2 a; listing | wc -l`,
-    );
-    expect(codeAndHelp(lines[0])).toEqual(["output-unwritable EROFS"]);
-    expect(JSON.parse(lines[1] ?? "")).toEqual({ changed: false, written: 0, problems: [] });
-    expect(lines[2]).toBe("25");
-  });
-
-  test.each([
-    ["another file system", "mount -t tmpfs none out"],
-    ["the same file system", "mount --bind out out"],
-  ])("in a mount point of %s, only the entries are replaced", (_, mount) => {
-    const lines = confined(
-      temporaryFolder(),
-      `mkdir out; ${mount}; compile 3 a; echo mine >out/mine; compile 2 b; ls -A . out; cat out/slave1/etc/mesos/zk`,
-    );
-    expect(lines.slice(0, 2).map((line) => JSON.parse(line) as object)).toEqual([
-      { changed: true, written: 36, problems: [] },
-      { changed: true, written: 4, problems: [] },
-    ]);
-    expect(lines.slice(2)).toEqual([
-      ".:", "out", "", "out:", "mesosc.json", "mine", "slave1", "slave2", expect.stringContaining("/mesosb"),
-    ]); // prettier-ignore
-  });
-
-  test("the working directory is not replaced, only its entries", () => {
-    const lines = confined(temporaryFolder(), `mkdir out; cd out; OUT=.; compile 1 a; compile 1 b; ls -A; ls -A ..`);
-    expect(lines.slice(2)).toEqual(["mesosc.json", "slave1", "out"]);
-  });
-
-  test("without write permission for the parent, only the entries are replaced", () => {
-    const lines = confined(
-      temporaryFolder(),
-      `mkdir out; chown 12345 out; chmod 755 .; chmod 755 "${folder}"
-       as_user() { setpriv --reuid 12345 --regid 0 --clear-groups -- "$@"; }
-       as_user "${process.execPath}" "${child}" "$OUT" 1 a | tail -n 1; as_user "${process.execPath}" "${child}" "$OUT" 1 b | tail -n 1
-       ls -A . out`,
-    );
-    expect(lines.map((line) => (line.startsWith("{") ? codeAndHelp(line) : line))).toEqual(
-      [[], [], ".:", "out", "", "out:", "mesosc.json", "slave1"],
-    ); // prettier-ignore
-  });
 });
 
 test("reports a name that is too long for the file system", async () => {

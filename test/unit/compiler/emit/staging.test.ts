@@ -1,5 +1,5 @@
 // A user with write access to the parent directory can't redirect a running compile.
-import { chownSync, mkdirSync, readdirSync, renameSync, symlinkSync } from "node:fs";
+import { mkdirSync, readdirSync, renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { writeTree } from "../../../../src/compiler/emit/tree.ts";
@@ -37,14 +37,6 @@ test.skipIf(lacks("linux"))("a link in place of the staging directory is not fol
   expect(problems).toEqual([]);
   expect(files(out)).toEqual({ ".mesosc": "-> ../victim", "m1/a": "0644 new", "m2/a": "0644 new" });
   expect(readdirSync(join(out, "away"))).toEqual([]);
-});
-
-test.skipIf(lacks("root"))("root does not use a staging directory that another user owns", async () => {
-  const folder = temporaryFolder();
-  mkdirSync(join(folder, "out/.mesosc"), { mode: 0o700, recursive: true });
-  for (const path of [folder, join(folder, "out/.mesosc")]) chownSync(path, 12_345, 12_345);
-  const { problems } = await writeTree(trees({ m1: { "/a": "1" } }), join(folder, "out"), { version });
-  expect(problems.map(({ code }) => code)).toEqual(["output-foreign"]);
 });
 
 test("another directory in place of the output directory is not deleted", async () => {

@@ -2,33 +2,18 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { X509Certificate, type KeyObject } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compile } from "../../../../src/surfaces/library/api.ts";
-import { issuerKeyOf } from "../../../../src/support/certificate-issuer.ts";
-import { certificatesIn } from "../../../../src/support/pem-text.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { contentsOf } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { advanceDays, clusterText, Project } from "./project.ts";
+import { firstRun, issued } from "./issued.ts";
 
 const dist = join(import.meta.dirname, "../../../../dist");
 const allValid = "valid valid valid valid";
-let firstRun: Record<string, string> | undefined;
-
-/** A project after its first run. The files are reused, because generating keys is slow. */
-async function issued(): Promise<Project> {
-  const project = new Project();
-  if (firstRun === undefined) expect(await project.summary()).toBe("issued issued issued issued");
-  firstRun ??= project.files();
-  for (const [file, text] of Object.entries(firstRun)) {
-    const path = project.path(`pki/${file}`);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text.slice(5), { mode: text.slice(0, 4) });
-  }
-  return project;
-}
 
 test("client-config names files relative to the working directory, and reports unissued ones", async () => {
   const project = await issued();
@@ -61,14 +46,6 @@ test("certificates are backdated, and a second run changes nothing", async () =>
 
 test("a client's subject is the identity in its ACLs", async () => {
   expect(new X509Certificate((await issued()).read("pki/clients/solr.pem")).subject).toBe("CN=solr");
-});
-
-test.skipIf(lacks("openssl"))("a certificate's issuer is identified by the CA's key", async () => {
-  const project = await issued();
-  const hex = project.sh("openssl x509 -in pki/ca.pem -noout -ext subjectKeyIdentifier | tail -1 | tr -d ' :\\n'");
-  const [certificate = ""] = certificatesIn(project.read("pki/nodes/zk1.pem"));
-  expect(issuerKeyOf(certificate)).toBe(Buffer.from(hex, "hex").toString("base64"));
-  for (const damaged of ["", "?", certificate.slice(0, -400)]) expect(issuerKeyOf(damaged)).toBeUndefined();
 });
 
 test("the built command records the same issuer as the sources", async () => {
@@ -177,35 +154,6 @@ test("a certificate never outlives its CA, which only --new-ca replaces", async 
   expect((await project.certs("--renew")).messages).toMatch(/the CA in pki\/ca.pem expired on[^]*--new-ca/);
   expect(await project.summary("--new-ca")).toBe("issued renewed renewed renewed");
   expect(project.read("pki/trust.pem")).toBe(project.read("pki/ca.pem"));
-});
-
-test.skipIf(lacks("openssl", "java", "git"))("two rotations lose no key, and expose none", async () => {
-  const project = await issued();
-  const { results, messages } = await project.certs("--pkcs12");
-  expect(results + messages).not.toContain(project.read("pki/clients/solr.password"));
-  const earlier: string[] = [];
-  for (let rotation = 0; rotation < 2; rotation++) {
-    for (const [file, text] of Object.entries(project.files())) if (/\.(pem|key)$/.test(file)) earlier.push(text);
-    await project.certs("--new-ca");
-  }
-  const files = project.files();
-  expect(Object.values(files)).toEqual(expect.arrayContaining(earlier));
-  expect(project.verify()).toBe("3 trusted, chain of 1");
-  await project.certs();
-  expect(project.files()).toEqual(files);
-
-  const secret = Object.keys(files).filter((file) => /PRIVATE KEY|\.(p12|password)$/.test(files[file] + file));
-  const tracked = project.sh("git init -q; git add .; git -C pki ls-files").split("\n");
-  expect(secret.filter((file) => tracked.includes(file) || files[file]?.startsWith("0600") !== true)).toEqual([]);
-
-  project.remove("pki/previous");
-  expect((await project.certs("--check")).exitCode).toBe(1);
-  await project.certs();
-  expect(project.read("pki/trust.pem")).toBe(project.read("pki/ca.pem"));
-  expect((await project.certs("--check")).exitCode).toBe(0);
-  project.write("pki/clients/solr.password", "a different password\n");
-  await project.certs();
-  project.sh("cd pki/clients; openssl pkcs12 -in solr.p12 -passin file:solr.password -nodes >/dev/null");
 });
 
 test("reports a trust.pem that still has a dropped CA", async () => {

@@ -1,18 +1,25 @@
 // Renewals and CA rotations. Each deployed state consists of the records that the playbook would store.
 import { execFileSync } from "node:child_process";
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
+import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { storesOf } from "../../../../src/compiler/record/tls-stores.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { certificatesIn } from "../../../../src/support/pem-text.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
+import {
+  hosts,
+  ensemble,
+  type Progress,
+  type Project,
+  deployed,
+  rotating,
+  files,
+  oldCa,
+  newCa,
+  oldKey,
+  newKey,
+} from "./tls-project.ts";
 
-const hosts = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
-const ensemble = (settings = "tls = true"): string =>
-  `${hosts}ensemble main on z* { ${settings} }\nclient app { zk = main/app }\n`;
 const mesos = (tls = "tls = true"): string => `${hosts}ensemble main on z* { ${tls} }
 masters on z* { ${tls} }
 agents on z* { ${tls} }
@@ -20,101 +27,6 @@ framework marathon on z* { ${tls} }
 client ops { uses = [masters, marathon] }
 `;
 
-type Progress = "former" | "round1/records" | "round2/records" | "records";
-
-const removals: (() => void)[] = [];
-
-afterAll(() => {
-  for (const remove of removals) remove();
-});
-
-class Project {
-  readonly folder = temporaryFolder({}, (remove) => removals.push(remove));
-
-  path(name: string): string {
-    return join(this.folder, name);
-  }
-
-  read(name: string): string {
-    return readFileSync(this.path(name), "utf8");
-  }
-
-  edit(source: string): void {
-    writeFileSync(this.path("cluster.mesos"), source);
-  }
-
-  async run(command: string): Promise<string> {
-    const { exitCode, results, messages } = await mesosc(command.split(" "), { folder: this.folder });
-    expect(exitCode, messages + results).toBe(0);
-    return results;
-  }
-
-  compile(): Promise<string> {
-    return this.run("compile cluster.mesos --format ansible");
-  }
-
-  /** Writes the state file for the last compile, with the progress of z1 and of the other nodes. */
-  deploy(first: Progress = "records", others = first): void {
-    const lines = [first, others, others].map((file, index) => this.read(`out/z${index + 1}/.services/${file}`));
-    writeFileSync(this.path("out.deployed"), lines.join(""));
-  }
-
-  async plan(): Promise<string> {
-    const { results, messages } = await mesosc(["plan"], { folder: this.folder });
-    const problems = messages.split("\n").filter((line) => /^error|way-unsafe\]/.test(line));
-    return [...problems, results.trim()].join("\n").replaceAll("`", "");
-  }
-
-  async stages(flags = ""): Promise<string> {
-    const { steps } = JSON.parse(await this.run(`plan --format json ${flags}`.trim())) as {
-      steps: { service: string; rotation?: string; wait: string; text: string }[];
-    };
-    return steps
-      .map(({ rotation, wait, text }) => (rotation ?? wait) + (text.includes("stops here") ? ", stop" : ""))
-      .join(", ");
-  }
-
-  /** The files among `names` whose first certificate is in the archive that z1 gets. */
-  delivered(script: string, names: readonly string[]): readonly string[] {
-    const all = certificatesIn(this.read(`out/z1/.services/${script}.sh`).split("\n# The archive\n")[1] ?? "");
-    return names.filter((name) => all.includes(certificatesIn(this.read(name))[0] ?? ""));
-  }
-
-  /** Like `mesosc certs --new-ca`, whose result all tests share. */
-  replaceCa(): void {
-    cpSync(this.path("new"), this.path("certs/c"), { recursive: true });
-  }
-}
-
-let issued: Project | undefined;
-
-/** A project whose `old` and `new` directories have the certificates before and after `--new-ca`. */
-async function deployed(source = ensemble()): Promise<Project> {
-  if (issued === undefined) {
-    issued = new Project();
-    issued.edit(ensemble());
-    for (const [name, command] of Object.entries({ old: "certs", new: "certs --new-ca" })) {
-      await issued.run(command);
-      cpSync(issued.path("certs/c"), issued.path(name), { recursive: true });
-    }
-  }
-  const project = new Project();
-  for (const name of ["old", "new"]) cpSync(issued.path(name), project.path(name), { recursive: true });
-  cpSync(project.path("old"), project.path("certs/c"), { recursive: true });
-  project.edit(source);
-  await project.compile();
-  project.deploy();
-  return project;
-}
-
-async function rotating(source?: string): Promise<Project> {
-  const project = await deployed(source);
-  project.replaceCa();
-  return project;
-}
-
-const files = ["old/ca.pem", "new/ca.pem", "old/nodes/z1.pem", "new/nodes/z1.pem"] as const;
-const [oldCa, newCa, oldKey, newKey] = files;
 const allStages = "trust-both, stop, switch-certificates, drop-old-ca";
 
 afterEach(() => void vi.useRealTimers());
@@ -273,16 +185,6 @@ describe("a new CA", () => {
     for (const name of ["previous", "nodes"]) rmSync(project.path(`certs/c/${name}`), { recursive: true });
     cpSync(project.path(oldCa), project.path("certs/c/previous/ca.pem"));
     expect(await project.stages()).toBe(allStages);
-  });
-
-  test.skipIf(lacks("openssl"))("is blocked if it has the subject of the old one", async () => {
-    const project = await rotating();
-    const namesake = execFileSync("openssl", ["x509", "-in", oldCa, "-signkey", "new/ca.key"], {
-      cwd: project.folder,
-      encoding: "utf8",
-    });
-    writeFileSync(project.path("certs/c/ca.pem"), project.read(newCa) + namesake);
-    expect(await project.plan()).toContain("the old and the new CA have the same subject");
   });
 
   test("is blocked together with a new server", async () => {

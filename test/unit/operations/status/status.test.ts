@@ -1,8 +1,6 @@
 // `mesosc status` reports the differences in a running cluster, and tolerates services that misbehave.
-import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import type { RequestListener } from "node:http";
-import { createServer } from "node:https";
 import { createServer as createTcp } from "node:net";
 import { join } from "node:path";
 import { Ajv } from "ajv";
@@ -175,32 +173,6 @@ test("credentials are sent only to their own service, and only after a 401", asy
   const { results } = await statusOf(text, { others: closed, words: ["--node", "a[1..2]", "--format", "json"] });
   expect(new Set(seen)).toEqual(new Set([undefined, `Basic ${Buffer.from("ops:moon-42").toString("base64")}`]));
   expect(results).not.toContain("moon-42");
-});
-
-test("with TLS, credentials are sent only to a service with a verified certificate", async () => {
-  const environment = `environment { LIBPROCESS_SSL_ENABLED = true  LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c" }`;
-  const text = cluster(` ${environment}  http_credentials = [{ principal: "ops", secret: "moon-42" }] `).replace(
-    "masters on m1",
-    `masters on m1 { ${environment} }`,
-  );
-  const folder = temporaryFolder({ "c.mesos": text });
-  const [key, cert] = [join(folder, "key.pem"), join(folder, "cert.pem")];
-  const made = ["-newkey", "rsa:2048", "-nodes", "-keyout", key, "-out", cert, "-subj", "/CN=somebody"];
-  execFileSync("openssl", ["req", "-x509", ...made], { stdio: "ignore" });
-  const logins: unknown[] = [];
-  for (const [address, status] of [["127.0.93.11", 200] as const, ["127.0.93.12", 401] as const]) {
-    const server = createServer({ key: readFileSync(key), cert: readFileSync(cert) }, ({ headers }, response) => {
-      logins.push(headers.authorization);
-      response.writeHead(status);
-      response.end('{"slave/registered":1,"version":"1.11.0"}');
-    });
-    await new Promise<void>((resolve) => server.listen(5051, address, resolve));
-    onTestFinished(() => void server.close());
-  }
-  const { results } = await mesosc(["status", "c.mesos", "--node", "a[1..2]"], { folder });
-  expect(results).toMatch(/^a2 +mesos-slave +unknown: it requires credentials, .*TLS: self-signed certificate/m);
-  expect(results).toContain(" 1 unknown\n");
-  expect(logins.filter((login) => login !== undefined)).toEqual([]);
 });
 
 test("an old version is probed at the endpoint that it has", async () => {

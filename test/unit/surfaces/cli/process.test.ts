@@ -26,7 +26,7 @@ function run(
 
 /** Runs mesosc in a terminal, which `script` provides. */
 function runInTerminal(words: string, folder: string, environment: Record<string, string> = {}, input = ""): string {
-  const command = `${process.execPath} ${bundle} ${words}`;
+  const command = `"${process.execPath}" "${bundle}" ${words}`;
   return spawnSync("script", ["-qec", command, "/dev/null"], {
     cwd: folder,
     encoding: "utf8",

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
+import { lacks } from "../../../../helpers/needs.ts";
 import { invalidCluster, validCluster, clusterWithWarning } from "../cluster-files.ts";
 
 const compile = ["compile", "c.mesos", "-o", "out"];
@@ -122,7 +123,7 @@ test("a compile reports that it removed the playbook", async () => {
   expect((await mesosc(compile, { folder })).messages).toBe("");
 });
 
-test("secrets that Git neither ignores nor tracks get a notice", async () => {
+test.skipIf(lacks("git"))("secrets that Git neither ignores nor tracks get a notice", async () => {
   const text = validCluster.replace(
     "masters on m[1..3]",
     '$& { credentials = [{ principal: a, secret: secret("env:PW") }] }',

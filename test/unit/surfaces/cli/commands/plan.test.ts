@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import schema from "../../../../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
+import { lacks } from "../../../../helpers/needs.ts";
 
 const cluster = (servers: string, masters = "m[1..3]", more = ""): string => `cluster c { versions { mesos = 1.8.0 } }
 node m[1..5] at 10.0.0.[1..5]
@@ -316,7 +317,7 @@ test("without the key of the last compile, a secret is not compared", async () =
   });
 });
 
-describe("--since", () => {
+describe.skipIf(lacks("git"))("--since", () => {
   test("accepts a revision with errors", async () => {
     const text = cluster("m[1..3]");
     const folder = temporaryFolder({
