@@ -14,6 +14,15 @@ const inputTypes = {
   "src/operations/deploy/ansible-project.ts": ["PlanFile"],
   "src/operations/backup/restore/project.ts": ["RestoreFile"],
   "src/operations/preflight/requirement-json.ts": ["RequirementJson"],
+  "src/operations/deploy/protocol.ts": [
+    "StartMessage",
+    "ReplyMessage",
+    "RunRequest",
+    "UploadRequest",
+    "ReviewEvent",
+    "ActionEvent",
+    "EndEvent",
+  ],
 };
 
 /** The reader in fields.ts for each tag that narrows the type of a field. */

@@ -3,6 +3,7 @@
 PlanFile: src/operations/deploy/ansible-project.ts
 RestoreFile: src/operations/backup/restore/project.ts
 RequirementJson: src/operations/preflight/requirement-json.ts
+StartMessage, ReplyMessage, RunRequest, UploadRequest, ReviewEvent, ActionEvent, EndEvent: src/operations/deploy/protocol.ts
 """
 
 from typing import Literal, TypedDict
@@ -31,9 +32,9 @@ class PlaybookStep(TypedDict):
     drains: bool
     identityFiles: dict[str, str]
     clients: str
-    service: str
     action: PlaybookStepAction
     wait: PlaybookStepWait
+    service: str
     group: str
     nodes: list[str]
     needs: PlaybookStepNeeds
@@ -195,3 +196,140 @@ class RequirementJson(_RequirementJson):
     test: str
     claim: str
     failures: dict[str, Failure]
+
+
+StartMessageType = Literal["start"]
+
+
+StartMessageOperation = Literal["restore", "rollout"]
+
+
+class _StartMessage(TypedDict, total=False):
+    approval: str
+    nodes: list[str]
+
+
+class StartMessage(_StartMessage):
+    type: StartMessageType
+    project: str
+    operation: StartMessageOperation
+    variables: dict[str, str]
+
+
+ReplyMessageType = Literal["reply"]
+
+
+class _ReplyMessage(TypedDict, total=False):
+    failure: str
+    status: int
+    stdout: str
+    stderr: str
+
+
+class ReplyMessage(_ReplyMessage):
+    type: ReplyMessageType
+    id: int
+
+
+RunRequestType = Literal["run"]
+
+
+class RunRequest(TypedDict):
+    type: RunRequestType
+    input: str
+    id: int
+    host: str
+    address: str
+    seconds: int
+
+
+UploadRequestType = Literal["upload"]
+
+
+class UploadRequest(TypedDict):
+    type: UploadRequestType
+    file: str
+    id: int
+    host: str
+    address: str
+    seconds: int
+
+
+ReviewEventType = Literal["review"]
+
+
+class ReviewStep(TypedDict):
+    number: int
+    action: str
+    subject: str
+    hosts: list[str]
+    text: str
+    details: list[str]
+
+
+class Drift(TypedDict):
+    hosts: list[str]
+    subject: str
+    file: str
+    change: str
+
+
+ConsentKind = Literal["data-loss", "downtime", "revert"]
+
+
+class Consent(TypedDict):
+    kind: ConsentKind
+    reason: str
+
+
+class ReviewEvent(TypedDict):
+    type: ReviewEventType
+    hosts: int
+    unreachable: list[str]
+    health: list[str]
+    lastChange: str
+    steps: list[ReviewStep]
+    drift: list[Drift]
+    clients: list[str]
+    warnings: list[str]
+    consents: list[Consent]
+    approval: str
+
+
+ActionEventType = Literal["action"]
+
+
+ActionEventState = Literal["done", "failed", "started", "waiting"]
+
+
+ActionEventPhase = Literal["rollback", "step", "verify"]
+
+
+class ActionEvent(TypedDict):
+    type: ActionEventType
+    state: ActionEventState
+    phase: ActionEventPhase
+    step: int
+    subject: str
+    host: str
+    text: str
+    details: list[str]
+
+
+EndEventType = Literal["end"]
+
+
+EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
+
+
+class Decision(TypedDict):
+    question: str
+    variable: str
+    value: str
+
+
+class EndEvent(TypedDict):
+    type: EndEventType
+    outcome: EndEventOutcome
+    summary: list[str]
+    decisions: list[Decision]

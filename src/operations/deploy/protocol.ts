@@ -1,0 +1,143 @@
+// The lines of JSON that mesosc exchanges with the executor (targets/runtime/adapters/ssh). `npm run generate` derives the
+// executor's types from these.
+//
+// A run goes from `start` to `end`. One process serves any number of runs in sequence, and exits when its input is closed.
+
+export type ToExecutor = StartMessage | ReplyMessage | InterruptMessage;
+export type FromExecutor = RunRequest | UploadRequest | ExecutorEvent;
+export type ExecutorEvent = ReviewEvent | ActionEvent | EndEvent;
+
+export interface StartMessage {
+  readonly type: "start";
+  /** The directory with plan.json. The state file is beside it. */
+  readonly project: string;
+  readonly operation: "rollout" | "restore";
+  /** The `approval` of a review. Without one, the run is a review: it takes no lock, and changes no host. */
+  readonly approval?: string;
+  /** The nodes that may change; by default, all. */
+  readonly nodes?: readonly string[];
+  /** The playbook's variables without the prefix `mesosc_`. Install commands are named `install.SERVICE`. */
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+/** Ends the run after the current action, or after the current downtime. A rollback that is due still runs. */
+export interface InterruptMessage {
+  readonly type: "interrupt";
+}
+
+interface HostRequest {
+  readonly id: number;
+  /** A node's name, or the address of a host that has left the cluster file. */
+  readonly host: string;
+  readonly address: string;
+  /** The deadline, which mesosc enforces. */
+  readonly seconds: number;
+}
+
+/** Runs `bash -s` as root. Requests overlap, and each gets one reply. Both can contain secrets. */
+export interface RunRequest extends HostRequest {
+  readonly type: "run";
+  /** In Base64. */
+  readonly input: string;
+}
+
+/** Copies a file to the host. The `stdout` of the reply is the path of the copy, which the executor removes. */
+export interface UploadRequest extends HostRequest {
+  readonly type: "upload";
+  readonly file: string;
+}
+
+export interface ReplyMessage {
+  readonly type: "reply";
+  readonly id: number;
+  /** Why the connection failed, or that the deadline passed. The other fields are then omitted. */
+  readonly failure?: string;
+  readonly status?: number;
+  readonly stdout?: string;
+  readonly stderr?: string;
+}
+
+/** Everything that the run will do. A run that is refused can end without this event. */
+export interface ReviewEvent {
+  readonly type: "review";
+  /** How many hosts were read. */
+  readonly hosts: number;
+  readonly unreachable: readonly string[];
+  /** A line for each service. */
+  readonly health: readonly string[];
+  /** Who deployed last, and when; "" if no host has recorded that. */
+  readonly lastChange: string;
+  /** In order. Empty if there are no changes. */
+  readonly steps: readonly ReviewStep[];
+  readonly drift: readonly Drift[];
+  /** What the declared clients have to change. */
+  readonly clients: readonly string[];
+  readonly warnings: readonly string[];
+  /** The caller must obtain these before it passes `approval` on. */
+  readonly consents: readonly Consent[];
+  readonly approval: string;
+}
+
+export interface ReviewStep {
+  /** From 1. */
+  readonly number: number;
+  /** Such as `restart`, `backup` or `open`. */
+  readonly action: string;
+  /** A service, or a bundle of node-level files. */
+  readonly subject: string;
+  readonly hosts: readonly string[];
+  /** The whole sentence: `zookeeper: rolling restart of z[1..3], leader last`. */
+  readonly text: string;
+  /** Further effects of the step, such as an install command. */
+  readonly details: readonly string[];
+}
+
+/** A manual change that the steps overwrite. It contains no secrets. */
+export interface Drift {
+  readonly hosts: readonly string[];
+  readonly subject: string;
+  readonly file: string;
+  /** From the host's value to the new one: `-Xmx4g → -Xmx1024m`, `maxClientCnxns 500 → unset`, or `missing`. */
+  readonly change: string;
+}
+
+export interface Consent {
+  readonly kind: "downtime" | "data-loss" | "revert";
+  readonly reason: string;
+}
+
+/** The progress of an action. `started` precedes `done` or `failed` with the same `phase`, `step` and `host`. */
+export interface ActionEvent {
+  readonly type: "action";
+  readonly state: "started" | "waiting" | "done" | "failed";
+  /** `verify` is a health check of the cluster. */
+  readonly phase: "step" | "verify" | "rollback";
+  /** The `number` of the step that is taken, verified or rolled back; 0 for other health checks. */
+  readonly step: number;
+  readonly subject: string;
+  /** "" for `verify`. */
+  readonly host: string;
+  readonly text: string;
+  /** Further messages from the host. */
+  readonly details: readonly string[];
+}
+
+export interface EndEvent {
+  readonly type: "end";
+  /**
+   * `finished` includes a review that found no obstacle. `paused`: steps remain for a later run. `refused`: no step began.
+   * `outdated`: no step began, because the hosts have changed since the review.
+   */
+  readonly outcome: "finished" | "paused" | "interrupted" | "refused" | "outdated" | "failed";
+  /** Lines for the operator: the cause of a failure, what was done, the state of the cluster, and warnings. */
+  readonly summary: readonly string[];
+  /** The questions whose answers would let the run continue. */
+  readonly decisions: readonly Decision[];
+}
+
+export interface Decision {
+  readonly question: string;
+  /** A key of `variables`. */
+  readonly variable: string;
+  readonly value: string;
+}
