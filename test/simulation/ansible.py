@@ -11,6 +11,7 @@ from functools import cache
 from typing import Any
 
 from mesosc_rollout import playbook
+from mesosc_rollout.advice import PLAYBOOK, Advice, advice_in, render
 from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.hosts.host import Host
 from mesosc_rollout.hosts.lock import Holder
@@ -61,6 +62,9 @@ class MemoryStore:
 class Controller:
     invocation: Invocation
     variable: Callable[[str], object]
+
+    def variable_names(self) -> list[str]:
+        return list(self.invocation.flags.variables)
 
     def read(self, path: str) -> bytes:
         return self.invocation.compiled.files[path]
@@ -124,12 +128,18 @@ class Invocation:
         self.is_killed = False
         self.output = ""
         """The summary."""
+        self.advice: list[Advice] = []
         self.tasks: list[tuple[str, str, str]] = []
         """The name, the host and the loop item of each task."""
         self.sessions: list[tuple[str, Session]] = []
         self.installed: list[tuple[str, str]] = []
         self.watch = Watch(self)
         self._waiters: set[Waiter] = set()
+
+    def advised(self, *names: str) -> dict[str, str]:
+        """The first of these variables that the summary advises, with its value."""
+        found = [(f"mesosc_{name}", value) for term, name, value in self.advice if term == "set" and name in names]
+        return dict(found[:1])
 
     def run(self) -> None:
         variables = {
@@ -226,7 +236,8 @@ class Invocation:
             action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory)
         )
         if action == "report":
-            self.status, self.output = 2 if result.get("failed") else 0, "\n".join(result["msg"])
+            self.status, summary = 2 if result.get("failed") else 0, "\n".join(result["msg"])
+            self.output, self.advice = render(summary, PLAYBOOK, run.options), advice_in(summary, run.options)
         elif result.get("failed"):
             raise NotImplementedError("Only the last task may fail.")
 

@@ -522,7 +522,7 @@ class Shell:
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             status = 1 if (yield from self.roll_back(service)) else 3
-            raise ExitError(status, "Correct the cluster file or the host, compile, and run this playbook again.")
+            raise ExitError(status, "Correct the cluster file or the host. Then [[recompile]].")
         yield PHASE
         self.finish(attempt, owner, reached)
 
@@ -539,7 +539,7 @@ class Shell:
         raise ExitError(
             2,
             f"{service.name} already runs here, and would lose its data as a new member of this cluster. "
-            f"If you don't need the data, stop {service.name} on this host, and run this playbook again.",
+            f"If you don't need the data, stop {service.name} on this host, and [[again]].",
         )
 
     def put_in_place(self, attempt: Attempt) -> Waiting[None]:

@@ -48,11 +48,11 @@ class Operator:
     def follow_advice(self, run: Invocation) -> Flags:
         """Follows the advice in the summary, but never overrides a safety check. Returns the flags for the next run."""
         text, world = run.output, self.world
-        variables = dict(re.findall(r"-e (mesosc_(?:resync|restart|full_restart))=([\w,-]+)", text)[:1])
+        variables = run.advised("resync", "restart", "full_restart")
         services = [each for each in world.services() if each.placed or each.process or each.predecessor]
         if "mesosc_restart" in variables and run.flags.variables.get("mesosc_restart"):
             variables = {"mesosc_full_restart": variables["mesosc_restart"]}
-        if variables.get("mesosc_resync") == "HOST":
+        if variables.get("mesosc_resync", "").endswith("HOST"):
             variables["mesosc_resync"] = ",".join(
                 each.host.name for each in services if each.data and each.data.is_foreign
             )
@@ -71,10 +71,10 @@ class Operator:
                 service.start_predecessor()
             elif f"{name} is stopped" in text and not variables and not (service.data and service.data.is_foreign):
                 service.start()
-        if re.search(r"compile( the cluster file again|, and run| again)", text, re.IGNORECASE):
+        if any(each.term in ("recompile", "replan") for each in run.advice):
             self.compile()
         world.clock.sleep(LOCK_LEASE if "its lock expires" in text else 30)
-        forks = re.search(r"--forks (\d+)", text)
+        forks = next((int(each.argument) for each in run.advice if each.term == "forks"), run.flags.forks)
         # The advice is to add a variable, and a resync has no effect on a healthy service.
         kept = {name: value for name, value in run.flags.variables.items() if name == "mesosc_resync"}
-        return replace(run.flags, variables={**kept, **variables}, forks=int(forks[1]) if forks else run.flags.forks)
+        return replace(run.flags, variables={**kept, **variables}, forks=forks)

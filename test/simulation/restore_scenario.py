@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import random
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -147,10 +146,10 @@ class RestoreSimulation(Simulation):
 
     def _add_advised_flag(self, run: Invocation) -> bool:
         """The operator declares any host down, even one that still serves, but only a destroyed one gone."""
-        advice = re.search(r"add -e (mesosc_(?:down|gone|restore_again))=([\w,.-]*\w)", run.output)
-        if advice is None or run.status != 2 or "Nothing was changed" not in run.output:
+        advice = run.advised("down", "gone", "restore_again")
+        if not advice or run.status != 2 or "Nothing was changed" not in run.output:
             return False
-        name, value = advice.groups()
+        name, value = advice.popitem()
         if name == "mesosc_gone" and not all(map(self._is_gone, value.split(","))):
             if value == "unknown":
                 self.operator.project.state_file.write_text(self.committed_state)

@@ -241,7 +241,7 @@ class Simulation:
                 world.excuse("lost data that requires a manual recovery")
                 return
             try:
-                if re.search("mesosc_unsafe|with its own cluster file", run.output):
+                if run.advised("unsafe") or "with its own cluster file" in run.output:
                     # The revert is blocked, or requires several rollouts.
                     operator.compile(self.change.after)
                 flags, run = operator.follow_advice(run), None

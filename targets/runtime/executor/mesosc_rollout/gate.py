@@ -9,12 +9,13 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations
 
+from .advice import flag, offer
 from .errors import RolloutError
 from .hosts.report import NOT_RUNNING, Report
 from .plan import Group, Step
-from .wording import COMPILE_AGAIN, listed
+from .wording import listed
 
-RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA), compile"
+RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA)"
 
 MAX_AGE = 45
 """How many seconds a probe stays valid."""
@@ -119,9 +120,9 @@ def hosts_are_ready(turn: Turn) -> str | None:
         if report.status == "refused" and is_rolling:
             return (
                 f"{service} on {report.describe(host)}, so its health is unknown. "
-                f"If its certificates have expired, {RENEW}, and "
-                f"restart all members at once with -e mesosc_full_restart={service}. "
-                f"To restart it without health checks, add -e mesosc_unchecked={service}"
+                f"If its certificates have expired, {RENEW}. Then [[recompile]], to "
+                f"restart all members at once with {flag('full_restart', service)}. "
+                f"To restart it without health checks, add {offer('unchecked', service)}"
             )
     return None
 
@@ -149,7 +150,7 @@ def data_is_in_place(turn: Turn) -> str | None:
         if not is_fresh and (report.data == "lost" or (report.data == "none" and not report.is_empty)):
             return (
                 f"{subject} is a member, but has no data in {report.data_detail}. If its disk is missing, restore it. "
-                f"If the data is lost, add -e mesosc_resync={host} to copy it from the other members."
+                f"If the data is lost, add {offer('resync', host)} to copy it from the other members."
             )
     return None
 
@@ -161,7 +162,9 @@ def no_empty_majority(turn: Turn) -> str | None:
         waiting = [each for each in step.resync if each == host or each not in turn.previous]
         sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
         if len(turn.healthy(sources)) < group.quorum:
-            also = [f"{each} is in mesosc_resync too" for each in waiting if each != host and each in group.voters]
+            also = [
+                f"{each} is in [[variable resync]] too" for each in waiting if each != host and each in group.voters
+            ]
             found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
             return (
                 f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}. "
@@ -170,7 +173,7 @@ def no_empty_majority(turn: Turn) -> str | None:
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
     holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
     if len(fresh) >= group.quorum and holders:
-        return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. {COMPILE_AGAIN}"
+        return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. [[Replan]]."
     return None
 
 
@@ -179,14 +182,15 @@ def port_is_owned(turn: Turn) -> str | None:
         if turn.report(host).intruder:
             return (
                 f"On {host}, {turn.report(host).intruder}, which is not part of the service {turn.step.service}. "
-                "Stop that process, on this host only, and run the playbook again."
+                "Stop that process, on this host only, and [[again]]."
             )
     return None
 
 
 def members_share_one_history(turn: Turn) -> str | None:
     """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
-    service, advice = turn.step.service, "Stop the service where it has other data, and add -e mesosc_resync=HOST"
+    service = turn.step.service
+    advice = f"Stop the service where it has other data, and add {flag('resync', 'HOST')}"
     if not turn.group.voters:
         return None
     ids = turn.data_ids
@@ -196,7 +200,7 @@ def members_share_one_history(turn: Turn) -> str | None:
     leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
     if len(leaders) > 1 and turn.step.needs_count > 0:
         return (
-            f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+            f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, [[again]]. "
             f"If both remain leaders, each has its own data. {advice}"
         )
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
@@ -209,7 +213,7 @@ def members_share_one_history(turn: Turn) -> str | None:
         if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
             return (
                 f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
-                "Run the playbook again. If it is this cluster's data and the service hangs, stop the service first."
+                "[[Again]]. If it is this cluster's data and the service hangs, stop the service first."
             )
     for (one, earlier), (other, later) in combinations(positions, 2):
         if later < earlier:
@@ -250,11 +254,11 @@ def quorum_remains(turn: Turn) -> str | None:
         if any(turn.report(each).is_serving is None for each in others):
             return (
                 f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
-                f"If you are sure that {step.service} is down, -e mesosc_full_restart={step.service} restarts all members at once."
+                f"If you are sure that {step.service} is down, {flag('full_restart', step.service)} restarts all members at once."
             )
         return (
             f"{problem} With no healthy member, a rolling restart can't help. "
-            f"To restart all members at once, add -e mesosc_full_restart={step.service}"
+            f"To restart all members at once, add {offer('full_restart', step.service)}"
         )
     return None
 
@@ -263,7 +267,7 @@ def downtime_will_end(turn: Turn) -> str | None:
     """A step with downtime only begins if enough voters can finish it."""
     step, group = turn.step, turn.group
     if turn.excluded:
-        return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without --limit."
+        return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without [[limit]]."
     upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
     for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
         refusal = rule(upcoming)
@@ -271,7 +275,7 @@ def downtime_will_end(turn: Turn) -> str | None:
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
     required = min(group.quorum, turn.simultaneous)
     if turn.forks < required:
-        return f"{required} members of {step.service} have to start at the same time. Add --forks {required}"
+        return f"{required} members of {step.service} have to start at the same time. [[Forks {required}]]"
     if step.wait != "together" or not group.voters:
         return None
     unreachable = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
@@ -283,7 +287,7 @@ def downtime_will_end(turn: Turn) -> str | None:
 def host_can_rejoin(turn: Turn) -> str | None:
     """Open connections outlive an expired certificate or a wrong host name. A restart ends them."""
     step = turn.step
-    override = f"To skip the health checks, add -e mesosc_unchecked={step.service}"
+    override = f"To skip the health checks, add {offer('unchecked', step.service)}"
     for host in turn.hosts if step.kind.restarts_in_place else ():
         report = turn.report(host)
         if report.blocker:
@@ -298,10 +302,12 @@ def host_can_rejoin(turn: Turn) -> str | None:
         if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
             peer = blocked[0]
             is_expired = blockers[peer].endswith("has expired")
-            condition = f"To recover, {RENEW}, and" if is_expired else "If this rollout corrects that,"
+            condition = (
+                f"To recover, {RENEW}. Then [[recompile]], to" if is_expired else "If this rollout corrects that,"
+            )
             return (
                 f"{step.service} on {host} couldn't rejoin {peer} after a restart: {blockers[peer]}. "
-                f"{condition} restart all members at once with -e mesosc_full_restart={step.service}"
+                f"{condition} restart all members at once with {flag('full_restart', step.service)}"
             )
     return None
 
@@ -313,7 +319,7 @@ def facts_are_fresh(turn: Turn) -> str | None:
     stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
     if not stale:
         return None
-    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. Run the playbook again."
+    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. [[Again]]."
 
 
 RULES: list[Callable[[Turn], str | None]] = [
@@ -363,7 +369,7 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
         return [
             f"{listed(lost)} has no data. Restore it, or remove the node from the cluster file, and add it again later."
         ]
-    return [f"{listed(lost)} has no data. Restore it, or add -e mesosc_resync={','.join(lost)}"]
+    return [f"{listed(lost)} has no data. Restore it, or add {offer('resync', *lost)}"]
 
 
 def _is_expendable(turn: Turn, host: str) -> bool:

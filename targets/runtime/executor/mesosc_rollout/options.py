@@ -1,16 +1,81 @@
-"""The playbook's variables."""
+"""The variables with which the operator controls a run."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import TypeVar
+from collections.abc import Callable, Collection, Mapping
+from difflib import get_close_matches
+from typing import Literal, NamedTuple, TypeVar
 
 from .errors import RolloutError
 
 Value = TypeVar("Value")
 
+PREFIX = "mesosc_"
+
+
+class Variable(NamedTuple):
+    kind: Literal["names", "flag", "count", "commands", "internal"]
+    question: str = ""
+    """For a refusal that offers the variable. `{}` is the value."""
+
+
+VARIABLES = {
+    "adopt": Variable("names", "Take over {} from the other cluster?"),
+    "clients_updated": Variable("names", "Are these clients updated: {}?"),
+    "confirm_restore": Variable("internal"),
+    "down": Variable("names", "Continue without {}, which must be powered off or disconnected?"),
+    "drain_batch": Variable("count"),
+    "drain_timeout": Variable("count"),
+    "full_restart": Variable("names", "Restart all members of {} at once, with downtime?"),
+    "gone": Variable("names", "Are these hosts permanently gone, with their data: {}?"),
+    "ignore_preflight": Variable("names", "Continue despite {}?"),
+    "install": Variable("commands"),
+    "inventory": Variable("internal"),
+    "pause": Variable("count"),
+    "playbook": Variable("internal"),
+    "replace_secrets": Variable("flag", "Replace the hosts' secrets with yours?"),
+    "restart": Variable("names"),
+    "restore_again": Variable("count", "Restore the backup again, and lose the writes since the last restore?"),
+    "resync": Variable("names", "Copy the data to {} from the other members?"),
+    "revert": Variable("flag", "Revert that change?"),
+    "skip_backup": Variable("names", "Continue without a backup ({})?"),
+    "step": Variable("internal"),
+    "tries": Variable("count"),
+    "unchecked": Variable("names", "Change {} without health checks?"),
+    "unlock": Variable("flag", "Take over the lock?"),
+    "unsafe": Variable("flag", "Continue anyway, and accept downtime?"),
+}
+PUBLIC = tuple(name for name, variable in VARIABLES.items() if variable.kind != "internal")
+
 UNPREFIXED = ("adopt", "gone", "install", "pause", "restart", "tries", "unchecked", "unlock", "unsafe")
-"""These also work without the prefix `mesosc_`. Other playbooks use such names too, so a value of a different type is ignored."""
+"""These also work without the prefix. Other playbooks use such names too, so a value of a different type is ignored."""
+
+
+def nearest(name: str) -> str | None:
+    return next(iter(get_close_matches(name.lower(), PUBLIC, 1, 0.7)), None)
+
+
+def check_names(variables: Collection[str]) -> list[str]:
+    """Raises RolloutError for a typo, and returns warnings for other similar names, which may be the user's own variables."""
+    warnings = []
+    for variable in variables:
+        name = variable.removeprefix(PREFIX)
+        known = nearest(name) if variable.startswith(PREFIX) and name not in VARIABLES else None
+        if known is None or PREFIX + known in variables:
+            continue
+        message = f"{variable} is not a variable of mesosc. Did you mean [[variable {known}]]?"
+        if _is_typo(name.lower(), known):
+            raise RolloutError(f"{message} If it is your own variable, rename it.")
+        warnings.append(message)
+    return warnings
+
+
+def _is_typo(name: str, known: str) -> bool:
+    """One letter is added, missing, moved or wrong. In a short name, a different letter makes a different word: zone, gone."""
+    if len(known) <= 5:
+        return sorted(name) == sorted(known)
+    ours, theirs = ({word[:at] + word[at + 1 :] for at in range(len(word) + 1)} for word in (known, name))
+    return not ours.isdisjoint(theirs)
 
 
 class Options:
@@ -20,11 +85,9 @@ class Options:
         self._variable = variable
 
     def names(self, name: str) -> tuple[str, ...]:
-        """For adopt, clients_updated, down, full_restart, gone, ignore_preflight, restart, resync, skip_backup and unchecked."""
         return self._read(name, (), _names, "names separated by commas, or a list", _split)
 
     def flag(self, name: str) -> bool:
-        """For replace_secrets, unlock and unsafe."""
         return self._read(name, False, _flag, "true or false")
 
     @property
@@ -59,11 +122,11 @@ class Options:
         parse_unprefixed: Callable[[object], Value] | None = None,
     ) -> Value:
         try:
-            value = self._variable(f"mesosc_{name}")
+            value = self._variable(PREFIX + name)
             if value is not None:
                 return parse(value)
         except ValueError as error:
-            raise RolloutError(f"The variable mesosc_{name} must be {expected}: {error}.") from error
+            raise RolloutError(f"The variable [[variable {name}]] must be {expected}: {error}.") from error
         try:
             value = self._variable(name) if name in UNPREFIXED else None
             return default if value is None else (parse_unprefixed or parse)(value)

@@ -74,7 +74,7 @@ def perform(name: str, task: Task) -> Result:
     except UnreachableError as error:
         failure = RolloutError(
             f"The connection to {host} was lost ({error}). The state of its services is unknown. "
-            "When it is back, run the playbook again."
+            "When it is back, [[again]]."
         )
     except RolloutError as error:
         failure = error

@@ -22,7 +22,7 @@ class Project:
         try:
             return Plan.parse(json.loads(file.read_bytes()))
         except (OSError, ValueError, KeyError, TypeError) as error:
-            raise RolloutError(f"{file} is damaged ({error}). Compile the cluster file again.") from error
+            raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
 
     def record(self, host: str, service: str, files: str = "") -> Record | None:
         """The record that goes with the files of a phase, such as `round1/`; by default, with the final files."""
@@ -42,5 +42,5 @@ class Project:
                 lines = file.read_bytes().splitlines() if file.exists() else []
                 self._records[file] = {each.name: each for each in (Record.parse(line.decode()) for line in lines)}
             except ValueError as error:
-                raise RolloutError(f"{file} is damaged ({error}). Compile the cluster file again.") from error
+                raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
         return self._records[file]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Protocol
@@ -32,6 +32,8 @@ class Controller(Protocol):
     def variable(self, name: str) -> object:
         """None if it isn't set. Raises ValueError if it can't be evaluated."""
         ...
+
+    def variable_names(self) -> Collection[str]: ...
 
     def read(self, path: str) -> bytes:
         """A file of the project, which may be encrypted with ansible-vault."""

@@ -78,7 +78,7 @@ def _pause_reason(run: Run, pending: list[int]) -> str:
     if not pending and (request := clients.awaited(run)):
         return request
     if not pending:
-        return "--limit or --tags left out some node-level files. Run the playbook again without them."
+        return "[[selection]] left out some node-level files. [[Again]] for the whole cluster."
     return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
 
 
@@ -103,7 +103,7 @@ def _not_rolled_back(run: Run) -> list[str]:
 def _not_resynced(run: Run) -> list[str]:
     return [
         f"{service} on {host} was stopped for its resync, which didn't finish. "
-        "To start it with its previous data instead, run the playbook without mesosc_resync."
+        "To start it with its previous data instead, [[again]] without [[variable resync]]."
         for host, (index, service) in run.stopped_for_resync.all().items()
         if host in run.remaining(index)
     ]

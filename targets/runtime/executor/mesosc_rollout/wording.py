@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-COMPILE_AGAIN = "The state file is up to date: compile the cluster file again, and read `mesosc plan`."
-START_AT_THE_TOP = "This playbook has to run from its first task. It skips completed steps by itself."
+START_AT_THE_TOP = "A run has to start at its first task. It skips completed steps by itself."
 
 
 def listed(names: Iterable[str]) -> str:

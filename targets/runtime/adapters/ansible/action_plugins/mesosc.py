@@ -13,6 +13,7 @@ sys.path.append(str(Path(__file__).parent))
 
 from mesosc_ansible.connection import AnsibleConnection
 from mesosc_ansible.controller import AnsibleController, current_run
+from mesosc_rollout.advice import PLAYBOOK, render
 from mesosc_rollout.hosts.host import Host
 from mesosc_rollout.options import Options
 from mesosc_rollout.playbook import perform
@@ -28,6 +29,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         own, run = controller.of_host(node), current_run(controller)
         host = Host(run, node, AnsibleConnection(self, controller, node))
         task = Task(run, host, int(arguments.get("step", 0)), Options(own.variable), own.variable("mesosc_inventory"))
-        result: dict[str, object] = {**perform(arguments["do"], task)}
+        result = perform(arguments["do"], task)
+        lines = [render(line, PLAYBOOK, run.options) for line in result.get("msg", ())]
         # As with `debug`, the message is shown without -v.
-        return {**result, "_ansible_verbose_always": True} if result.get("msg") else result
+        return {**result, "msg": lines, "_ansible_verbose_always": True} if lines else {**result}

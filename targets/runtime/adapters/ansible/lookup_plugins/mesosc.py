@@ -15,6 +15,7 @@ from ansible import context
 sys.path.append(str(Path(__file__).parent.parent / "action_plugins"))
 
 from mesosc_ansible.controller import AnsibleController, current_run
+from mesosc_rollout.advice import PLAYBOOK, render
 from mesosc_rollout.errors import RolloutError
 from mesosc_rollout.playbook import LOOKUPS
 from mesosc_rollout.run import Run
@@ -27,7 +28,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]
         try:
             return [_inventory_group(run, variables)] if name == "nodes" else list(LOOKUPS[name](run, index))
         except RolloutError as error:
-            raise AnsibleLookupError(str(error)) from error
+            raise AnsibleLookupError(render(str(error), PLAYBOOK, run.options)) from error
 
 
 def _inventory_group(run: Run, variables: Mapping[str, object]) -> str:

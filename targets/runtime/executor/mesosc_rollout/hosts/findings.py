@@ -52,7 +52,7 @@ def parse_requirements(script: bytes) -> list[RequirementJson]:
     try:
         requirements: list[RequirementJson] = json.loads(script.partition(b"\n")[0].removeprefix(b"#"))
     except ValueError as error:
-        raise RolloutError(f"A preflight script is damaged ({error}). Compile the cluster file again.") from error
+        raise RolloutError(f"A preflight script is damaged ({error}). [[Recompile]].") from error
     return requirements
 
 

@@ -11,6 +11,8 @@ from getpass import getuser
 from hashlib import sha256
 from pathlib import Path
 
+from ..advice import offer
+
 HOLDER = re.compile(r"(?P<name>\S*):(?P<pid>\d+)/(?P<space>\w+)/(?P<token>\w+)")
 
 
@@ -66,7 +68,7 @@ class Lock:
             state = f"The lock /var/lib/mesosc/rollout on {host} is damaged, so another run may be in progress"
         return (
             f"{state}. Wait until that run has finished. If it was killed, its lock expires after {self.lease} minutes. "
-            "To take it over now, add -e mesosc_unlock=true"
+            f"To take it over now, add {offer('unlock')}"
         )
 
 

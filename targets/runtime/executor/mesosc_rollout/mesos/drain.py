@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from .. import gate
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.connection import Command
 from ..hosts.report import words_after
@@ -88,7 +89,7 @@ def _request(task: Task, permit: gate.Permit, ids: Mapping[str, str]) -> dict[st
             reason = absence.message if absence else REFUSALS.get(status, f"HTTP status {status}: {body}")
             raise RolloutError(
                 f"The leading master didn't drain {host}. {reason}\n"
-                f"To end its tasks with SIGUSR1 instead, add -e mesosc_unchecked={service}"
+                f"To end its tasks with SIGUSR1 instead, add {offer('unchecked', service)}"
             )
     return accepted
 
@@ -105,7 +106,7 @@ def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
     run, timeout = task.run, task.run.options.drain_timeout
     remaining, shown = "", 0.0
     for elapsed in run.polls(timeout):
-        roster = list_agents(task, task.step, "The drain continues. Run the playbook again.", "frameworks")
+        roster = list_agents(task, task.step, "The drain continues. [[Again]].", "frameworks")
         remaining = ", ".join(_describe(host, roster, each) for host, each in ids.items() if _is_draining(roster, each))
         if not remaining:
             return [host for host, each in ids.items() if each in roster.agents]
@@ -113,7 +114,7 @@ def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
             run.controller.show(f"draining {remaining}; {round(elapsed)} of {timeout} s")
             shown = elapsed + PROGRESS_SECONDS
     raise RolloutError(
-        f"The drain of {remaining} hasn't finished after {timeout} s (mesosc_drain_timeout). A task may have a long grace "
+        f"The drain of {remaining} hasn't finished after {timeout} s ([[variable drain_timeout]]). A task may have a long grace "
         "period, or its framework may be disconnected.\nThe drain continues, and the next run resumes it. "
         "To keep an agent instead, send the masters REACTIVATE_AGENT once it is drained."
     )

@@ -160,7 +160,7 @@ def _agents_before(before: Roster | None, healthy: Mapping[str, str]) -> tuple[d
 
 
 def _missing_agents(goal: Goal, roster: Roster) -> list[str]:
-    advice = "To continue without them, add the agents' service to mesosc_unchecked."
+    advice = "To continue without them, add the agents' service to [[variable unchecked]]."
     if roster.agents_hidden or (goal.before is not None and goal.before.agents_hidden):
         missing = goal.agent_count - roster.active_agents
         return [f"{missing} of {goal.agent_count} agents haven't registered. {advice}"] if missing > 0 else []

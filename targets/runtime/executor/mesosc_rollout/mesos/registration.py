@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..plan import Step
 from ..run import Done, Run
@@ -101,4 +102,4 @@ def _clock(run: Run) -> Table[int]:
 
 
 def _override(step: Step) -> str:
-    return f"To continue without the masters, add -e mesosc_unchecked={step.service}"
+    return f"To continue without the masters, add {offer('unchecked', step.service)}"

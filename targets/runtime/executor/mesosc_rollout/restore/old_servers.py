@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..run import Run
@@ -55,7 +56,7 @@ class OldServers:
             raise RolloutError(
                 f"Neither the hosts nor the state file list the old servers of {self.plan.ensemble}, so the restore can't "
                 f"stop them. Put {state_file.path_for(self.run.project.directory)} back, if you have it. If no old server "
-                f"at any other address can ever start again, add {self._flag('gone', [UNKNOWN])}"
+                f"at any other address can ever start again, add {offer('gone', UNKNOWN)}"
             )
 
     def require_no_quorum(self) -> None:
@@ -70,7 +71,7 @@ class OldServers:
                 raise RolloutError(
                     f"{listed(absent)} can't be stopped, and could serve the old data of {self.plan.ensemble} without any "
                     "restored server. Make those hosts reachable. If they can never start with their data again, because "
-                    f"they were destroyed or wiped, add {self._flag('gone', absent)}"
+                    f"they were destroyed or wiped, add {offer('gone', *absent)}"
                 )
 
     def require_harmless_returns(self) -> None:
@@ -81,7 +82,7 @@ class OldServers:
                 removal = ", or remove the node from the cluster file for now" if host in self.plan.services else ""
                 raise RolloutError(
                     f"{host} can't be reached. When it is back, it could {risk}. Repair the connection{removal}. "
-                    f"If it can never start with its data again, add {self._flag('gone', [host])}"
+                    f"If it can never start with its data again, add {offer('gone', host)}"
                 )
 
     def _risk_of_return(self, host: str) -> str:
@@ -104,11 +105,8 @@ class OldServers:
         if hosts:
             raise RolloutError(
                 f"{listed(hosts)} can't be reached, and may still have the old data of {self.plan.ensemble}. "
-                f"Repair the connection. To restore the ensemble without that, add {self._flag('down', hosts)}"
+                f"Repair the connection. To restore the ensemble without that, add {offer('down', *hosts)}"
             )
-
-    def _flag(self, variable: str, hosts: list[str]) -> str:
-        return f"-e mesosc_{variable}={','.join([*self.run.options.names(variable), *hosts])}"
 
     def _is(self, variable: str, host: str) -> bool:
         return not {host, self.run.plan.address(host)}.isdisjoint(self.run.options.names(variable))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from .. import finish_tasks
+from ..advice import flag
 from ..run import Run
 from ..steps.bundles import around, describe_done, describe_planned
 from ..summary import elapsed_seconds, failure_lines, health_lines, warning_lines
@@ -66,15 +67,13 @@ def _next_steps(restore: Restore) -> list[str]:
     plan, lines = restore.plan, []
     if restore.left_out:
         lines.append(
-            f"Not restored: {listed(restore.left_out)}. When such a host is back, compile the cluster file and run "
-            "rollout.yml, which resyncs it from the others."
+            f"Not restored: {listed(restore.left_out)}. When such a host is back, [[rollout]], "
+            "which resyncs it from the others."
         )
     if not restore.before("finished"):
         return [*lines, "If you haven't restarted the clients since that restore, restart them now."]
     if plan.clients:
         services = ",".join(dict.fromkeys(client["service"] for client in plan.clients))
-        lines.append(
-            f"Now restart the clients: compile the cluster file, and run rollout.yml with -e mesosc_restart={services}"
-        )
+        lines.append(f"Now restart the clients: [[rollout]] with {flag('restart', services)}")
         lines += [f"  {client['service']} on {listed(client['nodes'])}: {client['effect']}" for client in plan.clients]
     return [*lines, *(f"Client {each}." for each in plan.declared_clients), plan.other_clients]

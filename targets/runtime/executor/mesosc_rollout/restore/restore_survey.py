@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.report import Report
@@ -46,7 +47,7 @@ class Restore:
     @property
     def again(self) -> str:
         """The flag names the restore to supersede, so a command that is repeated doesn't discard data twice."""
-        return f"-e mesosc_restore_again={self.epoch}"
+        return offer("restore_again", self.epoch)
 
     def services_on(self, host: str) -> set[str]:
         return {*self.former.get(host, ()), *filter(None, [self.plan.services.get(host)])}
@@ -139,7 +140,7 @@ class RestoreSurvey:
     def require_request(self) -> None:
         run = self.run
         if not set(run.plan.nodes) <= set(run.names("ansible_play_hosts_all")):
-            raise RolloutError("A restore has to find all old servers, so it can't run with --limit.")
+            raise RolloutError("A restore has to find all old servers, so it can't run with [[limit]].")
         if not run.is_check_mode and str(run.controller.variable("mesosc_confirm_restore")) != self.plan.sha256[:12]:
             raise RolloutError("This restore was not confirmed. Run `mesosc restore`, which shows its steps first.")
 
@@ -260,7 +261,7 @@ class RestoreSurvey:
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
         warnings = start_tasks.departed_warnings(self.facts, self.ownership)
         if pending := dict.fromkeys(each.host for each in changes if is_firewall(each.bundle) and each not in bundles):
-            warnings.append(f"A restore closes no ports. Run rollout.yml to update the firewall on {listed(pending)}.")
+            warnings.append(f"A restore closes no ports. [[Rollout]] to update the firewall on {listed(pending)}.")
         rollout = start_tasks.rollout_of(run, self.facts, self.ownership, steps, warnings, bundles)
         return replace(rollout, left_out=tuple((host, self.plan.services[host]) for host in restore.left_out))
 

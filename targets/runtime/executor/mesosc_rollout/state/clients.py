@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..advice import offer
 from ..inputs_generated import PlaybookClientChange
 from ..plan import Step
 from ..run import Run
@@ -27,8 +28,8 @@ def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
     """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
     confirmed = run.options.names("clients_updated")
     lines = [f"Client {each['text']}." for each in due if each["client"] not in confirmed and "all" not in confirmed]
-    names = ",".join(dict.fromkeys([*confirmed, *(each["client"] for each in due)]))
-    return " ".join([*lines, f"When that is done, add -e mesosc_clients_updated={names}"]) if lines else ""
+    names = [each["client"] for each in due]
+    return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 
 
 def planned_lines(run: Run) -> list[str]:

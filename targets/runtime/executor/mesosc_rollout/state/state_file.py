@@ -60,11 +60,11 @@ def read(file: Path) -> State:
                 raise ValueError(f"line {first} has a different record for {record.name} on {record.fields['node']}")
             state.put(record)
         except NewerFormatError as error:
-            raise RolloutError(f"{file}:{number}: {error}. Update mesosc, and compile again.") from error
+            raise RolloutError(f"{file}:{number}: {error}. Update mesosc. Then [[recompile]].") from error
         except ValueError as error:
             raise RolloutError(
                 f"{file}:{number}: the state file is damaged: {error}. "
-                "Restore it from version control, or correct that line. Then compile again."
+                "Restore it from version control, or correct that line. Then [[recompile]]."
             ) from error
     return state
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.connection import Command
 from ..hosts.facts import Backup, parse_backups
@@ -68,7 +69,7 @@ def record(task: Task, lines: Sequence[str]) -> list[Backup]:
 
 
 def skip_advice(host: str) -> str:
-    return f"To continue without the backup on this host, add -e mesosc_skip_backup={host}"
+    return f"To continue without the backup on this host, add {offer('skip_backup', host)}"
 
 
 def close(task: Task) -> None:

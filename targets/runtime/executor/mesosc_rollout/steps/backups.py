@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.facts import Backup, Facts
 from ..hosts.report import Report
@@ -163,8 +164,8 @@ class BackupSurvey:
         if not hosts:
             raise RolloutError(
                 f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
-                "a server must be reachable, healthy, and not in mesosc_skip_backup. "
-                "To continue without a backup, add -e mesosc_skip_backup=all"
+                "a server must be reachable, healthy, and not in [[variable skip_backup]]. "
+                f"To continue without a backup, add {offer('skip_backup', 'all')}"
             )
         # If --limit excludes them all, the rollout pauses before this step.
         return [host for host in hosts if host in self.selected] or hosts

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from ..advice import flag, offer
 from ..errors import RolloutError
 from ..gate import is_known_relapse, relapse
 from ..hosts.report import Report
@@ -258,7 +259,7 @@ def _problem(host: str, expected: Check, report: Report) -> str | None:
     if report.data == "unmounted":
         return f"{host} doesn't have {report.data_detail} mounted"
     if report.data == "lost":
-        return f"{host} has lost its data in {report.data_detail} (to resync it, add -e mesosc_resync={host})"
+        return f"{host} has lost its data in {report.data_detail} (to resync it, add {offer('resync', host)})"
     if report.status == "forwarding" and not expected.may_forward:
         return report.describe(host)
     return relapse(host, expected.after_change, report)
@@ -274,8 +275,8 @@ def _failure(
         return RolloutError("\n".join([f"The cluster is not healthy after this step: {text}", *lines]), unhealthy)
     services = ",".join(problems) or "SERVICE"
     advice = (
-        f"Repair or start the service. -e mesosc_restart={services} restarts it on one host at a time, "
-        f"and -e mesosc_full_restart={services} on all hosts at once, if none of them is healthy. "
+        f"Repair or start the service. {flag('restart', services)} restarts it on one host at a time, "
+        f"and {flag('full_restart', services)} on all hosts at once, if none of them is healthy. "
         "If a member's data is damaged, see `mesosc explain resync`."
     )
     return RolloutError("\n".join(["Some services have the planned files, but are not healthy.", *lines, advice]))
@@ -290,6 +291,6 @@ def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> Non
         leaders = [host for host, report in own.items() if report.is_leader]
         if len(leaders) > 1:
             raise RolloutError(
-                f"{group.service} has reported leaders on {listed(leaders)}. If the leader has just changed, run the playbook again. "
+                f"{group.service} has reported leaders on {listed(leaders)}. If the leader has just changed, [[again]]. "
                 "If both remain leaders, each has its own data."
             )

@@ -53,15 +53,13 @@ def waits_for(run: Run, index: int) -> str:
     """Why a step is left for a later run; empty if it isn't."""
     if run.unopened_hosts:
         hosts = listed(run.unopened_hosts)
-        return (
-            f"--limit or --tags left out {hosts}, where ports have to open first. Run the playbook again without them."
-        )
+        return f"[[selection]] left out {hosts}, where ports have to open first. [[Again]] for the whole cluster."
     for earlier, step in enumerate(run.rollout.steps[:index]):
         remaining = run.remaining(earlier)
         if remaining:
-            return f"--limit or --tags left out {listed(remaining)}. Run the playbook again without them."
+            return f"[[selection]] left out {listed(remaining)}. [[Again]] for the whole cluster."
         if step.clients and step.hosts:
-            return f"Now {step.clients}. Reconfigure them, and run this playbook again to resume."
+            return f"Now {step.clients}. Reconfigure them, and [[again]] to resume."
     return clients.awaited(run, index)
 
 

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
+from ..advice import offer
 from ..hosts.facts import Facts
 from ..plan import Plan
 
@@ -69,7 +70,7 @@ def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
     other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
     return (
         f"{subject} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
-        f"of the two cluster files. If it belongs to {plan.cluster} now, add -e mesosc_adopt={host}"
+        f"of the two cluster files. If it belongs to {plan.cluster} now, add {offer('adopt', host)}"
     )
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Literal
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.findings import Finding, Results, skewed_clocks
 from ..plan import Step
@@ -50,7 +51,7 @@ class Preflight:
         return [
             *_lines(self.found("blocks") if with_blockers else ()),
             *_lines(self.found("warns")),
-            *(f"{line} (checked again after mesosc_install)" for line in _lines(self.found("deferred"))),
+            *(f"{line} (checked again after [[variable install]])" for line in _lines(self.found("deferred"))),
         ]
 
     @cached_property
@@ -128,7 +129,7 @@ def require_ready(task: Task) -> None:
     blockers = Preflight(run, run.rollout).blockers(step, host)
     if blockers:
         results = run.preflight.get(host)
-        when = " after mesosc_install" if results and results.installed else ""
+        when = " after [[variable install]]" if results and results.installed else ""
         lines = _explained(f"Preflight failed{when}", blockers)
         raise RolloutError("\n".join([*lines, f"{step.service} was not started or restarted on {host}."]))
 
@@ -138,7 +139,7 @@ def _explained(title: str, blockers: Found) -> list[str]:
     return [
         f"{title} on {listed(hosts)}:",
         *_lines(blockers, ", ".join),
-        f"To continue anyway, add -e mesosc_ignore_preflight={','.join(codes)}",
+        f"To continue anyway, add {offer('ignore_preflight', *codes)}",
     ]
 
 

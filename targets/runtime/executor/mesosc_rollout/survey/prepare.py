@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.report import words_after
 from ..run import Run
@@ -97,8 +98,8 @@ def _compare_secrets(task: Task, service: str) -> None:
         verb, title = "may differ" if "incomparable" in lines else "differs", service.replace(BUNDLE, "")
         raise RolloutError(
             f"The secret in {listed(different)} of {title} on {task.host.name} {verb} from yours, which `mesosc plan` "
-            "couldn't see. A colleague may have rotated it. Update your secrets and compile again. "
-            "To replace the host's secret, add -e mesosc_replace_secrets=true\nNothing was changed."
+            "couldn't see. A colleague may have rotated it. Update your secrets. Then [[recompile]]. "
+            f"To replace the host's secret, add {offer('replace_secrets')}\nNothing was changed."
         )
 
 

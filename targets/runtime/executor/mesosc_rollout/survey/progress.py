@@ -10,7 +10,6 @@ from ..hosts.facts import Facts
 from ..plan import Group
 from ..project import Project
 from ..state.records import Record, differences
-from ..wording import COMPILE_AGAIN
 
 
 @dataclass(frozen=True)
@@ -38,7 +37,7 @@ def _progress(project: Project, group: Group, host: str, facts: Facts) -> Progre
         if facts.files.get(service) == "same":
             return Progress(len(phases))
         if host in group.before and service in facts.ended:
-            raise RolloutError(f"Another rollout has removed {service} from {host}. {COMPILE_AGAIN}")
+            raise RolloutError(f"Another rollout has removed {service} from {host}. [[Replan]].")
         return Progress(0)
     planned = [project.record(host, service, files) for files in phases]
     # After an interrupted change, the service may run with either record.
@@ -48,7 +47,7 @@ def _progress(project: Project, group: Group, host: str, facts: Facts) -> Progre
     expected = project.former_record(host, service) or project.record(host, service)
     changes = tuple(differences(deployed, expected)) if expected else ("all settings",)
     if changes and project.plan.is_known:
-        raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. {COMPILE_AGAIN}")
+        raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
     return Progress(0, changes)
 
 

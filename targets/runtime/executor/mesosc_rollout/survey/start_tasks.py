@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from ..advice import flag, offer
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.lock import Lock
+from ..options import check_names
 from ..plan import Step
 from ..restore import after_restore
 from ..run import Rollout, Run
@@ -170,6 +172,7 @@ def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
 
 def _check_variables(run: Run) -> None:
     """A misspelled name would have no effect. Variables without the prefix may be another playbook's."""
+    check_names(run.controller.variable_names())
     plan = run.plan
     members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
     known = {
@@ -182,7 +185,9 @@ def _check_variables(run: Run) -> None:
         given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
         if given and not any(name in names for name in given):
             choices = listed(dict.fromkeys(name for name in names if (":" in name) == (":" in given[0]))) or "nothing"
-            raise RolloutError(f"mesosc_{variable} is {', '.join(given)}, but in this cluster it applies to {choices}.")
+            raise RolloutError(
+                f"[[variable {variable}]] is {', '.join(given)}, but in this cluster it applies to {choices}."
+            )
     # These raise for a value of the wrong type.
     _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
     _ = run.options.drain_timeout, run.options.drain_batch, run.options.names("ignore_preflight")
@@ -206,7 +211,7 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
     if unknown and any(step.hosts and run.plan.group(step.group).voters for step in steps):
         raise RolloutError(
             f"{listed(unknown)} has left the cluster, can't be reached, and is not in the state file, so it is unknown whether "
-            f"it is still voting. If it is powered off or disconnected, add -e mesosc_down={','.join(unknown)}"
+            f"it is still voting. If it is powered off or disconnected, add {offer('down', *unknown)}"
         )
     for index, step in enumerate(steps):
         follows = any(each.group == step.group and each.hosts for each in steps[index:])
@@ -214,7 +219,7 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
         if step.kind.shrinks and step.changes_membership and follows and hosts:
             raise RolloutError(
                 f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
-                f"If it is powered off or disconnected, add -e mesosc_down={','.join(hosts)}"
+                f"If it is powered off or disconnected, add {offer('down', *hosts)}"
             )
 
 
@@ -242,21 +247,21 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
-    return f"{' '.join(problems)} To continue anyway, add -e mesosc_unsafe=true"
+    return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
 
 
 def _warnings(run: Run, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
-    warnings = []
+    warnings = check_names(run.controller.variable_names())
     nodes = [host for host in run.plan.nodes if host not in facts]
     if nodes:
         warnings.append(
-            f"{listed(nodes)} can't be reached, and was skipped. Run the playbook again after the repair. "
+            f"{listed(nodes)} can't be reached, and was skipped. [[Again]] after the repair. "
             "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
         )
     for host in [host for host in run.options.names("resync") if host in facts]:
         services = [group.service for group in run.plan.groups if group.voters and host in group.members]
         if services and all(each in facts[host].reports and facts[host].reports[each].is_serving for each in services):
-            flags = " or ".join(f"-e mesosc_resync={host}:{service}" for service in services)
+            flags = " or ".join(flag("resync", f"{host}:{service}") for service in services)
             warnings.append(f"{host} is healthy, so it keeps its data. To resync it anyway, use {flags}")
     return [*warnings, *departed_warnings(facts, found)]
 
@@ -265,6 +270,6 @@ def departed_warnings(facts: Mapping[str, Facts], found: Ownership) -> list[str]
     departed = [address for address in found.departed if address not in facts]
     warning = (
         f"{listed(departed)} has left the cluster and can't be reached, so its services may come back. "
-        f"If it is permanently gone, add -e mesosc_gone={','.join(departed)}"
+        f"If it is permanently gone, add {flag('gone', *departed)}"
     )
     return [warning] if departed else []

@@ -12,7 +12,7 @@ from ..hosts.report import Report
 from ..options import Options
 from ..plan import Group, Step
 from ..project import Project
-from ..wording import COMPILE_AGAIN, listed
+from ..wording import listed
 from .ownership import Ownership
 from .progress import progress_of
 
@@ -134,9 +134,7 @@ class Survey:
         if not todo and not leaving:
             return []
         if leaving and self.plan.is_known:
-            raise RolloutError(
-                f"{service} is still on {listed(leaving)}, which the plan doesn't cover. {COMPILE_AGAIN}"
-            )
+            raise RolloutError(f"{service} is still on {listed(leaving)}, which the plan doesn't cover. [[Replan]].")
         new = [] if self.plan.is_known else [host for host in todo if self.facts[host].files.get(service) == "new"]
         joining = [host for host in new if host in group.voters or not group.voters]
         unreachable = [host for host in group.voters if host not in self.facts]
@@ -150,7 +148,7 @@ class Survey:
         changes = {host: self.progress[host, service].changes for host in todo}
         is_watched = any(watched[host].intersection(changes[host]) for host in todo)
         if steps is None or is_watched or (group.voters and any(changes.values()) and self._has_vacated_hosts()):
-            raise RolloutError(f"The steps for {service} depend on the deployed state. {COMPILE_AGAIN}")
+            raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
         parts = {
             "staying": [host for host in group.members if host not in new],
             "joining": joining,

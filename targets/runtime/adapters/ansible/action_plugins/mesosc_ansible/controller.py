@@ -53,6 +53,9 @@ class AnsibleController:
         except AnsibleError as error:
             raise ValueError(str(error)) from error
 
+    def variable_names(self) -> list[str]:
+        return list(map(str, self.variables))
+
     def read(self, path: str) -> bytes:
         try:
             return Path(self.loader.get_real_file(f"{self.project}/{path}")).read_bytes()

@@ -1,0 +1,102 @@
+"""Advice in messages. The executor and the host scripts write `[[term]]` or `[[term argument]]`, and each driver prints that
+in its own words. A term with a capital letter begins a sentence."""
+
+from __future__ import annotations
+
+import re
+import secrets
+import shlex
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import NamedTuple
+from urllib.parse import quote, unquote
+
+from .errors import RolloutError
+from .options import VARIABLES, Options
+
+PLAYBOOK = {
+    "again": "run the playbook again",
+    "recompile": "compile the cluster file, and run the playbook again",
+    "replan": "the state file is up to date: compile the cluster file again, and read `mesosc plan`",
+    "rollout": "compile the cluster file, and run rollout.yml",
+    "limit": "--limit",
+    "selection": "--limit or --tags",
+    "forks": "add --forks {argument}",
+    "variable": "mesosc_{argument}",
+    "set": "-e mesosc_{argument}={value}",
+}
+APPLY = {
+    "again": "run `mesosc apply` again",
+    "recompile": "run `mesosc apply` again",
+    "replan": "run `mesosc apply` again, and review the new plan",
+    "rollout": "run `mesosc apply`",
+    "limit": "--node",
+    "selection": "--node",
+    "forks": "that requires {argument} connections at once",
+    "variable": "--set {argument}",
+    "set": "--set {argument}={value}",
+    "set unsafe": "--allow downtime",
+    "set revert": "--allow revert",
+}
+RESTORE = {**APPLY, **dict.fromkeys(("again", "recompile", "replan"), "run the same `mesosc restore` command again")}
+
+_PLACEHOLDER = re.compile(r"\[\[(\w+)(?: (\w+)(?:=([\w%.~-]*))?)?(?: #(\w+))?]]")
+_KEY = secrets.token_hex(8)
+"""Marks a decision. Messages quote logs and records from the hosts, which can imitate a placeholder, but never have this key."""
+
+
+class Advice(NamedTuple):
+    term: str
+    argument: str
+    value: str
+
+
+class Decision(NamedTuple):
+    """If the operator answers yes, the next run has this value in the variable."""
+
+    question: str
+    variable: str
+    value: str
+
+
+def flag(variable: str, *values: object) -> str:
+    """Sets a variable; to true, without values."""
+    return f"[[set {variable}={quote(','.join(map(str, values)) or 'true', safe='')}]]"
+
+
+def offer(variable: str, *values: object) -> str:
+    """A flag that answers a refusal without any other action, so a driver may ask for it."""
+    return f"{flag(variable, *values).removesuffix(']]')} #{_KEY}]]"
+
+
+def render(message: str, terms: Mapping[str, str], options: Options) -> str:
+    def words(match: re.Match[str]) -> str:
+        term, argument, value = _parse(match, options)
+        template = terms.get(f"{term} {argument}") or terms.get(term)
+        if template is None or not value.isprintable():
+            return match[0].replace(_KEY, "")
+        text = template.format(argument=argument, value=shlex.quote(value))
+        return text[0].upper() + text[1:] if match[1].istitle() else text
+
+    return _PLACEHOLDER.sub(words, message)
+
+
+def advice_in(message: str, options: Options) -> list[Advice]:
+    """Includes what hosts have printed. Only `decisions` may be put to the operator."""
+    return [_parse(match, options) for match in _PLACEHOLDER.finditer(message)]
+
+
+def decisions(message: str, options: Options) -> list[Decision]:
+    """The offers that this process has written."""
+    offers = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
+    return [Decision(VARIABLES[name].question.format(value), name, value) for _, name, value in offers]
+
+
+def _parse(match: re.Match[str], options: Options) -> Advice:
+    name, value = match[2] or "", unquote(match[3] or "")
+    if value and name in VARIABLES and VARIABLES[name].kind == "names":
+        # The last flag for a variable wins, so it repeats the names of this run. HOST:SERVICE supersedes HOST.
+        with suppress(RolloutError):
+            given = [each for each in options.names(name) if not value.startswith(f"{each}:")]
+            value = ",".join(dict.fromkeys([*given, *value.split(",")]))
+    return Advice(match[1].lower(), name, value)
