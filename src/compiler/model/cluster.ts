@@ -26,6 +26,16 @@ export interface Cluster {
   /** In the order of the file. */
   readonly clients: readonly Client[];
   readonly certificates: CertificateSettings;
+  readonly ssh?: SshSection | undefined;
+}
+
+/** The cluster's `ssh { … }`. No value contains anything that `ssh`, a shell or Ansible would expand. */
+export interface SshSection {
+  readonly user?: string | undefined;
+  readonly sudo?: boolean | undefined;
+  /** In the syntax of OpenSSH's `ProxyJump`. */
+  readonly jump?: string | undefined;
+  readonly port?: number | undefined;
 }
 
 /** The cluster's `certificates { … }`, with the defaults applied. */

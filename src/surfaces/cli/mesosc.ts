@@ -8,6 +8,9 @@ import { main } from "./main.ts";
 import type { Stream } from "./shell.ts";
 import { checkSize } from "../../compiler/workspace/real-disk.ts";
 
+/** Set during a password prompt, which a progress line would overwrite. */
+let delayedOutput: string[] | undefined;
+
 function streamOf(descriptor: 1 | 2): Stream {
   const terminal = isTerminal(descriptor);
   const { NO_COLOR: noColor = "", TERM: kind } = process.env;
@@ -16,7 +19,8 @@ function streamOf(descriptor: 1 | 2): Stream {
     palette: terminal && noColor === "" && kind !== "dumb" ? colored : plain,
     terminal: terminal ? "terminal" : "no terminal",
     write(text) {
-      closed ||= writeAll(descriptor, text) === "closed";
+      if (terminal && delayedOutput !== undefined) delayedOutput.push(text);
+      else closed ||= writeAll(descriptor, text) === "closed";
     },
   };
 }
@@ -64,6 +68,9 @@ else
     get ask() {
       return isTerminal(0) && isTerminal(2) ? ask : undefined;
     },
+    get askSecret() {
+      return isTerminal(0) && isTerminal(2) ? askSecret : undefined;
+    },
   }).then((code) => {
     // All output has been written. Exiting explicitly skips Node's heap teardown.
     process.exit(code);
@@ -83,4 +90,21 @@ async function ask(question: string): Promise<string> {
   const answer = await new Promise<string>((resolve) => lines.once("line", resolve).once("close", () => resolve("")));
   lines.close();
   return answer;
+}
+
+async function askSecret(question: string): Promise<string> {
+  const { createInterface } = nodeModule("node:readline") as typeof Readline;
+  // In terminal mode, readline turns off the terminal's echo. Without an output, it has none of its own.
+  const lines = createInterface({ input: process.stdin, terminal: true, historySize: 0 });
+  writeAll(2, `\r\u001b[K${question}`);
+  delayedOutput = [];
+  const answer = await new Promise<string | undefined>((resolve) => {
+    lines.once("line", resolve).once("close", () => resolve(""));
+    lines.once("SIGINT", () => resolve(undefined));
+  });
+  lines.close();
+  writeAll(2, `\r\u001b[K${delayedOutput.join("")}`);
+  delayedOutput = undefined;
+  if (answer === undefined) process.kill(process.pid, "SIGINT");
+  return answer ?? "";
 }

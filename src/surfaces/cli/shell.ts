@@ -24,6 +24,8 @@ export interface Shell {
   readStandardInput(): string;
   /** Asks a question, and returns the answer. Absent unless standard input and standard error are terminals. */
   readonly ask?: ((question: string) => Promise<string>) | undefined;
+  /** Like `ask`, without echo. Messages are delayed until the answer is complete. */
+  readonly askSecret?: ((question: string) => Promise<string>) | undefined;
 }
 
 /** A mistake in the command line or a problem with a file; ends the command with a message and exit code 2. */

@@ -36,13 +36,13 @@ export const backups: CliCommand = {
     });
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
-    const ssh = sshSettings(flags, shell);
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const cluster = analysis.checked;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
       return 2;
     }
+    const ssh = sshSettings(flags, shell, cluster);
     const installations = servicesWithBackups(cluster, selectedNodes(repeated(flags, "node"), analysis));
     const results = await runOverSsh(installations.map(listScript), ssh, shell, "Listing backups");
     const services = installations.flatMap((each, index) => (results[index] ? listed(each, results[index], ssh) : []));

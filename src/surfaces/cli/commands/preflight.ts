@@ -45,7 +45,6 @@ export const preflight: CliCommand = {
     });
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
-    const settings = sshSettings(flags, shell);
     const scriptNode = single(flags, "script");
     if (scriptNode !== undefined && ("node" in flags || single(flags, "format") === "json"))
       throw new UsageError("--script can't be used with --node or --format json", "remove one of them");
@@ -55,6 +54,7 @@ export const preflight: CliCommand = {
       printDiagnostics(shell, analysis);
       return 2;
     }
+    const settings = sshSettings(flags, shell, cluster);
     const output = outputIn(flags, shell) ?? join(dirname(file), defaultOutputDirectory);
     const context = { deployed: deployedState(shell, output, cluster.name), policy: analysis };
     if (scriptNode !== undefined) {

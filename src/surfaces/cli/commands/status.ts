@@ -64,13 +64,13 @@ export const status: CliCommand = {
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const milliseconds = timeoutIn(flags);
     rejectConflicts(flags);
-    const ssh = optionalSshSettings(flags, shell);
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
     const { checked: cluster, files, targets } = analysis;
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
       return 2;
     }
+    const ssh = optionalSshSettings(flags, shell, cluster);
     const nodes = selectedNodes(repeated(flags, "node"), analysis);
     const from = single(flags, "from");
     const assess = (found: ClusterStatus): AnnotatedStatus =>

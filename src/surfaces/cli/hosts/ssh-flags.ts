@@ -3,12 +3,19 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { repeatable, repeated, single, type Flags } from "../flags.ts";
 import { UsageError, type Shell } from "../shell.ts";
 
+/** Create these once per command: the sudo password and the refused logins are cached per object. */
 export interface SshSettings {
   /** The options for `ssh`. Ansible also passes them to `sftp` and `scp`, where `-l` has another meaning. */
   readonly arguments: readonly string[];
+  /** The values that `arguments` sets. Where one is undefined, the operator's SSH configuration applies. */
+  readonly config: string | undefined;
+  readonly user: string | undefined;
+  readonly port: string | undefined;
+  readonly jump: string | undefined;
   readonly sudo: boolean;
   /** The time limit for each host, in seconds. */
   readonly deadline: number;
@@ -16,12 +23,15 @@ export interface SshSettings {
   readonly parallel: number;
 }
 
+export const passwordVariable = "MESOSC_SUDO_PASSWORD";
+
 const defaultDeadline = 60;
 const defaultParallel = 100;
 
 export function withSshFlags(command: Command): void {
   command
-    .option("--sudo", "run as root through sudo, which must not ask for a password")
+    .option("--sudo", "run as root through sudo")
+    .option("--no-sudo", "don't use sudo, even if the cluster file does")
     .option("--ssh-user <name>", "log in as this user")
     .option("--ssh-config <file>", "use this file instead of ~/.ssh/config")
     .addOption(repeatable("--ssh-option <name=value>", "pass an option to ssh, such as ProxyJump=bastion (repeatable)"))
@@ -29,20 +39,42 @@ export function withSshFlags(command: Command): void {
     .option("--parallel <hosts>", `connect to at most this many hosts at once (default: ${defaultParallel})`);
 }
 
-export function sshSettings(flags: Flags, { folder }: Shell): SshSettings {
+/** The flags override the cluster's `ssh` section. */
+export function sshSettings(flags: Flags, { folder }: Shell, cluster?: Cluster): SshSettings {
   const [user, config] = [single(flags, "sshUser"), single(flags, "sshConfig")];
   if (config !== undefined && !existsSync(resolve(folder, config)))
     throw new UsageError(`--ssh-config ${visible(config)}: no such file`);
+  if (user !== undefined && !/^[^-"\p{Cc}][^"\p{Cc}]*$/u.test(user))
+    throw new UsageError(`--ssh-user ${visible(user)}: invalid user name`);
+  const declared = cluster?.ssh;
+  // For `ssh`, the first value wins.
+  const options = [
+    ...option("User", user),
+    ...repeated(flags, "sshOption"),
+    ...option("User", declared?.user),
+    ...option("Port", declared?.port?.toString()),
+    ...option("ProxyJump", declared?.jump),
+  ];
   return {
-    arguments: [
-      ...(config === undefined ? [] : ["-F", config]),
-      ...(user === undefined ? [] : ["-o", `User=${user}`]),
-      ...repeated(flags, "sshOption").flatMap((option) => ["-o", option]),
-    ],
-    sudo: flags["sudo"] === true,
+    arguments: [...(config === undefined ? [] : ["-F", config]), ...options.flatMap((each) => ["-o", each])],
+    config,
+    user: firstValue(options, "User"),
+    port: firstValue(options, "Port"),
+    jump: firstValue(options, "ProxyJump"),
+    sudo: (flags["sudo"] ?? declared?.sudo) === true,
     deadline: wholeNumber(flags, "deadline", 3600) ?? defaultDeadline,
     parallel: wholeNumber(flags, "parallel", 1000) ?? defaultParallel,
   };
+}
+
+/** `ssh` splits an option into words, like a line of its configuration file. */
+function option(name: string, value: string | undefined): readonly string[] {
+  if (value === undefined) return [];
+  return [/[ '#]/.test(value) ? `${name}="${value}"` : `${name}=${value}`];
+}
+
+function firstValue(options: readonly string[], name: string): string | undefined {
+  return new RegExp(`^ *${name}[ =]+"?(.*?)"? *$`, "im").exec(options.join("\n"))?.[1];
 }
 
 function wholeNumber(flags: Flags, name: string, max: number): number | undefined {
@@ -53,10 +85,10 @@ function wholeNumber(flags: Flags, name: string, max: number): number | undefine
 }
 
 /** For commands that connect only with `--ssh`. Without that flag, returns undefined, and rejects the other flags. */
-export function optionalSshSettings(flags: Flags, shell: Shell): SshSettings | undefined {
-  if (flags["ssh"] === true) return sshSettings(flags, shell);
+export function optionalSshSettings(flags: Flags, shell: Shell, cluster?: Cluster): SshSettings | undefined {
+  if (flags["ssh"] === true) return sshSettings(flags, shell, cluster);
   const given = ["sudo", "sshUser", "sshConfig", "sshOption", "deadline", "parallel"].find((name) => name in flags);
   if (given === undefined) return undefined;
-  const flag = `--${given.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
+  const flag = `--${flags[given] === false ? "no-" : ""}${given.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
   throw new UsageError(`${flag} requires --ssh`, `add --ssh, or remove ${flag}`);
 }

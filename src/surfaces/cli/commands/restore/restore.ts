@@ -92,7 +92,6 @@ interface Restore {
 
 async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
   const { operand, file, ansibleArguments } = splitOperands(operands);
-  const ssh = sshSettings(flags, shell);
   const isDryRun = flags["dryRun"] === true;
   // The checks that compare with the deployed state don't apply: a restore may downgrade, or replace all servers.
   const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, { needsSecrets: !isDryRun });
@@ -101,6 +100,7 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
     printDiagnostics(shell, analysis);
     return 2;
   }
+  const ssh = sshSettings(flags, shell, cluster);
   const candidates = candidateEnsembles(cluster, flags);
   return withLocalArchive(operand, { cluster, ssh, shell }, async (path) => {
     const contents = await readBackup(path, textMembers);
