@@ -21,6 +21,7 @@ from mesosc_rollout.state.records import Record
 from .campaign import Campaign
 from .compiler import ask_parent
 from .mutations import MUTATIONS, WITNESSES, detect
+from .operators import with_playbook
 from .restore_mutations import RULES
 from .restore_scenario import RestoreCampaign, RestoreSimulation
 from .scenario import Change, Scenario
@@ -38,6 +39,7 @@ def _campaign(request: Request) -> Campaign:
 
 def run(request: Request) -> object:
     campaign = _campaign(request)
+    campaign.compares = request.get("compares", False)
     for change in campaign.changes.values() if "singles" in request else ():
         campaign.run(change, request["singles"], request["pairs"])
     for scenario in request.get("scenarios", ()):
@@ -65,7 +67,8 @@ def mutate(request: Request) -> object:
 
 def record(request: Request) -> object:
     """The first run of a scenario, for the real Ansible to repeat."""
-    first = _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0]
+    with with_playbook():
+        first = _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0]
     replies: dict[str, list[object]] = {}
     for _, session in first.sessions:
         reply = asdict(session.reply) if session.reply else {"lines": None}

@@ -10,14 +10,15 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
-from mesosc_rollout import playbook
+from mesosc_rollout import playbook, tasks
 from mesosc_rollout.advice import PLAYBOOK, Advice, advice_in, render
 from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.hosts.host import Host
 from mesosc_rollout.hosts.lock import Holder
 from mesosc_rollout.options import Options
-from mesosc_rollout.run import Run
-from mesosc_rollout.task import Task
+from mesosc_rollout.run import Run, Scope
+from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.task import Result, Task
 
 from .clock import Fork, Waiter
 from .compiler import LoadedProject
@@ -42,20 +43,9 @@ class Flags:
     tags: tuple[str, ...] = ()
     check: bool = False
     forks: int = 5
-
-
-class MemoryStore:
-    def __init__(self) -> None:
-        self.tables: dict[str, dict[str, object]] = {}
-
-    def get(self, table: str, key: str) -> object:
-        return self.tables[table].get(key) if table in self.tables else None
-
-    def put(self, table: str, key: str, value: object) -> None:
-        self.tables.setdefault(table, {})[key] = value
-
-    def keys(self, table: str) -> list[str]:
-        return sorted(self.tables.get(table, ()))
+    is_reviewed: bool = False
+    """Whether a separate review precedes the run; see apply.py."""
+    needs_playbook: bool = False
 
 
 @dataclass
@@ -125,7 +115,7 @@ class Invocation:
         """The hosts that only this controller can't reach."""
         self.status: int | None = None
         """The exit status; None while it runs, or if it was killed."""
-        self.is_killed = False
+        self.is_killed = self.has_interruption = False
         self.output = ""
         """The summary."""
         self.advice: list[Advice] = []
@@ -141,17 +131,19 @@ class Invocation:
         found = [(f"mesosc_{name}", value) for term, name, value in self.advice if term == "set" and name in names]
         return dict(found[:1])
 
-    def run(self) -> None:
+    def _execute(self) -> None:
         variables = {
             **self.flags.variables,
             "ansible_check_mode": self.flags.check,
             "ansible_forks": self.flags.forks,
             "ansible_run_tags": self.flags.tags or ("all",),
         }
+        for play in self.compiled.plays:
+            self._run_play(play, variables)
+
+    def run(self) -> None:
         try:
-            self.status = None
-            for play in self.compiled.plays:
-                self._run_play(play, variables)
+            self._execute()
         except Killed:
             self.status = None
         except Exception:
@@ -178,14 +170,16 @@ class Invocation:
         self.world.violate("exception", traceback.format_exc(-3))
         self.kill()
 
-    def _new_run(self, variables: Variables) -> Run:
-        return Run(self.project, self.store, Controller(self, variables.get), self.holder)
+    def new_run(self, scope: Scope) -> Run:
+        return Run(self.project, self.store, Controller(self, self.flags.variables.get), self.holder, scope)
 
     def _lookup(self, template: str, variables: Variables) -> Sequence[Any]:
         name, argument = _lookup_call(template)
         if name == "nodes":
             return list(self.compiled.plan.nodes)
-        return playbook.LOOKUPS[name](self._new_run(variables), int(variables.get(argument, argument)))
+        return playbook.LOOKUPS[name](
+            self.new_run(playbook.scope_of(variables.get)), int(variables.get(argument, argument))
+        )
 
     def _name(self, name: str, variables: Variables) -> str:
         return self._lookup(name, variables)[0] if name.startswith("{{") else name
@@ -219,27 +213,29 @@ class Invocation:
             for item in self._lookup(task["loop"], variables) if "loop" in task else [{}]:
                 self.tasks.append((name, host, " ".join(filter(None, map(item.get, ("do", "node", "name"))))))
                 if ACTION in task:
-                    self._perform(item.get("do", task[ACTION]["do"]), item.get("node", host), variables)
+                    step, scope = variables.get("mesosc_step", 0), playbook.scope_of(variables.get)
+                    self.perform(item.get("do", task[ACTION]["do"]), item.get("node", host), step, scope)
                     if item.get("do") == "announce":
-                        playbook.LOOKUPS["step_title"](self._new_run(variables), variables["mesosc_step"])
+                        playbook.LOOKUPS["step_title"](
+                            self.new_run(playbook.scope_of(variables.get)), variables["mesosc_step"]
+                        )
                 elif item["name"] not in self.inventory:
                     self.inventory.append(item["name"])
                     variables["ansible_play_hosts_all"].append(item["name"])
 
         self._fork(run_on, hosts)
 
-    def _perform(self, action: str, node: str, variables: Variables) -> None:
-        run, step = self._new_run(variables), variables.get("mesosc_step", 0)
-        connection = Connection(self, run, node, step if action in playbook.IN_STEPS else None)
+    def perform(self, action: str, node: str, step: int, scope: Scope) -> Result:
+        run, variables = self.new_run(scope), self.flags.variables
+        connection = Connection(self, run, node, step if action in tasks.IN_STEPS else None)
         inventory = variables.get("mesosc_inventory", run.plan.inventory)
-        result = playbook.perform(
-            action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory)
-        )
+        result = tasks.perform(action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory))
         if action == "report":
             self.status, summary = 2 if result.get("failed") else 0, "\n".join(result["msg"])
             self.output, self.advice = render(summary, PLAYBOOK, run.options), advice_in(summary, run.options)
         elif result.get("failed"):
             raise NotImplementedError("Only the last task may fail.")
+        return result
 
     def _fork(self, function: Callable[[str], None], hosts: Sequence[str]) -> None:
         """The `linear` strategy: each worker takes the next host, and the task ends when all workers have finished."""

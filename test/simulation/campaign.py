@@ -6,9 +6,14 @@ import random
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import zip_longest
 from pathlib import Path
+from unittest.mock import patch
 
-from .faults import FROM_THE_START, OF_ONE_HOST, WITHOUT_VICTIM
+from mesosc_rollout.runner import Runner
+
+from .faults import FROM_THE_START, INTERRUPTION, OF_ONE_HOST, WITHOUT_VICTIM
+from .operators import with_playbook
 from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation
 
 
@@ -16,6 +21,8 @@ class Campaign:
     def __init__(self, folder: Path, changes: Sequence[Change], seed: str) -> None:
         self.folder, self.seed = folder, seed
         self.changes = {change.name: change for change in changes}
+        self.compares = False
+        """Whether each scenario runs with both drivers."""
         self.counts: Counter[str] = Counter()
         self.failures: list[dict[str, str]] = []
 
@@ -24,8 +31,22 @@ class Campaign:
         simulation.run()
         return simulation
 
+    def compare_drivers(self, scenario: Scenario) -> Simulation:
+        """Ansible reaches the hosts outside a play in sequence. The loop has to as well, for a fault to hit the same command."""
+        with with_playbook():
+            expected = list(_transcript(self.simulate(scenario)))
+        with patch.object(Runner, "at_once", Runner.in_order):
+            simulation = self.simulate(scenario)
+        self.counts["compared"] += 1
+        for playbook, loop in zip_longest(expected, _transcript(simulation)):
+            if playbook != loop:
+                simulation.world.violate("drivers differ", f"the playbook: {playbook}; the loop: {loop}")
+                break
+        return simulation
+
     def record(self, scenario: Scenario) -> Simulation:
-        simulation = self.simulate(scenario)
+        is_compared = self.compares and scenario.start != "review" and INTERRUPTION not in str(scenario)
+        simulation = self.compare_drivers(scenario) if is_compared else self.simulate(scenario)
         self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
         self.counts.update(filter(None, [simulation.world.excused]))
         for invariant, message in list(simulation.world.violations.items())[:1]:
@@ -60,6 +81,13 @@ class Campaign:
             self.record(replace(base, start=chance.choice(STARTS), faults=both, reaction=chance.choice(REACTIONS)))
 
 
+def _transcript(simulation: Simulation) -> Iterator[object]:
+    for run in simulation.runs:
+        yield from ((host, session.command) for host, session in run.sessions)
+        yield run.status, run.output
+    yield simulation.operator.project.state
+
+
 def single_faults(plain: Simulation) -> Iterator[Fault]:
     """Each fault of each host at each moment of a run without faults."""
     files = plain.operator.project.compiled.final_files().values()
@@ -76,7 +104,7 @@ def single_faults(plain: Simulation) -> Iterator[Fault]:
         for kind in [kind for kind in OF_ONE_HOST if not is_irrelevant.get(kind)]:
             yield from (Fault(kind, point, victim) for victim in victims)
         for kind in [kind for kind in WITHOUT_VICTIM if not is_irrelevant.get(kind)]:
-            if point or kind != "controller-is-killed":
+            if point or kind not in ("controller-is-killed", INTERRUPTION):
                 yield Fault(kind, point)
 
 

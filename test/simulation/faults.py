@@ -197,6 +197,14 @@ def controller_is_killed(simulation: Simulation, _: Host) -> None:
     simulation.operator.runs[-1].kill()
 
 
+def operator_interrupts(simulation: Simulation, _: Host) -> None:
+    simulation.operator.runs[-1].has_interruption = True
+
+
+def is_edited(simulation: Simulation, host: Host) -> None:
+    _service(simulation, host).has_drift = True
+
+
 def _defect(kind: str) -> Inject:
     def inject(simulation: Simulation, _: Host) -> None:
         world = simulation.world
@@ -209,6 +217,7 @@ def _rival(*, reverts: bool = False, unlocks: bool = False, misses_victim: bool 
     return lambda simulation, host: simulation.start_rival(reverts, unlocks, (host.name,) if misses_victim else ())
 
 
+INTERRUPTION = "operator-interrupts"
 OF_ONE_HOST: dict[str, Inject] = {
     "dies": dies,
     "reboots": reboots,
@@ -238,6 +247,7 @@ WITHOUT_VICTIM: dict[str, Inject] = {
     "command-is-slow": command_is_slow,
     "command-is-stuck": command_is_stuck,
     "controller-is-killed": controller_is_killed,
+    INTERRUPTION: operator_interrupts,
     "rival-runs": _rival(),
     "rival-unlocks": _rival(unlocks=True),
     "rival-unlocks-and-reverts": _rival(unlocks=True, reverts=True),
@@ -248,7 +258,7 @@ FROM_THE_START: dict[str, Inject] = {
     "files-hang": _defect("hang"),
     "files-prevent-registration": _defect("register"),
 }
-FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START, "lacks-software": lacks_software}
+FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START, "lacks-software": lacks_software, "is-edited": is_edited}
 
 
 def repair(world: World) -> None:

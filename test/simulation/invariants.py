@@ -79,11 +79,8 @@ class Watch:
         service.stop()
         self.has_disrupted = True
         is_removed = not any(group.service == service.name for group in self.run.compiled.plan.groups)
-        if (
-            had_quorum
-            and not model.has_quorum()
-            and not (announces_downtime(step) or is_removed or self._is_surprised())
-        ):
+        session.has_ended_quorum = had_quorum and not model.has_quorum() and not self._is_surprised()
+        if session.has_ended_quorum and not (announces_downtime(step) or is_removed):
             violate("unannounced downtime", f"stopping {subject} took away the quorum, in: {step.text}")
 
     def _check_permission(self, session: Session, service: Service) -> None:

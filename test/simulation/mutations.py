@@ -7,11 +7,11 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
 
-from mesosc_rollout import gate
+from mesosc_rollout import gate, review
 from mesosc_rollout.hosts import host
 from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.mesos import drain, goal, registration
-from mesosc_rollout.steps import backups, checkpoint, firewall, turn
+from mesosc_rollout.steps import backups, checkpoint, firewall, schedule, turn
 from mesosc_rollout.survey import preflight, prepare, progress, start_tasks
 from mesosc_rollout.task import Call
 
@@ -73,6 +73,11 @@ MUTATIONS: dict[str, Disable] = {
     "backup_is_kept": lambda: patch.object(backups.BackupSurvey, "_is_kept", lambda *_: False),
     "firewall_opens": lambda: patch.object(firewall.FirewallSurvey, "staged", lambda _, changes: changes),
     "probes_after_stop": lambda: patch.object(turn.Batch, "calls", _without_second_probes),
+    "review_is_complete": lambda: patch.object(review, "_bundle_entries", lambda *_, **__: []),
+    "approval": lambda: patch.object(review, "_approval", lambda *_: ""),
+    "consent": lambda: patch.object(review, "_consents", lambda *_: []),
+    "interruption": lambda: patch.object(schedule, "can_stop_before", lambda *_: True),
+    "interrupted_rollback": lambda: patch.object(schedule, "can_stop_before", lambda _, index: index < 0),
 }
 
 RESTART = "a setting: 3 stay, 0 join, 0 leave"
@@ -112,6 +117,11 @@ WITNESSES: dict[str, Witness] = {
     "backup_is_kept": Witness(UPGRADE, ("controller-is-killed at 60",)),
     "firewall_opens": Witness(f"firewall, {GROWTH}", ()),
     "probes_after_stop": Witness("resync, servers: 3 stay, 0 join, 0 leave", (), start="forced-resync"),
+    "review_is_complete": Witness(f"firewall, {GROWTH}", ()),
+    "approval": Witness("resync, servers: 3 stay, 0 join, 0 leave", ("s1 is-edited",), start="review"),
+    "consent": Witness(RESTART, (), start="full-restart"),
+    "interruption": Witness("servers: 1 stay, 2 join, 0 leave", ("operator-interrupts",)),
+    "interrupted_rollback": Witness(RESTART, ("files-fail-in-leader at 0", "operator-interrupts")),
 }
 
 

@@ -1,14 +1,17 @@
-"""A simulated operator with a checkout, who compiles, runs the playbook, and follows its advice."""
+"""A simulated operator with a checkout, who compiles, rolls out, and follows its advice."""
 
 from __future__ import annotations
 
 import re
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import patch
 
 from mesosc_rollout.hosts.lock import Holder
 
 from .ansible import Flags, Invocation
+from .apply import Apply
 from .compiler import LoadedProject, compile_cached
 from .world import World
 
@@ -18,6 +21,11 @@ LOCK_LEASE = 11 * 60
 def holder_for(name: str, world: World) -> Holder:
     """All runs of one operator have the same PID, so the earlier ones count as exited."""
     return Holder(name, 1, name, f"{world.next_number():08}")
+
+
+def with_playbook() -> AbstractContextManager[object]:
+    """Otherwise, operators use the playbook only for the flags that `mesosc apply` doesn't have."""
+    return patch(f"{__name__}.Apply", Invocation)
 
 
 class Operator:
@@ -36,8 +44,9 @@ class Operator:
         self.project = self._project(self.project.state)
 
     def prepare(self, flags: Flags) -> Invocation:
-        self.world.log(f"{self.name} runs the playbook with {flags}")
-        self.runs.append(Invocation(self.name, self.world, self.project, holder_for(self.name, self.world), flags))
+        self.world.log(f"{self.name} rolls out with {flags}")
+        driver = Invocation if flags.check or flags.tags or flags.needs_playbook else Apply
+        self.runs.append(driver(self.name, self.world, self.project, holder_for(self.name, self.world), flags))
         return self.runs[-1]
 
     def run(self, flags: Flags | None = None) -> Invocation:

@@ -24,6 +24,12 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
     expect(outcome.counts["faults"]).toBeGreaterThan(0);
   });
 
+  test("sends the same commands through the loop and through the playbook", async () => {
+    const changes = restores.filter((_, index) => scale > 1 || (index + seed) % 5 === 0);
+    const sample = { changes, singles: 0, pairs: Math.min(scale, 50), compares: true };
+    expect(await simulate({ do: "run", ...request(), ...sample })).toMatchObject({ failures: [] });
+  });
+
   test("fails the simulation without any one of its safety rules", async () => {
     expect(await simulate({ do: "mutate", ...request() })).toMatchInlineSnapshot(`
       {

@@ -11,7 +11,7 @@ from pathlib import Path
 from .ansible import Flags, Invocation
 from .campaign import Campaign
 from .compiler import CompileError, LoadedProject, compile_cached
-from .faults import FAULTS, is_reinstalled, repair
+from .faults import FAULTS, INTERRUPTION, is_reinstalled, repair
 from .operators import LOCK_LEASE
 from .restore_invariants import RestoredEnsemble, RestoreWatch
 from .scenario import MAX_RUNS, Change, Fault, Scenario, Simulation
@@ -20,8 +20,15 @@ OF_ONE_HOST = (
     *("dies", "reboots", "loses-ssh", "drops-connection", "hangs", "loses-data", "is-reinstalled", "loses-mount"),
     *("fills-disk", "crashes", "lacks-software"),
 )
-WITHOUT_VICTIM = ("controller-is-killed", "power-fails", "command-is-slow", "command-is-stuck", "rival-runs")
-STARTS = ("plan", "no-state", "one-fork", "check", "unconfirmed", "limit")
+WITHOUT_VICTIM = (
+    "controller-is-killed",
+    "power-fails",
+    "command-is-slow",
+    "command-is-stuck",
+    "rival-runs",
+    INTERRUPTION,
+)
+STARTS = ("plan", "no-state", "one-fork", "check", "unconfirmed", "limit", "review")
 REACTIONS = ("repeat", "rollout", "wait")
 """Before anything is repaired, the operator repeats the command, runs an ordinary rollout, or does nothing."""
 
@@ -49,7 +56,12 @@ class RestoreSimulation(Simulation):
             inject()
         world.clock.sleep(1)
         nodes = tuple(self.operator.project.plan.nodes)
-        flags = {"one-fork": Flags(forks=1), "check": Flags(check=True), "limit": Flags(limit=nodes[:1])}
+        flags = {
+            "one-fork": Flags(forks=1),
+            "check": Flags(check=True),
+            "limit": Flags(limit=nodes[:1]),
+            "review": Flags(is_reviewed=True),
+        }
         return self._restore(flags.get(start, Flags()), is_confirmed=start not in ("check", "unconfirmed"))
 
     def run(self) -> None:
@@ -139,7 +151,7 @@ class RestoreSimulation(Simulation):
         operator.project = LoadedProject(operator.project.directory, compiled)
         digest = json.loads(compiled.files["restore.json"])["archive"]["sha256"]
         variables = {**self.variables, **({"mesosc_confirm_restore": digest[:12]} if is_confirmed else {})}
-        run = operator.prepare(replace(flags, variables=variables))
+        run = operator.prepare(replace(flags, variables=variables, needs_playbook=not is_confirmed))
         run.watch = RestoreWatch(run)
         run.run()
         return run

@@ -38,8 +38,14 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
 // The largest runs take longer than any timeout.
 describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants in typical changes", async () => {
-    const [singles, pairs] = scale === Infinity ? [null, 500] : [8 * scale, 3 * scale];
+    const [singles, pairs] = scale === Infinity ? [null, 500] : [6 * scale, 3 * scale];
     await expectNoFailures("typical changes", { changes: typicalRollouts, singles, pairs });
+  });
+
+  test("sends the same commands through the loop and through the playbook", async () => {
+    const [singles, pairs] = scale === Infinity ? [50, 20] : [scale, scale];
+    const changes = sampleOf(typicalRollouts, 10 * scale);
+    await expectNoFailures("both drivers", { changes, singles, pairs, compares: true });
   });
 
   test("keeps the invariants in all kinds of membership changes", async () => {

@@ -14,7 +14,7 @@ from .ansible import Flags, Invocation
 from .backups import BackupWatch
 from .clock import Fork
 from .compiler import CompileError, compile_cached
-from .faults import FAULTS, FROM_THE_START, OF_ONE_HOST, repair
+from .faults import FAULTS, FROM_THE_START, INTERRUPTION, OF_ONE_HOST, repair
 from .host import Predecessor
 from .invariants import records_in
 from .operators import Operator
@@ -62,7 +62,7 @@ class Fault:
         return Fault(kind, int(point), "".join(victim))
 
 
-STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync")
+STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync", "review")
 """How the first run is compiled or started."""
 REACTIONS = ("repeat", "recompile", "check", "revert", "stale-checkout", "stale-revert", "no-state")
 """The operator's reaction to the first run, before anything is repaired. A colleague performs the last three."""
@@ -185,7 +185,10 @@ class Simulation:
 
     def _inject(self, fault: Fault) -> None:
         self.world.log(f"FAULT: {fault}")
-        self.injected, self.world.last_fault = self.injected + 1, self.world.clock.now
+        self.injected += 1
+        # An interruption excuses no violation.
+        if fault.kind != INTERRUPTION:
+            self.world.last_fault = self.world.clock.now
         host = self.world.host(fault.victim) if fault.victim else None
         if fault.kind in OF_ONE_HOST:
             host.disturb()
@@ -201,6 +204,7 @@ class Simulation:
         resynced = members[(2 * self.scenario.favorite + 1) % len(members)]
         return {
             "forced-resync": Flags({"mesosc_resync": f"{resynced}:{self.change.service}"}),
+            "review": Flags(is_reviewed=True),
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
             "tags": Flags(tags=("zookeeper",)),

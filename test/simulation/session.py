@@ -35,6 +35,7 @@ class Session:
         self.reply: Reply | None = None
         self.has_stopped = False
         """Whether it has stopped a service, or found it stopped."""
+        self.has_ended_quorum = False
         self.was_healthy = False
         """Whether that service was healthy, regardless of its probe results."""
         self._progress = self.shell.run()

@@ -35,12 +35,12 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
     "--no-site-packages",
     "--cache-dir=/dev/null",
   ];
-  for (const plugin of ["action_plugins", "lookup_plugins"]) {
+  for (const plugin of ["action_plugins/mesosc.py", "lookup_plugins/mesosc.py", "../ssh/__main__.py"]) {
     const { stdout } = run("env", [
       `MYPYPATH=${folder}/action_plugins:${root}/targets/runtime/executor`,
       "mypy",
       ...options,
-      join(folder, plugin, "mesosc.py"),
+      join(folder, plugin),
     ]);
     expect(stdout).toContain("no issues found");
   }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from . import review
 from .errors import RolloutError, UnreachableError
 from .run import Run
 from .state import deployed
@@ -32,11 +33,23 @@ def release(task: Task) -> Result:
     return {}
 
 
+def hosts_with_outdated_records(run: Run) -> list[str]:
+    """The nodes on which `release` would store something new, in a run without steps."""
+    owner, selected = run.rollout.ownership.owner, set(run.rollout.selected)
+    addresses = frozenset([*run.plan.nodes.values(), *_still_departed(run)])
+    hosts = []
+    for host, facts in deployed.reached_facts(run).items():
+        has_old_list = facts.hosts.get(owner) != addresses or owner in facts.intended
+        if host in selected and (has_old_list or facts.outdated or backup_tasks.closable(run, host)):
+            hosts.append(host)
+    return hosts
+
+
 def release_calls(run: Run) -> list[Call]:
     """The hosts that aren't in the play. If a host may still have the lock, the others note that this run has ended."""
     if run.is_check_mode:
         return []
-    facts, in_play = run.facts.all(), set(run.names("ansible_play_hosts_all"))
+    facts, in_play = run.facts.all(), set(run.scope.hosts)
     calls = [Call("release", host) for host in facts if host not in in_play and not facts[host].unreachable]
     released = run.released.all()
     may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
@@ -60,7 +73,7 @@ def report(task: Task) -> Result:
     """The only task that fails. Up to here, a failure is just noted, so that the lock is released."""
     run = task.run
     forget_copied_data(run)
-    if run.survey.get() is not None and not run.is_check_mode:
+    if run.survey.get() is not None and (not run.is_check_mode or review.is_final(run)):
         try:
             deployed.save(run, prune=_has_succeeded(run))
         except RolloutError as error:

@@ -10,8 +10,8 @@ from typing import Literal
 
 from .inputs_generated import PlaybookStepAction
 
-Action = Literal[PlaybookStepAction, "rollback"]
-TaskName = Literal["change", "take_over", "pause", "stop", "back_up"]
+Action = Literal[PlaybookStepAction, "rollback", "install", "update", "repair", "remove"]
+TaskName = Literal["change", "take_over", "pause", "stop", "back_up", "update_bundles"]
 Evidence = Literal["deployed", "removed", "backed_up"]
 
 
@@ -20,7 +20,7 @@ class Kind:
     verb: str
     past: str
     task: TaskName
-    """What each host runs; see `TASKS` in step_tasks.py."""
+    """What each host runs; see step_tasks.py and bundle_tasks.py."""
     done_when: Evidence = "deployed"
     """What shows a later run that a host has taken the step; see `Survey._remaining` and `BackupSurvey`."""
     preposition: str = "on"
@@ -38,6 +38,8 @@ class Kind:
     """The hosts leave their group."""
     undoes: bool = False
     """The files are those from before a failed step."""
+    delivers: bool = False
+    """A bundle of node-level files gets its new files."""
 
 
 KINDS: dict[Action, Kind] = {
@@ -49,4 +51,10 @@ KINDS: dict[Action, Kind] = {
     "stop": Kind("stop", "Removed", "stop", done_when="removed", shrinks=True),
     "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
     "backup": Kind("back up", "Backed up", "back_up", done_when="backed_up", disrupts=False),
+    "install": Kind("install", "Installed", "update_bundles", disrupts=False, delivers=True),
+    "update": Kind("update", "Updated", "update_bundles", disrupts=False, delivers=True),
+    "repair": Kind("repair", "Repaired", "update_bundles", disrupts=False, delivers=True),
+    "remove": Kind("remove", "Removed", "update_bundles", done_when="removed", disrupts=False),
+    "open": Kind("open ports", "Opened ports in", "update_bundles", disrupts=False),
+    "close": Kind("close ports", "Closed ports in", "update_bundles", disrupts=False),
 }

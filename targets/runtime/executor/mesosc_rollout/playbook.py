@@ -1,91 +1,36 @@
-"""The two entry points that rollout.yml and restore.yml use: the tasks, and the lookups that give the plays their hosts."""
+"""The lookups that give the plays of rollout.yml and restore.yml their hosts. rollout.py calls the same functions."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
 from . import finish_tasks
-from .errors import RolloutError, UnreachableError
-from .mesos import drain, registration
-from .restore import restore_summary, restore_survey, restore_tasks
-from .run import Run
-from .steps import bundle_tasks, checkpoint, schedule, step_tasks, turn
+from .restore import restore_tasks
+from .run import Run, Scope
+from .steps import bundle_tasks, schedule, step_tasks
 from .steps.checkpoint import Checkpoint
 from .steps.turn import Batch
 from .survey import prepare, start_tasks
-from .task import Call, Result, Task
-
-Function = Callable[[Task], Result]
-
-BEFORE_STEPS: dict[str, Function] = {
-    "gather": start_tasks.gather,
-    "gather_late": start_tasks.gather_late,
-    "survey": start_tasks.survey,
-    "prepare": prepare.prepare,
-    "open_ports": lambda task: bundle_tasks.update(task, is_early=True),
-}
-IN_STEPS: dict[str, Function] = {
-    "probe": turn.probe,
-    "read_clock": registration.read_clock,
-    "await_registered": registration.await_registered,
-    "await_relocation": drain.await_relocation,
-    "drain": drain.drain,
-    "install": step_tasks.install,
-    "hand_over": step_tasks.hand_over,
-    "stop_for_resync": step_tasks.stop_for_resync,
-    "announce": lambda _: {},
-    "act": step_tasks.act,
-}
-BETWEEN_STEPS: dict[str, Function] = {
-    "check": checkpoint.check,
-    "check_registered": checkpoint.check_registered,
-    "evaluate": checkpoint.evaluate,
-}
-AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
-AT_THE_END: dict[str, Function] = {
-    "release": finish_tasks.release,
-    "note_release": finish_tasks.note_release,
-    "report": finish_tasks.report,
-}
-TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
-IN_RESTORE: dict[str, Function] = {
-    **TASKS,
-    "gather": restore_survey.gather,
-    "gather_late": lambda task: restore_survey.gather(task, has_seen_others=True),
-    "survey": restore_survey.survey,
-    "restore": restore_tasks.act,
-    "release": restore_tasks.release,
-    "report": restore_summary.report,
-}
+from .task import Call
 
 
-def perform(name: str, task: Task) -> Result:
-    """Runs a task. A failure is noted, and halts the later tasks.
+def scope_of(variable: Callable[[str], object]) -> Scope:
+    """From Ansible's own variables."""
 
-    Ansible's own handling of failures can't be relied on: an unreachable host doesn't end a play, and a failed one would skip
-    the release of the lock.
-    """
-    run, host = task.run, task.host.name
-    if name not in AT_THE_END and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
-        return {}
-    is_restore = run.controller.variable("mesosc_playbook") == "restore"
-    try:
-        return (IN_RESTORE if is_restore else TASKS)[name](task)
-    except UnreachableError as error:
-        failure = RolloutError(
-            f"The connection to {host} was lost ({error}). The state of its services is unknown. "
-            "When it is back, [[again]]."
-        )
-    except RolloutError as error:
-        failure = error
-    except OSError as error:
-        failure = RolloutError(f"A file on the controller can't be accessed: {error}")
-    if name == "report":
-        return {"failed": True, "msg": str(failure).splitlines()}
-    step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
-    run.fail(host, failure, step)
-    title = f"FAILED. The {'restore' if is_restore else 'rollout'} stops; its summary has the details."
-    return {"msg": [title, str(failure).partition("\n")[0]]}
+    def names(name: str) -> tuple[str, ...]:
+        value = variable(name)
+        return tuple(map(str, value)) if isinstance(value, (list, tuple)) else ()
+
+    forks, is_dry_run = variable("ansible_forks"), variable("ansible_check_mode") is True
+    return Scope(
+        hosts=names("ansible_play_hosts_all"),
+        batch=names("ansible_play_batch"),
+        tags=names("ansible_run_tags"),
+        forks=forks if isinstance(forks, int) else 1,
+        is_dry_run=is_dry_run,
+        shows_diff=is_dry_run or variable("ansible_diff_mode") is True,
+        is_restore=variable("mesosc_playbook") == "restore",
+    )
 
 
 def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:

@@ -1,4 +1,4 @@
-"""The state of one run of the playbook, which all its tasks share."""
+"""The state of one run, which all its tasks share."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ROLLBACK = -1
 
 
 class Controller(Protocol):
-    """What the executor requires of the host that runs Ansible."""
+    """What the executor requires of the host that it runs on."""
 
     def variable(self, name: str) -> object:
         """None if it isn't set. Raises ValueError if it can't be evaluated."""
@@ -46,6 +46,29 @@ class Controller(Protocol):
     def show(self, text: str) -> None:
         """Reports progress while a task is running."""
         ...
+
+
+@dataclass(frozen=True)
+class Scope:
+    """How the driver runs the current task."""
+
+    hosts: tuple[str, ...] = ()
+    """All hosts of the current phase, in order, without those that the operator has left out."""
+    batch: tuple[str, ...] = ()
+    """The hosts that take a step together."""
+    tags: tuple[str, ...] = ("all",)
+    """The services and bundles that the operator has selected."""
+    forks: int = 1
+    """How many hosts run a task at the same time."""
+    is_dry_run: bool = False
+    shows_diff: bool = False
+    is_restore: bool = False
+    has_review: bool = False
+    """Whether the operator approves the steps of a dry run, to which the real run is then bound."""
+
+    @property
+    def is_review(self) -> bool:
+        return self.has_review and self.is_dry_run
 
 
 @dataclass(frozen=True)
@@ -100,8 +123,9 @@ class Probe:
 
 
 class Run:
-    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder) -> None:
+    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder, scope: Scope) -> None:
         self.project, self.store, self.controller, self.holder = project, store, controller, holder
+        self.scope = scope
         self.options = Options(controller.variable)
         self.began: Table[float] = Table(store, "began")
         self.facts: Table[Facts] = Table(store, "facts")
@@ -117,6 +141,7 @@ class Run:
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step, and the service."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
+        self.interrupted: Table[bool] = Table(store, "interrupted")
 
     @property
     def plan(self) -> Plan:
@@ -131,16 +156,11 @@ class Run:
 
     @property
     def is_check_mode(self) -> bool:
-        return self.controller.variable("ansible_check_mode") is True
+        return self.scope.is_dry_run
 
     @property
     def has_failed(self) -> bool:
         return bool(self.failures.names())
-
-    def names(self, variable: str) -> tuple[str, ...]:
-        """A list that Ansible provides."""
-        value = self.controller.variable(variable)
-        return tuple(map(str, value)) if isinstance(value, (list, tuple)) else ()
 
     def polls(self, seconds: float) -> Iterator[float]:
         """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
@@ -166,6 +186,11 @@ class Run:
     def remaining(self, index: int) -> list[str]:
         done = set(self.done(index).names())
         return [host for host in self.step(index).hosts if host not in done]
+
+    def saves_log(self, step: Step, host: str) -> bool:
+        """Whether a master takes a backup while the step has stopped it. Servers take theirs in a step of its own."""
+        keeps_log = step.starts_service and not step.kind.undoes and not step.is_fresh(host)
+        return keeps_log and step.group == self.plan.registrar and (host, step.service) in self.rollout.backups.reasons
 
     def remaining_bundles(self) -> list[BundleChange]:
         done = set(self.updated_bundles.names())

@@ -20,6 +20,23 @@ class Store(Protocol):
     def keys(self, table: str) -> list[str]: ...
 
 
+class MemoryStore:
+    """For tasks that are threads. They share the values, so a stored value must not be modified."""
+
+    def __init__(self) -> None:
+        self._tables: dict[str, dict[str, object]] = {}
+
+    def get(self, table: str, key: str) -> object:
+        return self._tables[table].get(key) if table in self._tables else None
+
+    def put(self, table: str, key: str, value: object) -> None:
+        self._tables.setdefault(table, {})[key] = value
+
+    def keys(self, table: str) -> list[str]:
+        # Copying is atomic, so another thread can add a key meanwhile.
+        return sorted(self._tables[table].copy()) if table in self._tables else []
+
+
 @dataclass(frozen=True)
 class FileStore:
     """Ansible runs each task in its own process, so values are files in a private directory that it removes after the run."""

@@ -1,25 +1,15 @@
-"""The reports at the start and the end of a run."""
+"""The report at the end of a run."""
 
 from __future__ import annotations
 
+from . import review
+from .review import health_lines
 from .run import ROLLBACK, Run
 from .state import clients, deployed
 from .steps import backup_tasks, schedule
 from .steps.bundles import around, describe_done, describe_planned
 from .survey.preflight import Preflight
 from .wording import listed
-
-
-def health_lines(run: Run) -> list[str]:
-    """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
-    lines, health = [], run.health.get() or {}
-    for group in run.plan.groups:
-        reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
-        notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
-        count = sum(each.is_serving is True for each in reports.values())
-        if reports:
-            lines.append("; ".join([f"{group.service}: {count} of {len(group.members)} healthy", *notable[:5]]))
-    return lines
 
 
 def failure_lines(run: Run) -> list[str]:
@@ -45,7 +35,7 @@ def elapsed_seconds(run: Run) -> int:
 
 def summary(run: Run) -> list[str]:
     messages = failure_lines(run)
-    if run.survey.get() is None:
+    if run.survey.get() is None or (run.has_failed and run.scope.is_review):
         return [*messages, *backup_tasks.describe(run)]
     seconds, notes = elapsed_seconds(run), warning_lines(run)
     if run.has_failed:
@@ -59,8 +49,7 @@ def summary(run: Run) -> list[str]:
             *notes,
         ]
     if run.is_check_mode:
-        steps = [step.text for step in run.rollout.steps if step.hosts]
-        todo = [f"Would do: {text}" for text in around(steps, run.rollout.bundles, describe_planned)]
+        todo = review.lines(run, "Would do")
         return [*(todo or ["No changes."]), *clients.planned_lines(run), *run.rollout.refusal, *notes]
     notes = [*backup_tasks.describe(run), *notes]
     pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
@@ -75,6 +64,8 @@ def summary(run: Run) -> list[str]:
 
 
 def _pause_reason(run: Run, pending: list[int]) -> str:
+    if run.interrupted.get():
+        return "It was interrupted. To resume, [[again]]."
     if not pending and (request := clients.awaited(run)):
         return request
     if not pending:

@@ -16,8 +16,8 @@ from mesosc_ansible.controller import AnsibleController, current_run
 from mesosc_rollout.advice import PLAYBOOK, render
 from mesosc_rollout.hosts.host import Host
 from mesosc_rollout.options import Options
-from mesosc_rollout.playbook import perform
 from mesosc_rollout.task import Task
+from mesosc_rollout.tasks import perform
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]

@@ -1,9 +1,10 @@
-"""What the executor requires of a connection to a host. Ansible provides one, and so does the failure simulation."""
+"""What the executor requires of a connection to a host. Each adapter provides one, and so does the failure simulation."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from shlex import join, quote
 from typing import Protocol
 
 
@@ -38,3 +39,23 @@ class Connection(Protocol):
     def shell(self, line: str, seconds: float) -> Reply:
         """Runs a command that the operator wrote."""
         ...
+
+
+def shell_input(command: Command, script: bytes) -> bytes:
+    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+
+    The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
+    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
+    A script that was cut off by a lost connection must not run.
+    """
+    variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
+    loader = f"""{{
+  trap '' HUP
+  file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
+  trap 'rm -f "$file"' EXIT
+  head -c {len(script)} >"$file" && [ "$(stat -c %s "$file")" = {len(script)} ] || exit
+  TMPDIR=${{file%/*}} {variables} bash "$file" {join(command.words)}
+  exit
+}}
+"""
+    return loader.encode() + script + command.input

@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-from .. import finish_tasks
+from .. import finish_tasks, review
 from ..advice import flag
 from ..run import Run
-from ..steps.bundles import around, describe_done, describe_planned
-from ..summary import elapsed_seconds, failure_lines, health_lines, warning_lines
+from ..steps.bundles import describe_done
+from ..summary import elapsed_seconds, failure_lines, warning_lines
 from ..task import Result, Task
 from ..wording import listed
-from .restore_survey import Restore, remaining_steps, restores
-from .restore_tasks import final_reports, finished
+from .restore_survey import Restore, restores
+from .restore_tasks import final_reports, finished, is_abandoned
 
 
 def report(task: Task) -> Result:
     run, result, restore = task.run, finish_tasks.report(task), restores(task.run).get()
-    if restore is None:
+    if restore is None or (run.has_failed and run.scope.is_review):
         return {"failed": True, "msg": failure_lines(run)}
-    would_change = run.is_check_mode and bool(remaining_steps(restore) or run.rollout.bundles)
+    would_change = run.is_check_mode and bool(review.entries(run))
     return {"failed": result["failed"], "changed": would_change, "msg": [*_outcome(run, restore), *warning_lines(run)]}
 
 
 def _outcome(run: Run, restore: Restore) -> list[str]:
-    plan, steps = restore.plan, remaining_steps(restore)
+    plan = restore.plan
     if run.has_failed:
         title = f"The restore has failed after {elapsed_seconds(run)} s."
         return [title, *failure_lines(run), *_changes(run), _advice(run, restore)]
@@ -36,12 +36,11 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
     else:
         title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
     if run.is_check_mode:
-        todo = around(steps, run.rollout.bundles, describe_planned)
-        return [title, *(f"Would do: {text}" for text in todo), *run.rollout.refusal]
+        return [title, *review.lines(run, "Would do"), *run.rollout.refusal]
     reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
     before = {key: each for key, each in (run.health.get() or {}).items() if plan.services.get(key[0]) == key[1]}
     run.health.put({**before, **reports})
-    return [title, *_changes(run), *health_lines(run), *_next_steps(restore)]
+    return [title, *_changes(run), *review.health_lines(run), *_next_steps(restore)]
 
 
 def _changes(run: Run) -> list[str]:
@@ -53,7 +52,7 @@ def _changes(run: Run) -> list[str]:
 
 
 def _advice(run: Run, restore: Restore) -> str:
-    if restore.is_new and len(finished(run, "stage").names()) < len(restore.servers):
+    if is_abandoned(run, restore):
         return "No server was stopped, and no data was changed. Correct the problem, and run the same command again."
     advice = (
         "Correct the problem, and run the same command again to resume. Until then, the ensemble may be unavailable."

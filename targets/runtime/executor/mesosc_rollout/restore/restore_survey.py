@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from .. import review
 from ..advice import offer
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.report import Report
+from ..inputs_generated import Consent
 from ..plan import Step
 from ..run import Rollout, Run
 from ..state.records import differences
@@ -89,16 +91,27 @@ def survey(task: Task) -> Result:
         raise RolloutError(f"{error}\nNothing was changed.") from error
     run.survey.put(rollout)
     restores(run).put(restore)
-    return {"msg": [f"To do: {text}" for text in remaining_steps(restore)] or ["No changes."]}
+    review.record(run, list(_entries(run, restore)))
+    return {"msg": review.lines(run, "To do") or ["No changes."]}
 
 
-def remaining_steps(restore: Restore) -> list[str]:
-    lines = []
-    for step in restore.plan.steps:
-        hosts = restore.hosts(step["action"])
+def _entries(run: Run, restore: Restore) -> Iterator[review.Entry]:
+    plan = restore.plan
+    consents = {
+        "stop": (Consent(kind="downtime", reason=f"Ensemble {plan.ensemble} is unavailable during the restore."),),
+        "swap": (Consent(kind="data-loss", reason=f"The writes since {plan.time} are lost."),),
+    }
+    for index, step in enumerate(plan.steps):
+        action, hosts = step["action"], restore.hosts(step["action"])
+        text = step["text"] + ("" if hosts == list(plan.services) else f" (on {listed(hosts)})")
+        details = []
+        for service in dict.fromkeys(plan.services.values()) if action == "swap" else ():
+            own = [host for host in restore.before("swapped") if plan.services[host] == service]
+            details += review.install_lines(run, service, own)
         if hosts:
-            lines.append(step["text"] + ("" if hosts == list(restore.plan.services) else f" (on {listed(hosts)})"))
-    return lines
+            yield review.Entry(
+                action, plan.ensemble, tuple(hosts), text, tuple(details), consents.get(action, ()), index
+            )
 
 
 class RestoreSurvey:
@@ -139,9 +152,11 @@ class RestoreSurvey:
 
     def require_request(self) -> None:
         run = self.run
-        if not set(run.plan.nodes) <= set(run.names("ansible_play_hosts_all")):
+        if not set(run.plan.nodes) <= set(run.scope.hosts):
             raise RolloutError("A restore has to find all old servers, so it can't run with [[limit]].")
-        if not run.is_check_mode and str(run.controller.variable("mesosc_confirm_restore")) != self.plan.sha256[:12]:
+        if run.is_check_mode or run.scope.has_review:
+            return
+        if str(run.controller.variable("mesosc_confirm_restore")) != self.plan.sha256[:12]:
             raise RolloutError("This restore was not confirmed. Run `mesosc restore`, which shows its steps first.")
 
     def resumed_epoch(self, archive: Archive) -> int | None:

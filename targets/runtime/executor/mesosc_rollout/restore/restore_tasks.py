@@ -34,6 +34,18 @@ def finished(run: Run, action: str) -> Table[list[str]]:
     return Table(run.store, f"restore-{action}")
 
 
+def can_stop(run: Run) -> bool:
+    """Once a server has stopped, only the end of the restore ends the downtime."""
+    restore = restores(run).get()
+    return restore is not None and restore.is_new and not finished(run, "stop").names()
+
+
+def is_abandoned(run: Run, restore: Restore) -> bool:
+    """Whether a new restore has ended before it tried to stop a server."""
+    is_staged = len(finished(run, "stage").names()) == len(restore.servers)
+    return restore.is_new and (not is_staged or bool(run.interrupted.get()))
+
+
 def final_reports(run: Run) -> Table[Report]:
     return Table(run.store, "restore-health")
 
@@ -71,7 +83,7 @@ def _discard(task: Task) -> None:
     """If a new restore fails before the first stop, its unpacked copy would only fill the server's disk."""
     run, restore = task.run, restores(task.run).get()
     staged = finished(run, "stage").names()
-    if restore and restore.is_new and task.host.name in staged and len(staged) < len(restore.servers):
+    if restore and task.host.name in staged and is_abandoned(run, restore):
         with suppress(UnreachableError):
             service = restore.plan.services[task.host.name]
             task.host.call(service, "restore_discard", restore.archive.digest, str(restore.epoch))

@@ -74,14 +74,21 @@ def skip_advice(host: str) -> str:
 
 def close(task: Task) -> None:
     """After a successful run. Once the change is complete, the next one takes its own backup."""
-    run, host = task.run, task.host
-    own = {group.service for group in run.plan.groups if host.name in group.members}
-    services = own & {each.service for each in _open(run) if each.host == host.name}
-    is_complete = not schedule.pending_groups(run) and not any(
-        step.unreachable for step in run.rollout.steps if step.starts_service and run.plan.group(step.group).risk
-    )
-    if services and is_complete:
-        host.checked(host.call("", "close_backups", *sorted(services)), "Recording the end of the change failed")
+    host = task.host
+    if services := closable(task.run, host.name):
+        host.checked(host.call("", "close_backups", *services), "Recording the end of the change failed")
+
+
+def closable(run: Run, host: str) -> list[str]:
+    """The host's services that have a backup from before a change that is now complete."""
+    facts = run.facts.get(host)
+    backups = [*(facts.backups if facts else ()), *(each for each in _taken(run).all().values() if each.host == host)]
+    if not backups or schedule.pending_groups(run):
+        return []
+    if any(step.unreachable for step in run.rollout.steps if step.starts_service and run.plan.group(step.group).risk):
+        return []
+    own = {group.service for group in run.plan.groups if host in group.members}
+    return sorted(own & {each.service for each in backups})
 
 
 def describe(run: Run) -> list[str]:

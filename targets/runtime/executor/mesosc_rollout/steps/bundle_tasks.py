@@ -28,11 +28,15 @@ def hosts(run: Run, *, is_early: bool = False) -> list[str]:
     return list(dict.fromkeys(each.host for each in changes if _is_due(run, each)))
 
 
+def due_on(run: Run, host: str, *, is_early: bool) -> list[BundleChange]:
+    own = [each for each in run.rollout.bundles if each.host == host and each.is_early == is_early]
+    return [each for each in own if _is_due(run, each)]
+
+
 def update(task: Task, *, is_early: bool = False) -> Result:
     run, host = task.run, task.host
     messages: list[str] = []
-    own = [each for each in run.rollout.bundles if each.host == host.name and each.is_early == is_early]
-    for change in [each for each in own if _is_due(run, each)]:
+    for change in due_on(run, host.name, is_early=is_early):
         messages += _apply(task, change)
         if is_firewall(change.bundle) and not is_early and change.action != "remove":
             _require_healthy(task, change)
@@ -78,7 +82,7 @@ def _is_due(run: Run, change: BundleChange) -> bool:
     """The files describe the state after the steps: those of their service on the host, or else all steps."""
     if change.is_early:
         services = {step.service for step in run.rollout.steps if step.hosts}
-        return _is_tagged(run, change) or not services.isdisjoint(run.names("ansible_run_tags"))
+        return _is_tagged(run, change) or not services.isdisjoint(run.scope.tags)
     if change.action == "close" and run.unopened_hosts:
         return False
     if not change.service and clients.awaited(run):
@@ -94,7 +98,7 @@ def _is_due(run: Run, change: BundleChange) -> bool:
 
 def _is_tagged(run: Run, change: BundleChange) -> bool:
     """Ignores the tags of a playbook that imports this one."""
-    tags = set(run.names("ansible_run_tags"))
+    tags = set(run.scope.tags)
     if "all" in tags or tags & {change.name, change.service}:
         return True
     services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}

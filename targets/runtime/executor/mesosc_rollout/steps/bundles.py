@@ -7,19 +7,11 @@ from dataclasses import dataclass
 
 from ..errors import RolloutError
 from ..hosts.facts import Facts
+from ..kinds import KINDS, Action, Kind
 from ..project import Project
 from ..state.records import BUNDLE, Record
 from ..survey.ownership import Ownership, describe_conflict
 from ..wording import listed
-
-PAST = {
-    "install": "Installed",
-    "update": "Updated",
-    "repair": "Repaired",
-    "remove": "Removed",
-    "open": "Opened ports in",
-    "close": "Closed ports in",
-}
 
 
 @dataclass(frozen=True)
@@ -27,8 +19,7 @@ class BundleChange:
     host: str
     bundle: str
     """With the prefix `BUNDLE`."""
-    action: str
-    """A key of PAST."""
+    action: Action
     service: str
     """The service that the files work with; empty if there is none."""
     is_early: bool = False
@@ -39,8 +30,12 @@ class BundleChange:
     """A firewall's temporary rules."""
 
     @property
+    def kind(self) -> Kind:
+        return KINDS[self.action]
+
+    @property
     def delivers(self) -> bool:
-        return self.action in ("install", "update", "repair")
+        return self.kind.delivers
 
     @property
     def name(self) -> str:
@@ -66,18 +61,14 @@ def bundle_changes(project: Project, facts: Mapping[str, Facts], ownership: Owne
             elif (host, bundle) in ownership.foreign_bundles:
                 raise RolloutError(describe_conflict(project.plan, host, bundle[len(BUNDLE) :], found[bundle].owner))
             elif found[bundle].state != "same" or found[bundle].owner != ownership.owner:
-                action = "repair" if found[bundle].state == "drifted" else "update"
+                action: Action = "repair" if found[bundle].state == "drifted" else "update"
                 changes.append(BundleChange(host, bundle, action, _service_of(record)))
     return changes
 
 
 def describe_planned(changes: Iterable[BundleChange]) -> list[str]:
     """`zookeeper-backup: update on z1 and z2, without a restart`"""
-    verbs = {"open": "open ports", "close": "close ports"}
-    return [
-        f"{name}: {verbs.get(action, action)} on {hosts}, without a restart"
-        for name, action, hosts in _grouped(changes)
-    ]
+    return [f"{each[0].name}: {each[0].kind.verb} on {_hosts(each)}, without a restart" for each in grouped(changes)]
 
 
 def around(
@@ -89,14 +80,19 @@ def around(
 
 
 def describe_done(changes: Iterable[BundleChange]) -> list[str]:
-    return [f"{PAST[action]} {name} on {hosts}." for name, action, hosts in _grouped(changes)]
+    return [f"{each[0].kind.past} {each[0].name} on {_hosts(each)}." for each in grouped(changes)]
 
 
-def _grouped(changes: Iterable[BundleChange]) -> list[tuple[str, str, str]]:
-    hosts: dict[tuple[str, str], list[str]] = {}
+def grouped(changes: Iterable[BundleChange]) -> list[list[BundleChange]]:
+    """The same change on several hosts is one step."""
+    steps: dict[tuple[str, str], list[BundleChange]] = {}
     for change in changes:
-        hosts.setdefault((change.name, change.action), []).append(change.host)
-    return [(name, action, listed(each)) for (name, action), each in hosts.items()]
+        steps.setdefault((change.bundle, change.action), []).append(change)
+    return list(steps.values())
+
+
+def _hosts(changes: Iterable[BundleChange]) -> str:
+    return listed(each.host for each in changes)
 
 
 def _service_of(record: Record | None) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from .. import review
 from ..advice import flag, offer
 from ..errors import RolloutError
 from ..gate import is_known_relapse, relapse
@@ -63,7 +64,7 @@ class Checkpoint:
     def checks(self) -> dict[tuple[str, str], Check]:
         """By host and service."""
         run = self.run
-        if run.survey.get() is None or run.is_check_mode or run.has_failed:
+        if self._is_skipped:
             return {}
         found = {**(self._final_checks() if self._is_last else self._checks_for_order()), **self._checks_for_step()}
         return {key: check for key, check in found.items() if key[0] in run.rollout.reached}
@@ -72,7 +73,7 @@ class Checkpoint:
     def watch(self) -> Watch | None:
         """None if the masters needn't be asked."""
         run = self.run
-        if run.survey.get() is None or run.is_check_mode or run.has_failed or not watchers(run):
+        if self._is_skipped or not watchers(run):
             return None
         goal = goal_after(run, self.finished, self._patience_for_mesos(), is_last=self._is_last)
         roster = run.roster.get()
@@ -98,7 +99,7 @@ class Checkpoint:
 
     def calls(self) -> list[Call]:
         """The calls that follow the probes of the play's hosts."""
-        run, in_play = self.run, set(self.run.names("ansible_play_hosts_all"))
+        run, in_play = self.run, set(self.run.scope.hosts)
         hosts = [host for host, _ in self.checks if host not in in_play]
         if self.watchers and in_play.isdisjoint(self.watchers):
             # The probes only count after the wait.
@@ -106,8 +107,16 @@ class Checkpoint:
         return [
             *(Call("check", host) for host in dict.fromkeys(hosts)),
             *(registration.calls_after_batch(run, self.finished) if self.finished is not None else ()),
-            Call("evaluate", run.names("ansible_play_hosts_all")[0]),
+            Call("evaluate", run.scope.hosts[0]),
         ]
+
+    @property
+    def _is_skipped(self) -> bool:
+        """No run follows a review without steps, so that review has the final health check."""
+        run = self.run
+        if run.survey.get() is None or run.has_failed:
+            return True
+        return run.is_check_mode and not review.is_final(run)
 
     @property
     def _is_last(self) -> bool:
@@ -201,7 +210,7 @@ def check(task: Task) -> Result:
     own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
     has_failed = False
     if checkpoint.watch is not None:
-        in_play = task.run.names("ansible_play_hosts_all")
+        in_play = task.run.scope.hosts
         polling = [each for each in checkpoint.watchers if each in in_play or each == host.name]
         checkpoint.watch.wait(task, polling)
         has_failed = bool(checkpoint.watch.problems)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from ..hosts.report import Report
 from ..plan import Group
 from ..run import ROLLBACK, Run
@@ -34,7 +36,7 @@ def hosts_for(run: Run, index: int) -> list[str]:
 
 
 def batch_sizes(run: Run, index: int) -> list[int | str]:
-    """For Ansible's `serial`."""
+    """In the notation of Ansible's `serial`. The last size repeats."""
     if run.survey.get() is None:
         return [1]
     step = run.step(index)
@@ -47,6 +49,30 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
         return [1]
     # If the canary fails, the others are left alone.
     return ["100%"] if index == ROLLBACK else [1, "10%"]
+
+
+def batches(run: Run, index: int, hosts: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    rest, sizes = hosts, batch_sizes(run, index) if hosts else []
+    while rest:
+        size = sizes.pop(0) if len(sizes) > 1 else sizes[0]
+        count = max(1, int(size[:-1]) * len(hosts) // 100) if isinstance(size, str) else size
+        yield rest[:count]
+        rest = rest[count:]
+
+
+def can_stop_before(run: Run, index: int) -> bool:
+    """Whether the run can end before the next batch of a step: no rollback is due, and no service awaits a later step."""
+    if index == ROLLBACK:
+        return False
+    waiting = set()
+    for earlier, step in enumerate(run.rollout.steps[: index + 1]):
+        if not step.kind.disrupts or not run.done(earlier).names():
+            continue
+        if not step.ends_healthy:
+            waiting.add(step.group)
+        elif not run.remaining(earlier):
+            waiting.discard(step.group)
+    return not waiting
 
 
 def waits_for(run: Run, index: int) -> str:
@@ -71,7 +97,7 @@ def pending_groups(run: Run) -> set[str]:
 def finished_groups(run: Run) -> list[Group]:
     """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
     services, pending = {group.service for group in run.plan.groups}, pending_groups(run)
-    checked = ((services & set(run.names("ansible_run_tags"))) or services) - set(run.options.names("unchecked"))
+    checked = ((services & set(run.scope.tags)) or services) - set(run.options.names("unchecked"))
     return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
 
 

@@ -38,9 +38,14 @@ def title(run: Run, index: int) -> str:
     """The last line that Ansible shows before the task `act` runs."""
     if run.survey.get() is None or run.is_halted(index):
         return "the rollout has stopped"
+    return f"next: {intention(run, index)}"
+
+
+def intention(run: Run, index: int) -> str:
+    """What the current batch is about to do."""
     batch = Batch(run, index)
     step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
-    text = f"next: {step.describe(step.kind.verb, hosts)}"
+    text = step.describe(step.kind.verb, hosts)
     probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
     known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
     leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")
@@ -146,9 +151,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     seconds += run.options.drain_timeout if step.drains else 0
     began = run.controller.now()
     command = Command(host.script(step.service, step.files), words, variables, seconds)
-    # Servers have taken their backups in an earlier step.
-    saves_log = step.group == run.plan.registrar and not is_rollback and not step.is_fresh(host.name)
-    reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if saves_log else command)
+    reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if run.saves_log(step, host.name) else command)
     now = run.controller.now()
     backup_tasks.record(task, reply.lines)
     report = parse_report(step.service, reply.lines, now)

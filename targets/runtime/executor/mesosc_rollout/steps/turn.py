@@ -19,12 +19,12 @@ ELECTION_SECONDS = 30
 
 
 class Batch:
-    """The hosts that Ansible runs a step's tasks on now."""
+    """The hosts that take a step now."""
 
     def __init__(self, run: Run, index: int) -> None:
         self.run, self.index, self.step = run, index, run.step(index)
         self.group = run.plan.group(self.step.group)
-        self.hosts = run.names("ansible_play_batch")
+        self.hosts = run.scope.batch
         self.turn = self.hosts[0]
 
     @cached_property
@@ -88,8 +88,7 @@ class Batch:
         """`own` is a probe of the host that is newer than those of the calls."""
         run, step = self.run, self.step
         probes = [*(run.probes(self.index).get() or ()), *([Probe(self.turn, host, own)] if own else [])]
-        order, done = run.names("ansible_play_hosts_all"), set(run.done(self.index).names())
-        forks = run.controller.variable("ansible_forks")
+        order, done = run.scope.hosts, set(run.done(self.index).names())
         return Turn(
             step=step,
             group=self.group,
@@ -104,7 +103,7 @@ class Batch:
             excluded=self._excluded(),
             upcoming=self._upcoming(),
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
-            forks=forks if isinstance(forks, int) else 1,
+            forks=run.scope.forks,
             timeout=run.options.timeout,
             now=run.controller.now(),
         )
@@ -165,7 +164,7 @@ class Batch:
 
     def _excluded(self) -> list[str]:
         hosts = [host for step in self._downtime() for host in step.hosts]
-        selected = {*self.run.rollout.selected, *self.run.names("ansible_play_hosts_all")}
+        selected = {*self.run.rollout.selected, *self.run.scope.hosts}
         is_limited = not selected.issuperset(self.run.plan.nodes)
         return [host for host in dict.fromkeys(hosts) if is_limited and host not in selected]
 

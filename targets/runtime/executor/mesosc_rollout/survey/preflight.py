@@ -13,7 +13,7 @@ from ..hosts.findings import Finding, Results, skewed_clocks
 from ..plan import Step
 from ..run import Rollout, Run
 from ..steps.firewall import is_firewall
-from ..task import Task
+from ..task import Result, Task
 from ..wording import listed
 
 Verdict = Literal["blocks", "deferred", "warns"]
@@ -57,7 +57,7 @@ class Preflight:
     @cached_property
     def _steps(self) -> dict[int, Step]:
         """The steps that start a service, unless --tags excludes them."""
-        tags = {step.service for step in self.rollout.steps} & set(self.run.names("ansible_run_tags"))
+        tags = {step.service for step in self.rollout.steps} & set(self.run.scope.tags)
         steps = enumerate(self.rollout.steps)
         return {index: step for index, step in steps if step.starts_service and (step.service in tags or not tags)}
 
@@ -105,6 +105,12 @@ def record(task: Task, results: Results) -> None:
     """Install commands are variables of each host, which only its own tasks can read."""
     installable = {each.service for each in task.run.plan.groups if task.host_options.install_command(each.service)}
     task.run.preflight.put(replace(results, installable=frozenset(installable)), task.host.name)
+
+
+def check(task: Task) -> Result:
+    """For a review. Other runs get the results together with the facts."""
+    record(task, task.host.preflight())
+    return {}
 
 
 def compare_clocks(run: Run) -> None:

@@ -35,7 +35,7 @@ def prepare(task: Task) -> Result:
         words = [run.rollout.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
     removed = _bundles(run, host.name, are_removed=True)
-    if not (services or removed) or not _shows_changes(run):
+    if not (services or removed) or not run.scope.shows_diff:
         return {}
     replies = {service: host.call(service, "lines") for service in services}
     replies.update({bundle: host.call("", "removed_lines", bundle) for bundle in removed})
@@ -44,8 +44,8 @@ def prepare(task: Task) -> Result:
 
 
 def _has_work(run: Run, host: str) -> bool:
-    is_compared = _shows_changes(run) or _shares_host(run, host)
-    if _shows_changes(run) and _bundles(run, host, are_removed=True):
+    is_compared = run.scope.shows_diff or _shares_host(run, host)
+    if run.scope.shows_diff and _bundles(run, host, are_removed=True):
         return True
     return _records_intent(run, host) or any(
         is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host)
@@ -61,10 +61,6 @@ def _changing(run: Run, host: str) -> list[str]:
 def _bundles(run: Run, host: str, *, are_removed: bool) -> list[str]:
     own = [each for each in run.rollout.bundles if each.host == host]
     return [each.bundle for each in own if (each.action == "remove" if are_removed else each.delivers)]
-
-
-def _shows_changes(run: Run) -> bool:
-    return run.is_check_mode or run.controller.variable("ansible_diff_mode") is True
 
 
 def _shares_host(run: Run, host: str) -> bool:

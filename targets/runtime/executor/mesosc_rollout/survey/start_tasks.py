@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from .. import review
 from ..advice import flag, offer
 from ..errors import RolloutError
 from ..hosts.facts import Facts
@@ -15,9 +16,8 @@ from ..restore import after_restore
 from ..run import Rollout, Run
 from ..state import clients, deployed, state_file
 from ..steps.backups import BackupSurvey
-from ..steps.bundles import BundleChange, around, bundle_changes, describe_planned
+from ..steps.bundles import BundleChange, bundle_changes
 from ..steps.firewall import FirewallSurvey
-from ..summary import health_lines
 from ..task import Call, Result, Task
 from ..wording import START_AT_THE_TOP, listed
 from . import preflight
@@ -39,10 +39,10 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
         problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
         run.facts.put(Facts(problem=problem), host.name)
         return {}
-    is_selected = host.name in run.plan.nodes and host.name in run.names("ansible_play_hosts_all")
-    facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=is_selected)
+    with_preflight = not run.scope.is_review and host.name in run.plan.nodes and host.name in run.scope.hosts
+    facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
     if facts.lock and _is_stale(run, facts.lock, run.facts.all() if has_seen_others else {}):
-        facts, results = host.gather(facts.lock.holder, with_preflight=is_selected)
+        facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
     run.facts.put(facts, host.name)
     if results is not None:
         preflight.record(task, results)
@@ -83,13 +83,13 @@ def survey(task: Task) -> Result:
     except RolloutError as error:
         raise RolloutError(f"{error}\nNothing was changed.") from error
     run.survey.put(rollout)
-    steps = [step.text for step in rollout.steps if step.hosts]
-    todo = [f"To do: {text}" for text in around(steps, rollout.bundles, describe_planned)]
+    review.record(run, review.service_entries(run))
+    todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     notes = [*clients.planned_lines(run), *warnings]
     # Without a step to wait for, the summary follows at once.
     is_early = todo and not run.is_check_mode
-    return {"msg": [*health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
+    return {"msg": [*review.health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
 
 
 def inspect_hosts(run: Run) -> tuple[dict[str, Facts], Ownership]:
@@ -123,7 +123,7 @@ def rollout_of(
         steps=tuple(steps),
         reached=frozenset(facts) - found.aliases,
         # Ansible also lists the departed hosts that the play has added, whatever --limit says.
-        selected=tuple(host for host in run.names("ansible_play_hosts_all") if host in run.plan.nodes),
+        selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
         unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
         warnings=tuple(warnings),
         bundles=tuple(bundles),
@@ -137,7 +137,7 @@ def _survey(run: Run) -> Rollout:
     _require_leavers_down(run, steps, _unrecorded_leavers(run, facts, found))
     _require_handovers_possible(run, facts)
     blockers = "\n".join(filter(None, [_blockers(run, steps), clients.blocker(run, steps)]))
-    warnings = [*([f"A rollout would stop: {blockers}"] if blockers else []), *_warnings(run, facts, found)]
+    warnings = _warnings(run, facts, found)
     bundles = FirewallSurvey(run.project, facts, found, steps).staged(bundle_changes(run.project, facts, found))
     rollout = rollout_of(run, facts, found, steps, warnings, bundles)
     steps, backups = BackupSurvey(
@@ -150,7 +150,11 @@ def _survey(run: Run) -> Rollout:
     if (blockers or refusal) and not run.is_check_mode:
         warnings = [f"Warning: {each}" for each in verdicts.warnings(with_blockers=not refusal)]
         raise RolloutError("\n".join([*filter(None, [blockers]), *refusal, *warnings]))
-    return replace(rollout, refusal=tuple(refusal))
+    if blockers and run.scope.is_review:
+        refusal.insert(0, blockers)
+    elif blockers:
+        warnings.insert(0, f"A rollout would stop: {blockers}")
+    return replace(rollout, refusal=tuple(refusal), warnings=tuple(warnings))
 
 
 def _ownership(run: Run) -> Ownership:
@@ -225,9 +229,9 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 
 def _require_handovers_possible(run: Run, facts: Mapping[str, Facts]) -> None:
     """Ignores what --limit or --tags excludes, so that the operator can clear one host at a time, or repair another service."""
-    left_out = set(run.plan.nodes) - set(run.names("ansible_play_hosts_all"))
+    left_out = set(run.plan.nodes) - set(run.scope.hosts)
     services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}
-    tags = services & set(run.names("ansible_run_tags"))
+    tags = services & set(run.scope.tags)
     obstacles = [
         f"{host}: {text}"
         for host in facts

@@ -6,14 +6,14 @@ import signal
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
-from shlex import join, quote
+from shlex import quote
 from types import FrameType
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
 from mesosc_rollout.errors import RolloutError, UnreachableError
-from mesosc_rollout.hosts.connection import Command, Reply
+from mesosc_rollout.hosts.connection import Command, Reply, shell_input
 
 from .controller import AnsibleController
 
@@ -37,7 +37,7 @@ class AnsibleConnection:
     def run(self, command: Command) -> Reply:
         if command.upload:
             return self._run_with_upload(command)
-        stream = _stream(command, self.controller.read(command.script))
+        stream = shell_input(command, self.controller.read(command.script))
         bash = f"{self.action._compute_environment_string()} bash -s"
         with self._guarded(command.seconds), self._without_log(command.has_secret_output):
             if self._can_pipe():
@@ -119,26 +119,6 @@ class AnsibleConnection:
             yield
         finally:
             context.no_log = no_log
-
-
-def _stream(command: Command, script: bytes) -> bytes:
-    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
-
-    The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
-    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
-    A script that was cut off by a lost connection must not run.
-    """
-    variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
-    loader = f"""{{
-  trap '' HUP
-  file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
-  trap 'rm -f "$file"' EXIT
-  head -c {len(script)} >"$file" && [ "$(stat -c %s "$file")" = {len(script)} ] || exit
-  TMPDIR=${{file%/*}} {variables} bash "$file" {join(command.words)}
-  exit
-}}
-"""
-    return loader.encode() + script + command.input
 
 
 def _reply(result: dict[str, object]) -> Reply:

@@ -18,6 +18,7 @@ from ansible.utils.display import Display
 from ansible import constants
 from mesosc_rollout.errors import RolloutError
 from mesosc_rollout.hosts.lock import Holder
+from mesosc_rollout.playbook import scope_of
 from mesosc_rollout.project import Project
 from mesosc_rollout.run import Run
 from mesosc_rollout.store import FileStore
@@ -76,7 +77,7 @@ class AnsibleController:
 def current_run(controller: AnsibleController) -> Run:
     """One playbook can import those of several clusters. Each has its own run."""
     directory = Path(constants.DEFAULT_LOCAL_TMP, f"mesosc-{sha256(controller.project.encode()).hexdigest()[:16]}")
-    parent = multiprocessing.parent_process()
+    store, parent = FileStore(directory), multiprocessing.parent_process()
     # The name of Ansible's temporary directory has a random part.
-    holder = Holder.of_process(parent.pid or 0 if parent else os.getpid(), str(directory))
-    return Run(Project(controller.project), FileStore(directory), controller, holder)
+    holder = Holder.of_run(store, parent.pid or 0 if parent else os.getpid(), str(directory))
+    return Run(Project(controller.project), store, controller, holder, scope_of(controller.variable))

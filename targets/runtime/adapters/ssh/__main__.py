@@ -1,0 +1,189 @@
+"""Runs the executor for `mesosc apply` and `mesosc restore`. src/operations/deploy/protocol.ts defines the messages.
+
+mesosc owns the SSH connections, so each command for a host becomes a request on standard output.
+"""
+
+from __future__ import annotations
+
+import base64
+import itertools
+import json
+import os
+import secrets
+import signal
+import sys
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from queue import SimpleQueue
+from shlex import quote
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
+
+from mesosc_rollout.errors import RolloutError, UnreachableError
+from mesosc_rollout.hosts.connection import Command, Reply, shell_input
+from mesosc_rollout.hosts.host import COMMAND_SECONDS, Host
+from mesosc_rollout.hosts.lock import Holder
+from mesosc_rollout.inputs_generated import ActionEvent, ReplyMessage, RunRequest, StartMessage, UploadRequest
+from mesosc_rollout.project import Project
+from mesosc_rollout.rollout import roll_out
+from mesosc_rollout.run import Run, Scope
+from mesosc_rollout.runner import Event, Runner
+from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.task import Result, Task
+from mesosc_rollout.tasks import perform
+
+THREADS = 64
+"""How many hosts run a task at the same time."""
+
+
+class Channel:
+    """Standard input and output, which all threads share."""
+
+    def __init__(self) -> None:
+        self.starts: SimpleQueue[StartMessage] = SimpleQueue()
+        self.is_interrupted = False
+        self.ids = itertools.count(1)
+        self._replies: dict[int, SimpleQueue[ReplyMessage]] = {}
+        self._writing = threading.Lock()
+
+    def listen(self) -> None:
+        """Without mesosc, no host can be reached, so the process ends with its input. The next run takes over the lock."""
+        try:
+            # Unlike sys.stdin, this reader has no lock that the interpreter needs at its exit.
+            for message in map(json.loads, os.fdopen(0, "rb")):
+                if message["type"] == "reply":
+                    self._replies.pop(message["id"]).put(message)
+                elif message["type"] == "start":
+                    self.starts.put(message)
+                else:
+                    self.is_interrupted = True
+        except Exception as error:
+            print(f"The executor received an invalid message ({type(error).__name__}).", file=sys.stderr, flush=True)
+            os._exit(1)
+        os._exit(0)
+
+    def send(self, message: Mapping[str, object]) -> None:
+        with self._writing, suppress(BrokenPipeError):
+            print(json.dumps(message), flush=True)
+
+    def ask(self, request: RunRequest | UploadRequest) -> ReplyMessage:
+        replies: SimpleQueue[ReplyMessage] = SimpleQueue()
+        self._replies[request["id"]] = replies
+        self.send(request)
+        reply = replies.get()
+        if "failure" in reply:
+            raise UnreachableError(reply["failure"])
+        return reply
+
+
+@dataclass(frozen=True)
+class SshConnection:
+    channel: Channel
+    read: Callable[[str], bytes]
+    host: str
+    address: str
+
+    def run(self, command: Command) -> Reply:
+        if not command.upload:
+            return self._bash(shell_input(command, self.read(command.script)), command.seconds)
+        file = self._upload(command.upload, command.seconds)
+        reply = self.run(replace(command, words=(*command.words, file), upload=""))
+        with suppress(UnreachableError):
+            self.shell(f"rm -f {quote(file)}", COMMAND_SECONDS)
+        return reply
+
+    def shell(self, line: str, seconds: float) -> Reply:
+        """The subshell keeps the status 255, which ssh uses for its own failures, from looking like a lost connection."""
+        return self._bash(f"(eval {quote(line)}) </dev/null; exit $(($? == 255 ? 254 : $?))\n".encode(), seconds)
+
+    def _bash(self, script: bytes, seconds: float) -> Reply:
+        number, encoded = next(self.channel.ids), base64.b64encode(script).decode()
+        reply = self.channel.ask(
+            RunRequest(type="run", id=number, host=self.host, address=self.address, seconds=int(seconds), input=encoded)
+        )
+        return Reply(reply["status"], (*reply["stdout"].splitlines(), *reply["stderr"].splitlines()))
+
+    def _upload(self, file: str, seconds: float) -> str:
+        number = next(self.channel.ids)
+        request = UploadRequest(
+            type="upload", id=number, host=self.host, address=self.address, seconds=int(seconds), file=file
+        )
+        return self.channel.ask(request)["stdout"]
+
+
+class SshDriver:
+    """The `Driver` and the `Controller` of one run."""
+
+    def __init__(self, channel: Channel, start: StartMessage) -> None:
+        self.channel, self.project, self.store = channel, Project(start["project"]), MemoryStore()
+        self.holder = Holder.of_process(os.getpid(), secrets.token_hex())
+        self.variables = _playbook_variables(start["variables"])
+        self.action: ActionEvent | None = None
+
+    def new_run(self, scope: Scope) -> Run:
+        return Run(self.project, self.store, self, self.holder, scope)
+
+    def perform(self, name: str, host: str, step: int, scope: Scope) -> Result:
+        run = self.new_run(scope)
+        connection = SshConnection(self.channel, self.read, host, run.plan.address(host))
+        return perform(name, Task(run, Host(run, host, connection), step, run.options, run.plan.inventory))
+
+    def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
+        with ThreadPoolExecutor(THREADS) as threads:
+            list(threads.map(function, hosts))
+
+    def is_interrupted(self) -> bool:
+        return self.channel.is_interrupted
+
+    def emit(self, event: Event) -> None:
+        if event["type"] == "action":
+            self.action = event
+        self.channel.send(event)
+
+    def show(self, text: str) -> None:
+        if self.action is not None:
+            self.channel.send({**self.action, "state": "waiting", "text": text, "details": []})
+
+    def variable(self, name: str) -> object:
+        return self.variables.get(name)
+
+    def variable_names(self) -> list[str]:
+        return list(self.variables)
+
+    def read(self, path: str) -> bytes:
+        try:
+            return (self.project.directory / path).read_bytes()
+        except OSError as error:
+            raise RolloutError(f"{self.project.directory}/{path} can't be read: {error.strerror}.") from error
+
+    def now(self) -> float:
+        """Unlike the monotonic clock, this one goes on while a laptop sleeps."""
+        return time.time()
+
+    def sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+
+
+def _playbook_variables(given: Mapping[str, str]) -> dict[str, object]:
+    commands = {name.removeprefix("install."): value for name, value in given.items() if name.startswith("install.")}
+    others = {f"mesosc_{name}": value for name, value in given.items() if not name.startswith("install.")}
+    return {"mesosc_install": commands, **others}
+
+
+def main() -> None:
+    # mesosc handles Ctrl-C, and sends `interrupt`.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    channel = Channel()
+    threading.Thread(target=channel.listen, daemon=True).start()
+    while True:
+        start = channel.starts.get()
+        scope = Scope(forks=THREADS, is_restore=start["operation"] == "restore")
+        roll_out(Runner(SshDriver(channel, start), scope, start.get("nodes"), start.get("approval")))
+
+
+main()

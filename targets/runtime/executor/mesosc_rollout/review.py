@@ -1,0 +1,212 @@
+"""Everything that a run will do, as one ordered list, and the consents that it requires. Both drivers print this list."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+
+from .inputs_generated import Consent, ReviewEvent, ReviewStep
+from .plan import Step
+from .run import Run
+from .state import clients
+from .steps.bundles import BundleChange, describe_planned, grouped
+from .store import Table
+from .survey.preflight import Preflight
+from .wording import listed
+
+
+@dataclass(frozen=True)
+class Entry:
+    action: str
+    subject: str
+    hosts: tuple[str, ...]
+    """The hosts that may take the step in this run."""
+    text: str
+    details: tuple[str, ...] = ()
+    consents: tuple[Consent, ...] = ()
+    index: int | None = None
+    """In the steps of the rollout or of the restore; None for node-level files."""
+
+
+def entries(run: Run) -> Sequence[Entry]:
+    return _entries(run).get() or ()
+
+
+def is_final(run: Run) -> bool:
+    """Whether this is a review that has found nothing to approve."""
+    return run.scope.is_review and not entries(run)
+
+
+def record(run: Run, steps: Sequence[Entry]) -> None:
+    """Adds the node-level files to the steps for services."""
+    _entries(run).put([*_bundle_entries(run, is_early=True), *steps, *_bundle_entries(run, is_early=False)])
+
+
+def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
+    """Every run ends by updating the hosts' records. That is listed only if there is no other step."""
+    if hosts:
+        text = f"records: update /var/lib/mesosc on {listed(hosts)}, without a restart"
+        _entries(run).put([Entry("record", "records", tuple(hosts), text)])
+
+
+def service_entries(run: Run) -> list[Entry]:
+    result = []
+    is_paused = len(_selected(run, run.unopened_hosts)) < len(run.unopened_hosts)
+    for index, step in [(index, step) for index, step in enumerate(run.rollout.steps) if step.hosts]:
+        is_paused = is_paused or bool(clients.awaited(run, index))
+        hosts = () if is_paused else _selected(run, step.hosts)
+        details = (*_postponed(step.hosts, hosts), *_effects(run, step, hosts))
+        consents = tuple(_consents(run, step)) if hosts else ()
+        result.append(Entry(step.action, step.service or "leftovers", hosts, step.text, details, consents, index))
+        is_paused = is_paused or bool(step.clients) or hosts != step.hosts
+    return result
+
+
+def find(run: Run, step: int | BundleChange | None) -> tuple[int, str]:
+    """The number and the subject of a step in the list."""
+    for number, entry in enumerate(entries(run), 1):
+        if isinstance(step, BundleChange):
+            if (entry.subject, entry.action) == (step.name, step.action) and step.host in entry.hosts:
+                return number, entry.subject
+        elif step is not None and entry.index == step:
+            return number, entry.subject
+    return 0, ""
+
+
+def lines(run: Run, label: str) -> list[str]:
+    result = []
+    for entry in entries(run):
+        result += [f"{label}: {entry.text}", *(f"  {detail}" for detail in entry.details)]
+        result += [f"  {each['reason']}" for each in entry.consents if each["kind"] == "data-loss"]
+    return result
+
+
+def health_lines(run: Run) -> list[str]:
+    """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
+    result, health = [], run.health.get() or {}
+    for group in run.plan.groups:
+        reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
+        notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
+        count = sum(each.is_serving is True for each in reports.values())
+        if reports:
+            result.append("; ".join([f"{group.service}: {count} of {len(group.members)} healthy", *notable[:5]]))
+    return result
+
+
+def event(run: Run) -> ReviewEvent:
+    rollout = run.rollout
+    steps = [
+        ReviewStep(
+            number=number,
+            action=entry.action,
+            subject=entry.subject,
+            hosts=list(entry.hosts),
+            text=_unnumbered(entry.text),
+            details=list(entry.details),
+        )
+        for number, entry in enumerate(entries(run), 1)
+    ]
+    consents = [consent for entry in entries(run) for consent in entry.consents]
+    return ReviewEvent(
+        type="review",
+        hosts=len(rollout.reached),
+        unreachable=[host for host, facts in run.facts.all().items() if facts.unreachable],
+        health=health_lines(run),
+        lastChange="",
+        steps=steps,
+        drift=[],
+        clients=[] if run.scope.is_restore else clients.planned_lines(run),
+        warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
+        consents=consents,
+        approval=_approval(run, steps, consents),
+    )
+
+
+def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]) -> str:
+    """Covers the steps, and what they overwrite. Health and leaders may change, because the gate checks them again."""
+    changing = {host for step in steps for host in step["hosts"]}
+    deployed = []
+    for host, facts in run.facts.all().items():
+        if host in changing:
+            records = [*facts.records.values(), *facts.pending.values(), *(b.record for b in facts.bundles.values())]
+            deployed.append([host, facts.files, facts.owners, sorted(each.line for each in records if each)])
+    kinds = [each["kind"] for each in consents]
+    return sha256(json.dumps([steps, kinds, deployed], sort_keys=True).encode()).hexdigest()
+
+
+def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
+    for changes in grouped(each for each in run.rollout.bundles if each.is_early == is_early):
+        first, planned = changes[0], [each.host for each in changes]
+        hosts = _selected(run, planned)
+        yield Entry(first.action, first.name, hosts, describe_planned(changes)[0], _postponed(planned, hosts))
+
+
+def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:
+    selected = set(run.rollout.selected)
+    return tuple(host for host in hosts if host in selected or len(selected) == len(run.plan.nodes))
+
+
+def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
+    now = set(hosts)
+    later = [host for host in planned if host not in now]
+    return (f"left for a later run on {listed(later)}",) if later else ()
+
+
+def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
+    """What the sentence of a step doesn't say."""
+    planned = {run.plan.left.get(node, node) for node in step.nodes}
+    if hosts and (step.leftovers or (_unnumbered(step.text) != step.text and planned != set(step.hosts))):
+        yield f"this run: {listed(hosts)}"
+    yield from install_lines(run, step.service, [host for host in hosts if step.installs_on(host)])
+    if saving := [host for host in hosts if run.saves_log(step, host)]:
+        yield f"backs up the replicated log on {listed(saving)}"
+
+
+def install_lines(run: Run, service: str, hosts: Sequence[str]) -> list[str]:
+    """The command itself can contain a secret."""
+    own = [host for host in hosts if (results := run.preflight.get(host)) and service in results.installable]
+    return [f"runs the install command for {service} on {listed(own)}"] if own else []
+
+
+def _consents(run: Run, step: Step) -> Iterator[Consent]:
+    group = run.plan.group(step.group)
+    # Observers restart together while the voters keep serving.
+    spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
+    is_down = not step.ends_healthy or (step.wait == "together" and not spares_voters)
+    if is_down and step.kind.disrupts and not step.kind.grows:
+        yield Consent(kind="downtime", reason=_unnumbered(step.text))
+    if reason := _abandoned_data(run, step):
+        yield Consent(kind="data-loss", reason=reason)
+
+
+def _abandoned_data(run: Run, step: Step) -> str:
+    """A resync isn't a loss, because the gate requires that a majority has all writes."""
+    if step.leftovers:
+        return f"The leftover services on {listed(step.hosts)} stop permanently, and any data of theirs is abandoned."
+    if step.kind.shrinks and step.changes_membership and not _keeps_data(run, step.group):
+        return f"The data of {step.service} on {listed(step.hosts)} is abandoned: no member that has it remains."
+    if not step.joins or not run.plan.group(step.group).voters or _keeps_data(run, step.group):
+        return ""
+    stops = [each for each in run.rollout.steps if each.kind.shrinks and each.service == step.service]
+    former = [host for each in stops for host in each.unreachable]
+    former += [host for host in step.hosts if (facts := run.facts.get(host)) and step.service in facts.ended]
+    return f"{step.service} starts empty, without the data that it had on {listed(former)}." if former else ""
+
+
+def _keeps_data(run: Run, group: str) -> bool:
+    """Whether a voter remains that doesn't start empty."""
+    joins = [step for step in run.rollout.steps if step.group == group and step.joins]
+    empty = {host for step in joins for host in (*step.hosts, *step.unreachable)}
+    return not empty.issuperset(run.plan.group(group).voters)
+
+
+def _unnumbered(text: str) -> str:
+    """The numbers of `mesosc plan` don't count corrections of drift or node-level files."""
+    return re.sub(r"^step \d+ of \d+: ", "", text)
+
+
+def _entries(run: Run) -> Table[Sequence[Entry]]:
+    return Table(run.store, "review")

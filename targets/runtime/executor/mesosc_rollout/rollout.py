@@ -1,0 +1,129 @@
+"""A rollout or a restore, from start to end. rollout.yml and restore.yml run the same tasks in the same order.
+
+A failed task doesn't raise. It is noted in the run, and the later phases then get no hosts, except for the rollback and the release.
+"""
+
+from __future__ import annotations
+
+from . import finish_tasks, review
+from .errors import RolloutError
+from .restore import restore_tasks
+from .run import ROLLBACK
+from .runner import Runner
+from .steps import bundle_tasks, schedule, step_tasks
+from .steps.checkpoint import Checkpoint
+from .steps.turn import Batch
+from .survey import prepare, start_tasks
+
+
+def roll_out(runner: Runner) -> None:
+    """Without an approval, the run is a review: it takes no lock, and the phases that change a host get none."""
+    with runner.noting_errors():
+        _survey(runner)
+        if _is_approved(runner):
+            runner.on_each("prepare", prepare.hosts(runner.run()))
+            _update_bundles(runner, is_early=True)
+            if runner.scope.is_restore:
+                _restore(runner)
+            else:
+                _take_steps(runner)
+            _update_bundles(runner, is_early=False)
+    with runner.noting_errors():
+        runner.on_each("release", runner.nodes)
+        runner.at_once(finish_tasks.release_calls(runner.run(runner.nodes)), runner.nodes)
+    runner.end()
+
+
+def _survey(runner: Runner) -> None:
+    """Takes the lock, reads the hosts, and determines the remaining steps."""
+    nodes = runner.nodes
+    runner.on_each("gather", nodes)
+    runner.at_once(start_tasks.gather_calls(runner.run(nodes)), nodes)
+    runner.perform("survey", nodes[0], nodes)
+    # Preflight takes longer than all other facts, so a review without steps omits it.
+    if runner.scope.is_review and review.entries(runner.run()):
+        runner.on_each("preflight", [host for host in nodes if host in runner.run().rollout.reached])
+        runner.perform("survey", nodes[0], nodes)
+
+
+def _is_approved(runner: Runner) -> bool:
+    run = runner.run()
+    if run.has_failed:
+        return False
+    if not review.entries(run):
+        review.record_bookkeeping(run, finish_tasks.hosts_with_outdated_records(run))
+    event = review.event(run)
+    runner.emit(event)
+    if run.rollout.refusal:
+        raise RolloutError("\n".join([*run.rollout.refusal, "Nothing was changed."]))
+    if runner.approval not in (None, event["approval"]):
+        runner.is_outdated = True
+        raise RolloutError("The hosts have changed since the plan was shown. Nothing was changed. [[Replan]].")
+    return not runner.stops()
+
+
+def _take_steps(runner: Runner) -> None:
+    _check_health(runner, 0)
+    for index in range(len(runner.run().rollout.steps)):
+        _take_step(runner, index)
+        # This also follows an interruption, because it determines whether a rollback is due.
+        _check_health(runner, index + 1)
+        if runner.run().interrupted.get():
+            break
+    _take_step(runner, ROLLBACK)
+
+
+def _take_step(runner: Runner, index: int) -> None:
+    hosts = runner.selected(schedule.hosts_for(runner.run(), index))
+    for batch in schedule.batches(runner.run(), index, hosts):
+        run = runner.run(hosts, batch)
+        if run.is_halted(index) or (schedule.can_stop_before(run, index) and runner.stops()):
+            return
+        _take_turn(runner, index, hosts, batch)
+
+
+def _take_turn(runner: Runner, index: int, hosts: tuple[str, ...], batch: tuple[str, ...]) -> None:
+    """Probes the other members, and then each host of the batch passes the gate and acts."""
+    run = runner.run(hosts, batch)
+    action = runner.begin(index, batch, step_tasks.intention(run, index))
+    runner.in_order(Batch(run, index).calls(), hosts, batch, index)
+    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("act", host, hosts, batch, index)), batch)
+
+
+def _check_health(runner: Runner, index: int) -> None:
+    """`index` is the step that follows."""
+    checkpoint = Checkpoint(runner.run(), index)
+    hosts = tuple(checkpoint.hosts())
+    if hosts:
+        action = runner.begin(checkpoint.finished, [""], "wait until the services are healthy", is_check=True)
+        runner.on_each("check", hosts, index)
+        result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
+        action.end("", result, is_done=not runner.run().has_failed)
+
+
+def _restore(runner: Runner) -> None:
+    for entry in review.entries(runner.run()):
+        if entry.index is not None and (hosts := restore_tasks.hosts(runner.run(), entry.index)):
+            if restore_tasks.can_stop(runner.run()) and runner.stops():
+                return
+            _take_restore_step(runner, entry.index, tuple(hosts), entry.text)
+
+
+def _take_restore_step(runner: Runner, index: int, hosts: tuple[str, ...], text: str) -> None:
+    action = runner.begin(index, hosts, text)
+    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("restore", host, hosts, step=index)), hosts)
+
+
+def _update_bundles(runner: Runner, *, is_early: bool) -> None:
+    """Firewalls open their ports before the steps for services. All other node-level files follow those steps."""
+    hosts = runner.selected(bundle_tasks.hosts(runner.run(), is_early=is_early))
+
+    def update(host: str) -> None:
+        changes = bundle_tasks.due_on(runner.run(), host, is_early=is_early)
+        actions = {each.key: runner.begin(each, [host], f"{each.kind.verb} on {host}") for each in changes}
+        result = runner.perform("open_ports" if is_early else "update_bundles", host, hosts)
+        for key, action in actions.items():
+            action.end(host, result, is_done=bool(runner.run().updated_bundles.get(key)))
+
+    if hosts and (runner.scope.is_restore or not runner.stops()):
+        runner.driver.in_parallel(update, hosts)

@@ -1,0 +1,86 @@
+"""The tasks that both drivers run on hosts, by name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from . import finish_tasks
+from .errors import RolloutError, UnreachableError
+from .mesos import drain, registration
+from .restore import restore_summary, restore_survey, restore_tasks
+from .steps import bundle_tasks, checkpoint, step_tasks, turn
+from .survey import preflight, prepare, start_tasks
+from .task import Result, Task
+
+Function = Callable[[Task], Result]
+
+BEFORE_STEPS: dict[str, Function] = {
+    "gather": start_tasks.gather,
+    "gather_late": start_tasks.gather_late,
+    "preflight": preflight.check,
+    "survey": start_tasks.survey,
+    "prepare": prepare.prepare,
+    "open_ports": lambda task: bundle_tasks.update(task, is_early=True),
+}
+IN_STEPS: dict[str, Function] = {
+    "probe": turn.probe,
+    "read_clock": registration.read_clock,
+    "await_registered": registration.await_registered,
+    "await_relocation": drain.await_relocation,
+    "drain": drain.drain,
+    "install": step_tasks.install,
+    "hand_over": step_tasks.hand_over,
+    "stop_for_resync": step_tasks.stop_for_resync,
+    "announce": lambda _: {},
+    "act": step_tasks.act,
+}
+BETWEEN_STEPS: dict[str, Function] = {
+    "check": checkpoint.check,
+    "check_registered": checkpoint.check_registered,
+    "evaluate": checkpoint.evaluate,
+}
+AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
+AT_THE_END: dict[str, Function] = {
+    "release": finish_tasks.release,
+    "note_release": finish_tasks.note_release,
+    "report": finish_tasks.report,
+}
+TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
+IN_RESTORE: dict[str, Function] = {
+    **TASKS,
+    "gather": restore_survey.gather,
+    "gather_late": lambda task: restore_survey.gather(task, has_seen_others=True),
+    "survey": restore_survey.survey,
+    "restore": restore_tasks.act,
+    "release": restore_tasks.release,
+    "report": restore_summary.report,
+}
+
+
+def perform(name: str, task: Task) -> Result:
+    """Runs a task. A failure is noted, and halts the later tasks.
+
+    Ansible's own handling of failures can't be relied on: an unreachable host doesn't end a play, and a failed one would skip
+    the release of the lock.
+    """
+    run, host = task.run, task.host.name
+    if name not in AT_THE_END and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
+        return {}
+    is_restore = run.scope.is_restore
+    try:
+        return (IN_RESTORE if is_restore else TASKS)[name](task)
+    except UnreachableError as error:
+        failure = RolloutError(
+            f"The connection to {host} was lost ({error}). The state of its services is unknown. "
+            "When it is back, [[again]]."
+        )
+    except RolloutError as error:
+        failure = error
+    except OSError as error:
+        failure = RolloutError(f"A file on the controller can't be accessed: {error}")
+    if name == "report":
+        return {"failed": True, "msg": str(failure).splitlines()}
+    step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
+    run.fail(host, failure, step)
+    title = f"FAILED. The {'restore' if is_restore else 'rollout'} stops; its summary has the details."
+    return {"msg": [title, str(failure).partition("\n")[0]]}

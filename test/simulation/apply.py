@@ -1,0 +1,119 @@
+"""Runs the production loop, as `mesosc apply` and `mesosc restore` do, and checks that it keeps to its review."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from unittest.mock import ANY
+
+from mesosc_rollout.rollout import roll_out
+from mesosc_rollout.run import ROLLBACK, Scope
+from mesosc_rollout.runner import INTERNAL_ERROR, Event, Runner
+from mesosc_rollout.store import MemoryStore
+
+from .ansible import Invocation
+from .invariants import announces_downtime
+from .session import Session
+
+READING = ("gather", "preflight", "probe", "roster", "clashes", "compare_secrets", "drift")
+BOOKKEEPING = ("intend", "remember", "close_backups", "release", "note_release")
+STARTS, DELIVERS = ("start", "restart", "replace"), ("install", "update", "repair")
+ACTIONS = {
+    "change": STARTS,
+    "revert": ("restart",),
+    "pause": ("pause", "restart"),
+    "stop": ("stop", "retire"),
+    "drain": ("stop", "replace"),
+    "hand_over": ("copy",),
+    "take_over": ("copy",),
+    "back_up": ("backup",),
+    "deliver": DELIVERS,
+    # If closing ports cuts a member off, these two undo it.
+    "open_ports": ("open", "close", *DELIVERS),
+    "remove_bundle": ("remove", "install"),
+    "close_ports": ("close",),
+    "restore_discard": ("stage",),
+    **{f"restore_{action}": (action,) for action in ("stage", "stop", "swap", "start", "finish")},
+}
+"""The steps that can account for each command. A command that is missing here is never in the plan."""
+
+
+class Apply(Invocation):
+    """The executor's `Driver`. To save time, most runs have no separate review, and approve their own."""
+
+    def _execute(self) -> None:
+        self.events: list[Event] = []
+        approval = ANY
+        if self.flags.is_reviewed:
+            self._roll_out(None)
+            for _, session in [each for each in self.sessions if each[1].name not in READING]:
+                self.world.violate("check mode", f"{session.label} in a review")
+            if self.status != 0 or self.is_interrupted():
+                self.status = 2
+                return
+            approval, self.store, self.status = self.events[0]["approval"], MemoryStore(), None
+        try:
+            self._roll_out(approval)
+        finally:
+            self._check_sessions()
+        self._check_end()
+
+    def _roll_out(self, approval: str | None) -> None:
+        scope = Scope(forks=self.flags.forks, is_restore="restore.json" in self.compiled.files)
+        roll_out(Runner(self, scope, self.flags.limit or None, approval))
+        summary = "\n".join(self.events[-1]["summary"])
+        if INTERNAL_ERROR in summary:
+            raise RuntimeError(summary)
+
+    def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
+        self._fork(function, hosts)
+
+    def is_interrupted(self) -> bool:
+        return self.has_interruption
+
+    def emit(self, event: Event) -> None:
+        self.events.append(event)
+
+    def _check_sessions(self) -> None:
+        review = next((each for each in self.events if each["type"] == "review"), {"steps": [], "consents": []})
+        for host, session in [each for each in self.sessions if each[1].name not in (*READING, *BOOKKEEPING)]:
+            if not any(_accounts_for(step, host, session) for step in review["steps"]):
+                self.world.violate("unreviewed change", f"{session.label} is not in {review['steps']}")
+            step = session.step
+            if (
+                session.has_ended_quorum
+                and step.action != "start"
+                and announces_downtime(step)
+                and not review["consents"]
+            ):
+                self.world.violate("no consent", f"{session.label} took away the quorum")
+
+    def _check_end(self) -> None:
+        run, violate = self.new_run(Scope()), self.world.violate
+        actions = [each for each in self.events if each["type"] == "action"]
+        started, ended = (
+            Counter((each["phase"], each["step"], each["host"]) for each in actions if each["state"] in states)
+            for states in (("started",), ("done", "failed"))
+        )
+        if started != ended:
+            violate("events", f"these actions have no end: {started - ended}")
+        if run.survey.get() and run.remaining(ROLLBACK) and not run.is_halted(ROLLBACK):
+            violate("no rollback", self.output)
+        if self.events[-1]["outcome"] == "outdated" and self.world.last_fault <= 0:
+            violate("no end", "the review is outdated, although nothing has happened")
+
+
+def _accounts_for(step: dict, host: str, session: Session) -> bool:
+    command = session.command
+    if step["action"] not in ACTIONS.get(session.name, ()):
+        return False
+    # These run on a master, or on the source of a copy, for the hosts of the step.
+    if session.name in ("drain", "hand_over"):
+        return step["subject"] == session.step.service and bool(step["hosts"])
+    if session.name == "change" and "backup_id" in command.variables and "backs up" not in str(step["details"]):
+        return False
+    is_restore = session.name.startswith("restore_") or step["action"] == "retire"
+    subjects = [command.script.rpartition("/")[2].removesuffix(".sh"), *command.words[1:], "leftovers"]
+    return host in step["hosts"] and (
+        is_restore or step["subject"] in (each.removeprefix("bundle@") for each in subjects)
+    )

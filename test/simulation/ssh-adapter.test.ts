@@ -1,0 +1,84 @@
+// Runs the SSH adapter with real threads. Canned replies stand in for the hosts, so nothing is contacted.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { ExecutorEvent, FromExecutor, StartMessage, ToExecutor } from "../../src/operations/deploy/protocol.ts";
+import { mesosc } from "../helpers/cli.ts";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
+
+const source = `cluster prod {}
+node z[1..3] at 192.0.2.[1..3]
+ensemble main on z[1..3]`;
+
+function answer(host: string, command: string): string {
+  const facts = [`status ${host === "z1" ? "leading" : "working"}`, "lock held", "clock b 1", "pid 1", "data present"];
+  const report = [...facts, "end"].map((fact) => `report zookeeper ${fact}`);
+  if (command !== "gather") return report.join("\n");
+  const hosts = [1, 2, 3].map((number) => `machine prod 1 z${number} 192.0.2.${number}`);
+  return ["same zookeeper", "record zookeeper prod 1", ...report, ...hosts, `here ${host}`, "end"].join("\n");
+}
+
+async function startAdapter() {
+  const folder = temporaryFolder({ "cluster.mesos": source });
+  const compiled = await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
+  expect(compiled.exitCode, compiled.messages).toBe(0);
+  const adapter = join(import.meta.dirname, "../../targets/runtime/adapters/ssh");
+  const python = spawn("python3", ["-I", "-B", adapter], { stdio: ["pipe", "pipe", "inherit"] });
+  onTestFinished(() => void python.kill());
+  const send = (message: ToExecutor): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);
+  const lines = createInterface({ input: python.stdout })[Symbol.asyncIterator]();
+
+  async function run(start: Partial<StartMessage>, interruptAt = "") {
+    send({ type: "start", project: join(folder, "out"), operation: "rollout", variables: {}, ...start });
+    const commands: string[] = [];
+    const events: ExecutorEvent[] = [];
+    for (;;) {
+      const message = JSON.parse(String((await lines.next()).value)) as FromExecutor;
+      if (message.type === "end")
+        return { ...message, commands, review: events.find((each) => each.type === "review") };
+      if (message.type === "review" || message.type === "action") events.push(message);
+      if (message.type !== "run") continue;
+      const command = /bash "\$file" (\w+)/.exec(Buffer.from(message.input, "base64").toString())?.[1] ?? "";
+      commands.push(command);
+      if (command === interruptAt) send({ type: "interrupt" });
+      send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command), stderr: "" });
+    }
+  }
+  return { python, run };
+}
+
+const thrice = (command: string): string[] => [command, command, command];
+
+describe.skipIf(lacks("python3"))("the SSH adapter", () => {
+  test("reviews a cluster without changes with one command per host, and exits with its input", async () => {
+    const { python, run } = await startAdapter();
+    expect(await run({})).toMatchObject({ outcome: "finished", commands: thrice("gather"), review: { steps: [] } });
+    expect(await run({ project: temporaryFolder() })).toMatchObject({ outcome: "refused", commands: [] });
+    python.stdin.end();
+    expect(await once(python, "exit")).toEqual([0, null]);
+  });
+
+  test("runs only approved steps, and releases the lock after an interruption", async () => {
+    const { run } = await startAdapter();
+    const variables = { restart: "zookeeper" };
+    const { review, commands } = await run({ variables });
+    expect(commands).toEqual([...thrice("gather"), ...thrice("preflight")]);
+    expect(review).toMatchObject({ steps: [{ action: "restart", hosts: ["z1", "z2", "z3"] }], consents: [] });
+    const approval = review?.approval ?? "";
+    expect(await run({ approval, variables: { full_restart: "zookeeper" } })).toMatchObject({
+      outcome: "outdated",
+      commands: [...thrice("gather"), ...thrice("release")],
+      review: { consents: [{ kind: "downtime" }] },
+    });
+    const interrupted = await run({ approval, variables }, "change");
+    expect(interrupted.outcome, interrupted.summary.join("\n")).toBe("interrupted");
+    expect(interrupted.commands.filter((each) => /change|release/.test(each))).toEqual([
+      "change",
+      ...thrice("release"),
+    ]);
+    expect(interrupted.summary).toContain("It was interrupted. To resume, run `mesosc apply` again.");
+  });
+});
