@@ -1,14 +1,20 @@
 // Compiles the YAML under targets/ to the JSON that the package ships. Users' targets can copy or refer to these files.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { tsImport } from "tsx/esm/api";
+import { register } from "tsx/esm/api";
 
 const root = join(import.meta.dirname, "..");
 
-export const { parseYaml, wrappedSchemas } = await tsImport("../src/compiler/targets/parse-yaml.ts", import.meta.url);
+const loader = register({ namespace: "build" });
+
+/** Imports a module of the compiler. All callers share its instance, so each YAML file is parsed once. */
+export const importCompiler = (path) => loader.import(`../src/compiler/${path}`, import.meta.url);
+
+export const { wrappedSchemas } = await importCompiler("targets/parse-yaml.ts");
+const { builtinFormat } = await importCompiler("workspace/builtin-format.ts");
 
 /** `path` is relative to the project. */
-export const readYaml = (path) => parseYaml(readFileSync(join(root, path), "utf8"), path);
+export const readYaml = (path) => JSON.parse(builtinFormat.toJson(readFileSync(join(root, path), "utf8"), path));
 
 /** Writes a JSON file next to each YAML file. Git ignores them. */
 export function compileTargets() {

@@ -2,14 +2,13 @@
 // faster than the compiler and doesn't evaluate strings as code, so it also works under a Content-Security-Policy.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { tsImport } from "tsx/esm/api";
+import { importCompiler } from "./targets.mjs";
 
 const root = join(import.meta.dirname, "..");
-const load = (path) => tsImport(`../src/compiler/${path}.ts`, import.meta.url);
-const { precompileTemplate } = await load("targets/compile-template");
-const { clientTemplate } = await load("targets/render");
-const { linkTargets } = await load("targets/link");
-const { builtinTargets } = await load("workspace/builtin-targets");
+const { precompileTemplate } = await importCompiler("targets/compile-template.ts");
+const { clientTemplate } = await importCompiler("targets/render.ts");
+const { linkTargets } = await importCompiler("targets/link.ts");
+const { builtinTargets } = await importCompiler("workspace/builtin-targets.ts");
 
 function builtinTemplates() {
   const files = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
