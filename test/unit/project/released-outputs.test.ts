@@ -44,6 +44,9 @@ describe.each([
   ["9857d54", "cluster", "tree"],
   ["9857d54", "secrets", "tar"],
   ["9857d54", "secrets", "ansible"],
+  ["3b8df33c", "cluster", "tree"],
+  ["3b8df33c", "secrets", "tar"],
+  ["3b8df33c", "secrets", "ansible"],
 ])("the output of %s for %s.mesos, as %s", (release, cluster, format) => {
   const [file, out] = [`${cluster}.mesos`, `${cluster}-${format}`];
   const compile = ["compile", file, "-o", out, "--format", format];
@@ -144,5 +147,31 @@ describe.each(["d0070e4", "9857d54"])("the state files of %s", (release) => {
     const planned = changes.find(({ node, service }) => node === "m3" && service === "zookeeper");
     expect(planned?.files).toBe(archive("zookeeper") === before ? undefined : "changed");
     expect(changes.find(({ service }) => service === "mesos-master")?.files, "it has a secret").toBe("unknown");
+  });
+});
+
+// These state files consist of the records that the playbooks deploy. clients.mesos has users, backups and a firewall.
+describe("the state files of 3b8df33c", () => {
+  test.each(["secrets", "clients"])("for %s.mesos: no service changes unless a secret does", async (cluster) => {
+    const { call } = unpacked("3b8df33c");
+    const words = ["plan", `${cluster}.mesos`, "--from", `${cluster}-ansible`, "--format", "json"];
+    const { results, messages } = await call(words);
+    expect(messages).toContain(".deployed");
+    const { changes, bundles = [] } = JSON.parse(results) as PlanJson;
+    expect(changes).toEqual([]);
+    expect(bundles.filter(({ kind, differences }) => kind !== "changed" || differences.length > 0)).toEqual([]);
+    const rotated = JSON.parse((await call(words, { TOKEN: "marlin" })).results) as PlanJson;
+    expect(rotated.changes).not.toEqual([]);
+  });
+
+  test("written by import: no setting changes", async () => {
+    const { results, messages } = await unpacked("3b8df33c").call([
+      "plan",
+      "imported/cluster.mesos",
+      "--format",
+      "json",
+    ]);
+    expect(messages).toContain(".deployed");
+    expect((JSON.parse(results) as PlanJson).changes.flatMap(({ differences }) => differences)).toEqual([]);
   });
 });
