@@ -7,9 +7,14 @@ clashes() {
   for owner in *.owner; do
     if [ ! -e "$owner" ] || [ "$(cat "$owner")" = "$1" ]; then continue; fi
     archive | contents - | grep -xF -f "${owner%.owner}.files" | while read -r path; do
-      [ ! -f "/$path" ] || archive | tar -xO "$path" | cmp -s - "/$path" || echo "clash /$path ${owner%.owner} $(cat "$owner")"
+      [ ! -f "/$path" ] || matches_archive "$path" || echo "clash /$path ${owner%.owner} $(cat "$owner")"
     done
   done
+}
+
+# A symbolic link has no contents in the archive, so its target is compared.
+matches_archive() {
+  archive | tar -xO "$1" | cmp -s - "/$1" || [[ $(archive | LC_ALL=C tar -tv "$1") == l*" -> $(readlink "/$1")" ]]
 }
 
 # Prints `equal NAME` for each setting whose secrets are the deployed ones.
