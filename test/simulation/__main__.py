@@ -20,6 +20,10 @@ from mesosc_rollout.state.records import Record
 
 from .campaign import Campaign
 from .compiler import ask_parent
+from .contract.booted import BootedHost
+from .contract.cases import NODES, gaps, sections
+from .contract.modeled import ContractWorld, ModeledHost
+from .contract.player import Player
 from .mutations import MUTATIONS, WITNESSES, detect
 from .restore_mutations import RULES
 from .restore_scenario import RestoreCampaign, RestoreSimulation
@@ -92,6 +96,17 @@ def read(request: Request) -> object:
     return [read_state_file(path) for path in request["paths"]]
 
 
+def contract(request: Request) -> object:
+    """The transcripts of a section of cases.txt: on booted hosts, and on modeled ones."""
+    world, cases = ContractWorld(), sections()[request["section"]]
+    sides = [{name: BootedHost(name) for name in NODES}, {name: ModeledHost(world.host(name)) for name in NODES}]
+    return [list(Player(Path(request["folder"]), hosts).play(cases)) for hosts in sides]
+
+
+def contract_gaps(_: Request) -> object:
+    return sorted(gaps())
+
+
 def abort(failure: threading.ExceptHookArgs) -> None:
     """Exits the process, because the other threads would wait forever."""
     traceback.print_exception(failure.exc_type, failure.exc_value, failure.exc_traceback)
@@ -104,5 +119,7 @@ Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
 host.shlex = SimpleNamespace(split=cache(shlex.split))
 
 received = ask_parent({"ready": True})
-functions = {each.__name__: each for each in (run, trace, summaries, mutate, record, run_cases, read)}
+functions = {
+    each.__name__: each for each in (run, trace, summaries, mutate, record, run_cases, read, contract, contract_gaps)
+}
 ask_parent({"result": functions[received["do"]](received)})

@@ -1,7 +1,7 @@
 """The host commands of targets/runtime/host/rollout. The methods are named after the shell functions.
 
 A command is a generator that yields the seconds for which it waits. Exchanging files and moving data are single steps here:
-test/integration interrupts the real scripts inside them.
+test/integration interrupts the real scripts inside them. contract/cases.txt compares the model with the scripts.
 """
 
 from __future__ import annotations
@@ -78,6 +78,7 @@ class Shell:
 
     def take_lock(self) -> bool:
         host = self.host
+        host.has_records = True
         if host.lock not in ("", self.holder) and self.variables["replaces"] not in (host.lock, "any"):
             self.lines.append(f"locked earlier {host.lock} {round(self.clock.now - host.lock_renewed)}")
             return False
@@ -105,8 +106,10 @@ class Shell:
             raise ExitError(2, "Another process is changing a service on this host. Nothing was changed here.")
         self.host.is_busy = self.has_flock = True
         self.check_permit()
+
+    def require_space(self, status: int) -> None:
         if not self.host.is_writable:
-            raise ExitError(4, "Nothing was changed on this host, because /var/lib/mesosc can't be written.")
+            raise ExitError(status, "No space left on device")
 
     def check_permit(self) -> None:
         if self.variables.get("permit"):
@@ -117,25 +120,31 @@ class Shell:
                 raise ExitError(2, "The command arrived too long after the health checks. Nothing was changed here.")
 
     def do_note_release(self) -> None:
+        self.require_space(1)
         self.host.released.append(self.holder)
 
     def do_intend(self, owner: str, *hosts: str) -> None:
         if not self.holds_lock():
             raise ExitError(2, "This run has lost its lock: another run has taken over.")
+        self.require_space(1)
         self.host.intended[owner] = hosts
 
     def do_release(self, owner: str = "", *hosts: str) -> None:
         if self.host.lock != self.holder:
             return
-        if owner:
-            self.host.machines[owner] = hosts
-            self.host.intended.pop(owner, None)
         for service in self.host.services.values():
             service.undo = None
+            if service.predecessor and service.deployed:
+                service.predecessor.is_saved = False
         self.host.lock = ""
+        if owner and self.host.machines.get(owner) != hosts:
+            self.require_space(4)
+            self.host.machines[owner] = hosts
+        self.host.intended.pop(owner, None)
 
     def do_remember(self, owner: str) -> Waiting[None]:
         yield from self.open_records()
+        self.require_space(4)
         self.service.deployed, self.service.owner = self.files, owner
 
     # predecessor.sh and handover.sh
@@ -153,12 +162,13 @@ class Shell:
         is_shared = self.predecessor_pid(service) and service.predecessor.is_shared
         return f"{service.name} can't be handed over: its service also runs other programs." if is_shared else ""
 
-    def stop_predecessor(self, service: Service) -> Waiting[None]:
+    def stop_predecessor(self, service: Service, failure: int = 4) -> Waiting[None]:
         predecessor = service.predecessor
         if not self.has_predecessor(service):
             return
         if self.obstacle(service):
-            raise ExitError(4, self.obstacle(service))
+            raise ExitError(failure, self.obstacle(service))
+        self.require_space(failure)
         predecessor.is_saved = predecessor.is_disabled = True
         yield PHASE
         if self.predecessor_pid(service):
@@ -166,7 +176,7 @@ class Shell:
             yield PHASE
             if predecessor.respawns:
                 service.start_predecessor()
-                raise ExitError(4, "The imported daemon was stopped, but something has started it again.")
+                raise ExitError(failure, "The imported daemon was stopped, but something has started it again.")
 
     def restore_predecessor(self, service: Service) -> None:
         if self.has_predecessor(service):
@@ -209,7 +219,8 @@ class Shell:
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
                 self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
-        self.lines += [*(f"released {holder}" for holder in host.released), f"here {host.index} {host.boot}", "end"]
+        self.lines += [f"released {holder}" for holder in host.released]
+        self.lines += [f"here {host.index} {host.boot}", "end"] if host.has_records else ["end"]
 
     def do_preflight(self) -> None:
         now = round(1000 * (self.clock.now + self.host.clock_offset))
@@ -248,7 +259,7 @@ class Shell:
             if service.attempt and service.attempt.is_saved:
                 self.lines.append(f"pending {service.attempt.pending.line}")
             if name in wanted and service.deployed:
-                self.report(service, (yield from self.state(service)))
+                self.report(service, (yield from self.state(service)), service.deployed)
 
     # bundles.sh
 
@@ -273,6 +284,10 @@ class Shell:
 
     def replace_bundle(self, owner: str) -> Waiting[None]:
         host, name = self.host, self.bundle.record.name
+        self.require_space(4)
+        if host.rejects_bundles and name in host.bundles:
+            host.bundles[name].is_interrupted = True
+            raise ExitError(3, "Its previous files could not be restored either.")
         if host.rejects_bundles:
             raise ExitError(1, "Rolled back; no service was restarted.")
         host.bundles.setdefault(name, Bundle(owner, self.bundle)).is_interrupted = True
@@ -284,16 +299,19 @@ class Shell:
         yield from self.open_bundle()
         if name in self.host.bundles:
             self.host.bundles[name].is_interrupted = True
+            self.require_space(4)
             yield PHASE
             del self.host.bundles[name]
 
-    def do_removed_lines(self, _name: str) -> None:
-        pass
+    def do_removed_lines(self, name: str) -> None:
+        if name in self.host.bundles:
+            self.lines.append(f"old {self.host.bundles[name].files.digests[0]}")
 
     # firewall.sh
 
     def do_open_ports(self, name: str, owner: str) -> Waiting[None]:
         yield from self.open_bundle()
+        self.require_space(4)
         if self.host.rejects_bundles:
             raise ExitError(4, "Its new rules can't be loaded.")
         if owner:
@@ -301,10 +319,18 @@ class Shell:
         self.host.bundles[name].temporary_rules = self.command.input.decode()
         if owner:
             yield from self.replace_bundle(owner)
+        else:
+            self.reload_rules(name)
 
     def do_close_ports(self, name: str) -> Waiting[None]:
         yield from self.open_bundle()
         self.host.bundles[name].temporary_rules = ""
+        self.reload_rules(name)
+
+    def reload_rules(self, name: str) -> None:
+        if self.host.rejects_bundles:
+            raise ExitError(4, "The rules can't be loaded, so the table is unchanged.")
+        self.host.drifted_bundles = [each for each in self.host.drifted_bundles if each != name]
 
     # backup.sh
 
@@ -312,16 +338,21 @@ class Shell:
         yield from self.open_bundle()
         service = self.service
         is_current = service.is_healthy and not service.process.is_overloaded
-        if not (is_current or self.variables["allows_stale"]):
+        is_only_voter_down = not self.files.peers and not service.is_up
+        if not (is_current or is_only_voter_down or self.variables["allows_stale"] or self.find_archive(service)):
             raise ExitError(1, f"mesosc: {service.name} is not serving clients.")
         if is_current:
             self.world.model(service).probed(service)
         if not (yield from self.take_backup(service)):
             raise ExitError(1, "mesosc: can't write the archive.")
 
+    def find_archive(self, service: Service) -> Archive | None:
+        wanted = (service.name, self.variables["backup_id"])
+        return next((each for each in self.host.archives if (each.service, each.id) == wanted), None)
+
     def take_backup(self, service: Service) -> Waiting[bool]:
         host, wanted = self.host, [self.variables[f"backup_{name}"] for name in ("id", "reason", "origin")]
-        archive = next((each for each in host.archives if (each.service, each.id) == (service.name, wanted[0])), None)
+        archive = self.find_archive(service)
         if archive is None:
             if host.rejects_backups or not (host.is_mounted and service.data and self.command.input):
                 return False
@@ -330,6 +361,8 @@ class Shell:
             host.archives.append(archive)
             yield PHASE
         if archive not in host.open_backups:
+            if not host.is_writable:
+                return False
             host.open_backups.append(archive)
         self.lines.append(archive.line)
         return True
@@ -377,23 +410,25 @@ class Shell:
                 break
             yield wait
             now = yield from self.state(service)
-        self.report(service, now)
+        self.report(service, now, self.files)
 
     def is_settling(self, service: Service, state: str) -> bool:
         if state == "working":
             return service.process.files.options.get("quorum") == "1"
         return state in ("starting", "restarting", "unknown")
 
-    def report(self, service: Service, state: str) -> None:
+    def report(self, service: Service, state: str, files: Files | None) -> None:
+        """`files` has the facts in scope. The probe of a service that leaves the host has none."""
+        is_checked = service.name not in self.variables["unchecked"].split()
         self.report_process(service, state)
-        if state in HEALTHY and service.is_healthy:
+        if state in HEALTHY and service.is_healthy and is_checked:
             position = self.world.model(service).probed(service)
             self.report_fact(
                 service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else ""
             )
-        self.report_data(service)
+        self.report_data(service, files)
         self.report_fact(service, f"identity {service.identity}" if service.identity else "")
-        if self._is_set("rejoin") and service.name not in self.variables["unchecked"].split():
+        if self._is_set("rejoin") and is_checked:
             self.report_blockers(service)
         self.report_host(service)
 
@@ -411,8 +446,7 @@ class Shell:
             service, "lock held" if self.holds_lock() else "", f"clock {self.host.boot} {int(self.clock.now)}", "end"
         )
 
-    def report_data(self, service: Service) -> None:
-        files = self.files or service.deployed
+    def report_data(self, service: Service, files: Files | None) -> None:
         if files is None or not files.directories:
             self.report_fact(service, "data unused")
         elif not self.host.is_mounted:
@@ -443,6 +477,10 @@ class Shell:
     # compare.sh
 
     def do_lines(self) -> None:
+        if self.bundle:
+            self.do_removed_lines(self.bundle.record.name)
+        elif self.service.placed and not self.service.has_drift:
+            self.lines.append(f"old {self.service.placed.digest}")
         self.lines.append(f"new {self.bundle.digests[0] if self.bundle else self.files.digest}")
 
     def do_clashes(self, _owner: str) -> None:
@@ -476,9 +514,11 @@ class Shell:
     def do_drain(self, *identities: str) -> None:
         self.check_permit()
         self.find_leader()
+        known = {each.identity for each in self.world.services()}
         for identity in identities:
-            self.world.agents.drain(identity)
-            self.lines.append(f"drain {identity} 200")
+            if identity in known:
+                self.world.agents.drain(identity)
+            self.lines.append(f"drain {identity} {'200' if identity in known else '400 Unknown agent'}")
 
     def retire(self, service: Service) -> Waiting[None]:
         if "drain_seconds" in self.variables and service.name == self.world.agents.name:
@@ -493,13 +533,14 @@ class Shell:
         service = self.service
         yield from self.open_records()
         service.undo = None
+        self.require_space(4)
         if not (service.attempt and service.attempt.is_saved):
             service.attempt = Attempt(self.variables["probed"], service.identity, self._is_set("fresh"))
         attempt, is_resumed = service.attempt, service.attempt.is_saved
         yield from self.refuse(attempt)
         attempt.pending = self.files
         if not attempt.is_saved:
-            attempt.is_saved, attempt.former = True, service.placed
+            attempt.is_saved, attempt.former, attempt.had_drift = True, service.placed, service.has_drift
         service.owner = owner if service.owner is None else service.owner
         yield PHASE
         yield from self.retire(service)
@@ -518,13 +559,18 @@ class Shell:
         self.stop_service(service)
         yield PHASE
         identity = "" if self._is_set("fresh") else attempt.identity
-        reached = (yield from self.await_health(service, identity, is_urgent=True)) if service.start() else None
+        is_started = self.restart_cleanly(service)
+        reached = (yield from self.await_health(service, identity, is_urgent=True)) if is_started else None
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             status = 1 if (yield from self.roll_back(service)) else 3
             raise ExitError(status, "Correct the cluster file or the host, compile, and run this playbook again.")
         yield PHASE
         self.finish(attempt, owner, reached)
+
+    def restart_cleanly(self, service: Service) -> bool:
+        """Doesn't start the service while another process has its port."""
+        return not (service.process and service.process.is_manual) and service.start()
 
     def refuse(self, attempt: Attempt) -> Waiting[None]:
         service = self.service
@@ -595,7 +641,11 @@ class Shell:
         attempt, is_restored = service.attempt, True
         self.stop_service(service)
         yield PHASE
-        service.placed, service.is_paused = attempt.former, attempt.before == "paused"
+        service.is_paused = attempt.before == "paused"
+        if not self.host.is_writable:
+            service.start()
+            return False
+        service.placed, service.has_drift = attempt.former, attempt.had_drift
         if self._is_set("fresh") and attempt.is_emptied:
             service.data, service.has_marker, service.identity = attempt.backup
             attempt.is_emptied = False
@@ -603,9 +653,8 @@ class Shell:
         if self.has_predecessor(service) and attempt.before != "paused":
             service.predecessor.is_disabled = False
         if attempt.before in HEALTHY:
-            is_restored = (
-                self.start_as_before(service) and (yield from self.await_health(service, attempt.identity)) is not None
-            )
+            start = self.start_as_before if self.has_predecessor(service) else self.restart_cleanly
+            is_restored = start(service) and (yield from self.await_health(service, attempt.identity)) is not None
         elif attempt.before not in ("new", "stopped", "paused"):
             self.start_as_before(service)
             is_restored = False
@@ -620,11 +669,14 @@ class Shell:
         yield from self.open_records()
         if service.undo is None:
             raise ExitError(2, f"{service.name} can't be rolled back.")
-        service.attempt, service.deployed, service.undo = service.undo, service.undo.previous, None
+        service.attempt, service.undo = service.undo, None
+        if service.attempt.previous:
+            self.require_space(4)
+        service.deployed = service.attempt.previous
         yield PHASE
         if not (yield from self.roll_back(service)):
             raise ExitError(3, "Rolled back, but the service is not healthy with its previous files either.")
-        self.report(service, (yield from self.state(service)))
+        self.report(service, (yield from self.state(service)), self.files)
 
     # commands.sh
 
@@ -632,18 +684,20 @@ class Shell:
         yield from self.open_records()
         self.service.is_paused = True
         yield PHASE
-        yield from self.stop_predecessor(self.service)
+        yield from self.stop_predecessor(self.service, failure=1)
         self.stop_service(self.service)
 
     def do_hand_over(self) -> Waiting[None]:
         yield from self.do_pause()
         yield PHASE
         if self.service.data is None or not self.host.is_mounted:
+            self.lines.append("data AAAA")
             raise ExitError(2, "tar: Cannot open: No such file or directory")
         self.lines += [f"data {b64encode(json.dumps(asdict(self.service.data)).encode()).decode()}", "end"]
 
     def do_take_over(self) -> Waiting[None]:
         yield from self.open_records()
+        yield from self.stop_predecessor(self.service, failure=1)
         self.stop_service(self.service)
         yield PHASE
         self.service.data, self.service.has_marker = Data(**json.loads(self.command.input)), False
@@ -655,9 +709,14 @@ class Shell:
             if service.owner in (None, owner):
                 yield from self.retire(service)
                 yield from self.stop_predecessor(service)
+                was_running = bool(service.pid)
                 self.stop_service(service)
                 yield PHASE
+                if was_running and not self.host.is_writable:
+                    service.start()
+                self.require_space(4)
                 service.placed = None
                 yield PHASE
+                self.host.open_backups = [each for each in self.host.open_backups if each.service != service.name]
                 ended = Service(self.host, service.name, is_ended=True, data=service.data, process=service.process)
                 vars(service).update(vars(replace(ended, identity=service.identity, predecessor=service.predecessor)))

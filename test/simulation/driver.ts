@@ -18,15 +18,28 @@ interface Task {
 type Message =
   | { readonly ready: true }
   | { readonly compile: string; readonly playbook: string }
+  | { readonly boot: string }
   | { readonly result: unknown };
 
 /** `do` names a function of `__main__.py`. `folder` is an empty one for projects and state files. */
 interface Request extends Readonly<Record<string, unknown>> {
-  readonly do: "run" | "trace" | "summaries" | "mutate" | "record" | "run_cases" | "read";
+  readonly do:
+    | "run"
+    | "trace"
+    | "summaries"
+    | "mutate"
+    | "record"
+    | "run_cases"
+    | "read"
+    | "contract"
+    | "contract_gaps";
   readonly folder?: string;
 }
 
-export async function simulate<Result>(request: Request): Promise<Result> {
+/** Boots a host, after a power failure if it is running. Resolves with the `/proc` directory of its init. */
+type Boot = (host: string) => Promise<string | undefined>;
+
+export async function simulate<Result>(request: Request, boot?: Boot): Promise<Result> {
   const python = spawn("python3", ["-B", "-m", "simulation"], {
     cwd: dirname(import.meta.dirname),
     env: { ...process.env, PYTHONHASHSEED: "0" },
@@ -41,7 +54,8 @@ export async function simulate<Result>(request: Request): Promise<Result> {
       await closed;
       return message.result as Result;
     }
-    send("compile" in message ? await compile(message.compile, message.playbook) : request);
+    if ("boot" in message) send({ proc: await boot?.(message.boot) });
+    else send("compile" in message ? await compile(message.compile, message.playbook) : request);
   }
   throw new Error("The simulation has crashed. Its traceback is above.");
 }

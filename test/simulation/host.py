@@ -13,7 +13,6 @@ if TYPE_CHECKING:
     from .world import World
 
 STARTUP_SECONDS = 2
-RESTART_DELAY = 20
 HEALTHY = ("working", "leading", "sole")
 
 
@@ -69,6 +68,7 @@ class Attempt:
     is_saved: bool = False
     """Whether former.tar exists."""
     former: Files | None = None
+    had_drift: bool = False
     pending: Files | None = None
     previous: Files | None = None
     """The deployed files before the change."""
@@ -212,7 +212,7 @@ class Service:
 
     def _restart_later(self) -> None:
         token = self.restart_token = self.host.world.next_number()
-        self.host.after(RESTART_DELAY, lambda: self.start() if self.restart_token == token else None)
+        self.host.after(self.host.restart_delay, lambda: self.start() if self.restart_token == token else None)
 
 
 @dataclass(eq=False)
@@ -227,6 +227,7 @@ class Host:
     has_ssh: bool = True
     is_mounted: bool = True
     is_writable: bool = True
+    """False if the disk of /var/lib/mesosc is full. Files can still be created empty, renamed and deleted."""
     rejects_probes: bool = False
     """Its services are healthy, but reject the credentials of the health check."""
     recovery_seconds: float = 0
@@ -242,6 +243,7 @@ class Host:
     rejects_backups: bool = False
     """The directory for backups is full."""
     archives: list[Archive] = field(default_factory=list)
+    restart_delay: float = 20
     clock_offset: float = 0
     boot: int = 1
     disturbed_at: float = 0
@@ -250,6 +252,7 @@ class Host:
     postponed: list[Callable[[], object]] = field(default_factory=list)
 
     # /var/lib/mesosc
+    has_records: bool = False
     lock: str = ""
     lock_renewed: float = 0
     is_busy: bool = False

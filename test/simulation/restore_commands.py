@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from .commands import PHASE, ExitError, Shell, Waiting
-from .host import HEALTHY, Data, Service
+from .compiler import Files
+from .host import Data, Service
 from .zookeeper import EPOCH
 
 FENCE = 502
@@ -24,20 +25,29 @@ class RestoreShell(Shell):
         self.lines += [f"restore {s.name} {s.restore.backup} {s.restore.epoch} {s.restore.phase}" for s in restored]
         self.lines += [f"held {each.name}" for each in self.host.services.values() if each.restore.is_held]
 
-    def report_data(self, service: Service) -> None:
-        super().report_data(service)
-        if service.name == self.world.ensemble.name:
+    def report_data(self, service: Service, files: Files | None) -> None:
+        super().report_data(service, files)
+        if files and service.name == self.world.ensemble.name:
             self.report_fact(service, f"epoch {epoch_of(service.data) if self.host.is_mounted else 0}")
+            self.report_progress(service)
+
+    def report_progress(self, service: Service) -> None:
+        restore = service.restore
+        self.report_fact(service, restore.phase and f"restore {restore.backup} {restore.epoch} {restore.phase}")
+
+    def end_restore_command(self) -> None:
+        self.report_progress(self.service)
+        self.report_host(self.service)
 
     def do_change(self, owner: str) -> Waiting[None]:
         if self.service.restore.is_held:
             raise ExitError(2, "A restore was interrupted on this host. Run it again to finish it.")
         yield from super().do_change(owner)
 
-    def open_restore(self, epoch: str, *allowed: str) -> Waiting[str]:
+    def open_restore(self, backup: str, epoch: str, *allowed: str) -> Waiting[str]:
         yield from self.open_records()
         restore = self.service.restore
-        phase = restore.phase if restore.epoch == int(epoch) else ""
+        phase = restore.phase if (restore.backup, restore.epoch) == (backup, int(epoch)) else ""
         if allowed and phase not in allowed:
             raise ExitError(2, f"The restore is {phase or 'not staged'} on this host, but it must be {allowed[0]}.")
         return phase
@@ -57,6 +67,7 @@ class RestoreShell(Shell):
 
     def stop_for_restore(self) -> Waiting[None]:
         service = self.service
+        self.require_space(4)
         service.is_paused = service.restore.is_held = True
         yield PHASE
         yield from self.stop_predecessor(service)
@@ -66,32 +77,39 @@ class RestoreShell(Shell):
             raise ExitError(4, f"{service.name} is stopped, but its port is held by a process.")
 
     def do_restore_stage(self, backup: str, epoch: str) -> Waiting[None]:
-        phase, restore = (yield from self.open_restore(epoch)), self.service.restore
+        phase, restore = (yield from self.open_restore(backup, epoch)), self.service.restore
         if phase in ("started", "finished") or (phase and self.has_restored_data()):
+            self.end_restore_command()
             return
         self.refuse_later_epoch(epoch)
         if not self.host.is_mounted or not self.command.upload:
             raise ExitError(2, "The backup can't be unpacked on this host.")
         restore.phase, restore.staged = "", None
+        self.require_space(2)
         yield PHASE
         restore.staged = Data(self.world.ensemble.backup, int(epoch) * EPOCH + FENCE, mark=int(epoch))
         restore.backup, restore.epoch, restore.phase = backup, int(epoch), "staged"
+        self.end_restore_command()
 
-    def do_restore_discard(self, _backup: str, epoch: str) -> Waiting[None]:
-        yield from self.open_restore(epoch, "staged", "")
-        self.service.restore = replace(self.service.restore, phase="", staged=None)
+    def do_restore_discard(self, backup: str, epoch: str) -> Waiting[None]:
+        if (yield from self.open_restore(backup, epoch, "staged", "")):
+            self.service.restore = replace(self.service.restore, phase="", staged=None)
 
-    def do_restore_stop(self, _backup: str, epoch: str) -> Waiting[None]:
-        phase = yield from self.open_restore(epoch, "staged", "stopped", "swapping", "swapped", "started", "finished")
+    def do_restore_stop(self, backup: str, epoch: str) -> Waiting[None]:
+        phase = yield from self.open_restore(
+            backup, epoch, "staged", "stopped", "swapping", "swapped", "started", "finished"
+        )
         if phase == "staged":
             self.refuse_later_epoch(epoch)
             yield from self.stop_for_restore()
             self.service.restore.phase = "stopped"
+        self.end_restore_command()
 
-    def do_restore_swap(self, _backup: str, epoch: str, owner: str) -> Waiting[None]:
-        phase = yield from self.open_restore(epoch, "stopped", "swapping", "swapped", "started", "finished")
+    def do_restore_swap(self, backup: str, epoch: str, owner: str) -> Waiting[None]:
+        phase = yield from self.open_restore(backup, epoch, "stopped", "swapping", "swapped", "started", "finished")
         service, restore = self.service, self.service.restore
         if phase not in ("stopped", "swapping"):
+            self.end_restore_command()
             return
         self.require_restored_data()
         yield from self.stop_for_restore()
@@ -114,20 +132,27 @@ class RestoreShell(Shell):
             self.world.ensemble.swapped(restore.epoch)
         yield PHASE
         restore.phase = "swapped"
+        self.end_restore_command()
 
-    def do_restore_start(self, _backup: str, epoch: str) -> Waiting[None]:
-        phase, service = (yield from self.open_restore(epoch, "swapped", "started", "finished")), self.service
+    def do_restore_start(self, backup: str, epoch: str) -> Waiting[None]:
+        phase, service = (yield from self.open_restore(backup, epoch, "swapped", "started", "finished")), self.service
         if phase == "swapped":
             self.require_restored_data()
+            self.require_space(4)
             service.restore.phase = "started"
             yield PHASE
         if service.restore.is_held:
             service.is_paused = service.restore.is_held = False
-        if not service.start() or (yield from self.await_health(service, "")) is None:
+        reached = (yield from self.await_health(service, "")) if self.restart_cleanly(service) else None
+        if reached is None:
             raise ExitError(3, f"{service.name} is not healthy with the restored data.")
+        self.report_process(service, reached)
+        self.end_restore_command()
 
-    def do_restore_finish(self, _backup: str, epoch: str) -> Waiting[None]:
-        yield from self.open_restore(epoch, "started", "finished")
-        if (yield from self.state(self.service)) not in HEALTHY:
-            raise ExitError(3, "It doesn't report its version.")
-        self.service.restore.phase = "finished"
+    def do_restore_finish(self, backup: str, epoch: str) -> Waiting[None]:
+        if (yield from self.open_restore(backup, epoch, "started", "finished")) == "started":
+            if not self.service.is_up or self.service.process.is_overloaded:
+                raise ExitError(3, "It doesn't report its version.")
+            self.require_space(4)
+            self.service.restore.phase = "finished"
+        self.end_restore_command()
