@@ -40,7 +40,9 @@ systemctl daemon-reload`;
 
 /** Builds the tarball's layout from the JARs in Maven Central and the start scripts in Debian's package. */
 async function assembleTarball(checkout: Checkout): Promise<void> {
-  const server = installed("zookeeper-metrics", `${maven} -Dzookeeper=${version}`, "zookeeper-metrics.pom.xml");
+  // Maven doesn't find the metrics provider of 3.9.6.
+  const versions = `-Dzookeeper=${version} -Dprovider=3.9.4`;
+  const server = installed("zookeeper-metrics", `${maven} ${versions}`, "zookeeper-metrics.pom.xml");
   const libraries = installed("zookeeper-tarball", `${maven} -DexcludeTransitive`, "zookeeper-tarball.pom.xml");
   assert(server !== undefined && libraries !== undefined, "the JARs can't be downloaded");
   installZooKeeperTarball(checkout.folder, home);

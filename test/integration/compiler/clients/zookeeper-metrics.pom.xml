@@ -4,11 +4,23 @@
   <groupId>mesosc</groupId>
   <artifactId>test-zookeeper-metrics</artifactId>
   <version>1</version>
+  <properties>
+    <provider>${zookeeper}</provider>
+  </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper</artifactId>
+        <version>${zookeeper}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-prometheus-metrics</artifactId>
-      <version>${zookeeper}</version>
+      <version>${provider}</version>
       <exclusions>
         <!-- Without a configuration, Logback logs every debug message. -->
         <exclusion>
