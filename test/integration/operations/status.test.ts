@@ -201,7 +201,7 @@ test.skipIf(lacks("util-linux"))("--watch redraws a terminal", async () => {
     "c.mesos": "cluster c { os = debian12 }\nnode z1 at 127.9.3.1\nensemble main on z1\n",
   });
   const command = join(import.meta.dirname, "../../../dist/mesosc.js");
-  const watch = `exec ${process.execPath} ${command} status ${join(folder, "c.mesos")} --watch`;
+  const watch = `exec "${process.execPath}" "${command}" status "${join(folder, "c.mesos")}" --watch`;
   const processes = makeProcesses();
   onTestFinished(() => processes.stopAll());
   const terminal = processes.start(["script", "--quiet", "--command", watch, "/dev/null"]);

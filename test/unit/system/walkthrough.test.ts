@@ -61,7 +61,12 @@ test("every file matches its golden file", async () => {
   }
   const out = temporaryFolder();
   await compileForReview(out);
-  expect(contentsOf(out)).toEqual(contentsOf(`${folder}/expect`));
+  // Git stores only whether a file is executable. The rest of its mode depends on the umask of the clone.
+  const golden = Object.entries(contentsOf(`${folder}/expect`)).map(([path, file]) => [
+    path,
+    file.replace(/^06\d\d/, "0644").replace(/^07\d\d/, "0755"),
+  ]);
+  expect(contentsOf(out)).toEqual(Object.fromEntries(golden));
 });
 
 test("the manifest has each file with its mode and digest, and each link with its target", async () => {
