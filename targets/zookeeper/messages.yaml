@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../schemas/yaml/messages.json
 definitions:
   - &resync >-
-    If the data is damaged or lost, and the other servers have a healthy majority, run the playbook with
-    `-e mesosc_resync=NODE:SERVICE`. If no healthy majority is left, restore a backup with `mesosc restore`. For the
+    If the data is damaged or lost, and the other servers have a healthy majority, run
+    `mesosc apply --set resync=NODE:SERVICE`. If no healthy majority is left, restore a backup with `mesosc restore`. For the
     steps, run `mesosc explain resync` or `mesosc explain restore`
 
 messages:
@@ -375,7 +375,7 @@ messages:
     absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
     cause: "`dataLogDir` has changed, but the transaction logs are still in `dataDir`"
     help: >-
-      Move `version-2/log.*` from `dataDir` to `version-2` in `dataLogDir`, and start the server. The playbook does this
+      Move `version-2/log.*` from `dataDir` to `version-2` in `dataLogDir`, and start the server. `mesosc apply` does this
       automatically
 
   - text: No snapshot found, but there are log entries …
@@ -743,7 +743,7 @@ messages:
     cause: writing a transaction to disk took more than a second, which delays all clients
     help: >-
       Check for other processes that write to this disk, or move the transaction log to a dedicated disk: set
-      `dataLogDir`, and roll out the change with the playbook. If you don't use the playbook, stop the server, and move
+      `dataLogDir`, and run `mesosc apply`. If you deploy manually, stop the server, and move
       `version-2/log.*` from `dataDir` to `version-2` in the new directory before you restart it
 
   - text: Unable to read additional data from client sessionid …, likely client has closed socket

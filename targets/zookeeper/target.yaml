@@ -467,15 +467,15 @@ rollout:
     - after: [sessionRequireClientSASLAuth]
       when: [*sasl-required]
       text: >-
-        when the playbook stops, configure all clients with credentials; `mesosc client-config` prints their settings
+        when the rollout pauses, configure all clients with credentials; `mesosc client-config` prints their settings
     - after: [sessionRequireClientSASLAuth]
       when:
         - { option: sessionRequireClientSASLAuth, is: "false" }
-      text: when the playbook stops, remove the credentials from clients, unless the servers keep their JAAS file
+      text: when the rollout pauses, remove the credentials from clients, unless the servers keep their JAAS file
     - after: [enforce.auth.enabled]
       when:
         - { option: enforce.auth.enabled, is: "true" }
-      text: when the playbook stops, configure all clients to authenticate with one of `enforce.auth.schemes`
+      text: when the rollout pauses, configure all clients to authenticate with one of `enforce.auth.schemes`
     - after: [ssl.clientAuth]
       when:
         - { option: ssl.clientAuth, is: need }
@@ -555,7 +555,7 @@ rollout:
       since: 3.9.4
       text: >-
         if an upgraded server exits with `Committed proposal cached out of order`, resync it from the others with
-        `-e mesosc_resync=NODE`: 3.9.4 and newer reject a gap in the transaction log that older versions ignored. Back up
+        `mesosc apply --set resync=NODE`: 3.9.4 and newer reject a gap in the transaction log that older versions ignored. Back up
         a standalone server first, because it can't resync
       sources:
         - >-
@@ -564,7 +564,7 @@ rollout:
     - after: [user]
       text: >-
         before a server restarts, make the new user the owner of its `dataDir` and `dataLogDir` with `chown -R`; the
-        playbook does this automatically
+        rollout does this automatically
   data:
     dataDir: { directory: version-2, files: [snapshot.*, "*Epoch*"] }
     dataLogDir:

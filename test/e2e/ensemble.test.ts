@@ -139,7 +139,7 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
     text = keys + withSettings(text, tls);
     const lines = (pattern: string) => outputOf(three[0], "grep", "-i", pattern, "/etc/zookeeper/conf/zoo.cfg");
     const first = await whileWriting(plain, 30);
-    expect(first).toMatch(/clients can use both ports.*Reconfigure them, and run this playbook again/);
+    expect(first).toMatch(/clients can use both ports.*Reconfigure them, and run the playbook again/);
     expect(await lines("^[a-z]*clientport=")).toBe("clientPort=2181\nsecureClientPort=2281");
     const second = await whileWriting(secure, 30, "-e mesosc_clients_updated=kafka");
     expect(await lines("^[a-z]*clientport=")).toBe("secureClientPort=2281");

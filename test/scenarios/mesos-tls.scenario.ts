@@ -35,7 +35,7 @@ async function change(cluster: Cluster, file: string): Promise<void> {
   cluster.checkout.write("prod.mesos", file);
   assertSucceeded(await cluster.checkout.run("mesosc plan"), "plan");
   let rollout = await rollOutFile(cluster, file, patience);
-  if (rollout.output.includes("run this playbook again to resume")) {
+  if (rollout.output.includes("run the playbook again to resume")) {
     assertKeptTasks(rollout);
     await assertStaysHealthy(cluster);
     rollout = await rollOutFile(cluster, file, `${patience} -e mesosc_clients_updated=all`);

@@ -37,7 +37,7 @@ function updateClient({ lab, checkout }: Scenario, pem = checkout.read("certs/c/
 
 async function rollOutUntilStop({ checkout }: Scenario, file: string, args = ""): Promise<void> {
   const { output } = await checkout.rollOut(file, args);
-  assert.include(output, "run this playbook again to resume");
+  assert.include(output, "run the playbook again to resume");
   assert.include(output, "Client app must change");
 }
 

@@ -196,6 +196,22 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     replacements.slice(0, 3),
     { status: 0, ...saying("Client solr should change") },
   ],
+  "the summary doesn't warn clients about completed steps": [
+    replacements.slice(0, 2),
+    matching(/^(?![^]*step \d)[^]*Client solr should change: /),
+  ],
+  "a later run doesn't warn clients about completed steps": [
+    [...replacements.slice(0, 2), { check: true }],
+    matching(/^No changes(?![^]*step \d)/),
+  ],
+  "a misspelled variable is refused": [
+    [deployed, { variables: { mesosc_restrat: "zookeeper" } }],
+    refused("Did you mean mesosc_restart?"),
+  ],
+  "the user's own variables aren't taken for misspelled ones": [
+    [deployed, { variables: { mesosc_zone: "a", mesosc_installer: "apt", mesosc_version: 1, mesosc_retries: 2 } }],
+    { ...unchanged, ...saying("Warning: mesosc_retries is not a variable of mesosc. Did you mean mesosc_tries?") },
+  ],
   "the last server of an earlier list needs a confirmation": [
     replacements,
     refused("stopping `z3` removes the last server"),
@@ -416,11 +432,11 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
   "software that is missing after mesosc_install stops the run before any start": [
     [{ ...deployed, hosts: { z3: broken }, variables: installing("true") }],
-    { ...refused("Preflight failed after mesosc_install on z3:"), locked: [] },
+    { ...refused("Preflight failed after the install command on z3:"), locked: [] },
   ],
   "--check defers the software that mesosc_install would install": [
     [{ ...deployed, check: true, hosts: { z3: broken }, variables: installing("true") }],
-    { status: 0, installed: [], ...saying("(checked again after mesosc_install)") },
+    { status: 0, installed: [], ...saying("(checked again after the install command)") },
   ],
   "mesosc_install doesn't defer a missing disk": [
     [{ ...deployed, hosts: { z3: unmounted }, variables: installing("install it") }],

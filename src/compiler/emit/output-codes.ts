@@ -123,7 +123,7 @@ export const stateDamaged: OutputCode<{ path: string; line: number; reason: stri
 
 The usual cause is a merge conflict. Keep the side of the more recent rollout; a mixture of both sides describes a cluster that never existed.
 
-If there is no intact version, delete the file, compile with --format ansible, and run the playbook with --check, which writes the file again from the hosts. Hosts that are no longer in the cluster file may be missing from the new file.`,
+If there is no intact version, delete the file, and run \`mesosc apply\`, which writes the file again from the hosts. Hosts that are no longer in the cluster file may be missing from the new file.`,
   message: ({ path, line, reason }) => `${path}:${line}: the state file is damaged: ${reason}`,
   help: ({ path }) =>
     `restore the version of ${path} that the last rollout wrote; \`mesosc explain state-damaged\` describes how to rebuild it`,
@@ -151,7 +151,7 @@ Give each cluster its own output directory; the state file is named after that d
 export const stateUnreadable: OutputCode<{ path: string; reason: string }> = {
   code: "state-unreadable",
   title: "unreadable state file",
-  why: `The state file, such as out.deployed, exists but can't be read. Without it, a plan would treat running servers as new, so mesosc stops. A common cause is a playbook run by a different user.`,
+  why: `The state file, such as out.deployed, exists but can't be read. Without it, a plan would treat running servers as new, so mesosc stops. A common cause is a rollout by a different user.`,
   message: ({ path, reason }) => `cannot read the state file ${path}: ${reason}`,
   help: ({ path }) => `make ${path} a file that you can read`,
 };

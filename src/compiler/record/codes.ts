@@ -88,7 +88,7 @@ export const bundleDiffers = declare<{
   title: "node-level files out of sync",
   why: `Some generated files belong to the node instead of a daemon, such as the backup script and its timer. On this host, they are missing, were edited, aren't in effect, or are no longer in the cluster file. A daemon can be healthy in the meantime, so backups may have stopped unnoticed.
 
-Roll out the cluster file. The playbook corrects these files without restarting a service.`,
+\`mesosc apply\` corrects these files without restarting a service.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow bundle-differs a1 pauses its backups during a disk replacement"],
   message: ({ service, node, problem }) => `${service} on ${node}: ${problem}`,
@@ -115,7 +115,7 @@ export const certificateExpiring = declare<CertificateData>({
   title: "expiring certificate of a running service",
   why: `The service presents a certificate that expires within \`certificates { renew_before }\`, which is 30 days by default. The earliest expiry in the chain counts. This warning doesn't change the exit code of \`mesosc status\`.
 
-With \`tls = true\`, run \`mesosc certs\`, compile, and roll out. Otherwise, replace the certificate and restart the service.`,
+With \`tls = true\`, run \`mesosc certs\`, then \`mesosc apply\`. Otherwise, replace the certificate and restart the service.`,
   bad: "ensemble main on a* { tls = true }",
   good: ["true }", "true }  # mesosc: allow certificate-expiring a1 is retired next week"],
   ...certificateWording,
@@ -127,7 +127,7 @@ export const certificateDiffers = declare<CertificateData>({
   title: "certificate out of sync with the cluster file",
   why: `The service presents a different certificate from the one that the cluster file refers to. Either a renewal wasn't rolled out, the service wasn't restarted afterward, or the file on the host was replaced (drift).
 
-If someone else has renewed the certificates, update your copy of them. Otherwise, compile and roll out.`,
+If someone else has renewed the certificates, update your copy of them. Otherwise, run \`mesosc apply\`.`,
   bad: "ensemble main on a* { tls = true }",
   good: ["true }", "true }  # mesosc: allow certificate-differs a1 restarts on Sunday"],
   ...certificateWording,
@@ -139,7 +139,7 @@ export const certificateExpired = declare<CertificateData>({
   title: "expired certificate of a running service",
   why: `The service presents a certificate that has expired, or whose CA certificate has. Established connections continue, so the service can look healthy, but peers and clients that verify the certificate can't reconnect. An ensemble loses its quorum at the next election.
 
-With \`tls = true\`, run \`mesosc certs\`, compile, and roll out. Otherwise, replace the certificate and restart the service.`,
+With \`tls = true\`, run \`mesosc certs\`, then \`mesosc apply\`. Otherwise, replace the certificate and restart the service.`,
   bad: "ensemble main on a* { tls = true }",
   good: ["true }", "true }  # mesosc: allow certificate-expired a1 is being retired"],
   ...certificateWording,
@@ -189,7 +189,7 @@ export const fileOverrides = declare<{
   title: "unmanaged file overriding the generated configuration",
   why: `The host has a file that mesosc doesn't manage, and the service reads it after the generated files. It may predate mesosc or be left over from an experiment. Its settings take precedence, so changing them in the cluster file has no effect.
 
-The playbook removes such files during the next rollout of the service. Before that, move any settings that you want to keep to the cluster file.`,
+\`mesosc apply\` removes such files during the next rollout of the service. Before that, move any settings that you want to keep to the cluster file.`,
   bad: "ensemble main on a* { jvm { heap = 2GB } }",
   good: ["} }", "} }  # mesosc: allow file-overrides a1 tries another garbage collector"],
   message: ({ service, node, ...file }) => `${describeFile(file)} of ${service} on ${node}`,
@@ -263,7 +263,7 @@ export const serviceDisabled = declare<{ readonly service: string; readonly node
   title: "service disabled at boot",
   why: `According to the host's files, nothing starts this service at boot. It may be running now, but it won't come back after a reboot. It was disabled or masked, or it was never installed.
 
-Roll out the cluster file, which enables the service, or run \`systemctl enable SERVICE\` on the host.`,
+Run \`mesosc apply\`, which enables the service, or run \`systemctl enable SERVICE\` on the host.`,
   bad: "agents on a*",
   good: ["a*", "a*  # mesosc: allow service-disabled a2 gets a new disk"],
   message: ({ service, node }) => `${service} on ${node} doesn't start at boot`,
@@ -288,7 +288,7 @@ A service that can't be reached is reported as \`status-unknown\` instead. A com
 
 For details, run \`systemctl status SERVICE\` on the host and read the service's log.
 
-If the log shows that a ZooKeeper server can't load its data, and a majority of the servers is healthy, run the playbook with \`-e mesosc_resync=NODE:SERVICE\`. The server then copies the data from the leader. docs/restore.md covers the other cases, including an interrupted restore.`,
+If the log shows that a ZooKeeper server can't load its data, and a majority of the servers is healthy, run \`mesosc apply --set resync=NODE:SERVICE\`. The server then copies the data from the leader. docs/restore.md covers the other cases, including an interrupted restore.`,
   bad: `
 node m[1..3] at 10.0.0.[1..3]
 node a[1..2] at 10.0.1.[1..2]
@@ -381,9 +381,9 @@ export const wayUnsafe = declare<{ readonly problem: string; readonly first: str
   code: "way-unsafe",
   severity: "warning",
   title: "change without a safe rollout",
-  why: `During a rolling restart, services with the old and the new configuration run side by side. Where possible, \`mesosc plan\` and the playbook bridge the difference with interim settings, such as \`portUnification\` while ZooKeeper servers switch to TLS. This change has no such settings: the cluster is healthy before and after the rollout, but not during it.
+  why: `During a rolling restart, services with the old and the new configuration run side by side. Where possible, a rollout bridges the difference with interim settings, such as \`portUnification\` while ZooKeeper servers switch to TLS. This change has no such settings: the cluster is healthy before and after the rollout, but not during it.
 
-The playbook refuses to start such a change. Split it into several rollouts, or permit the interruption with an allow comment in the cluster file or with \`-e mesosc_unsafe=true\`.`,
+\`mesosc apply\` refuses to start such a change. Split it into several rollouts, or permit the interruption with an allow comment in the cluster file or with \`--allow downtime\`.`,
   bad: `cluster c { versions { mesos = 1.4.1 } }
 agents on a*
 `,

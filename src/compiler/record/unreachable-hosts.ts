@@ -22,7 +22,7 @@ export function unreachableHosts({ nodes }: ClusterRecord): readonly Unreachable
 export function printUnreached(hosts: readonly UnreachableHost[], palette: Palette): string {
   return hosts
     .map(({ name, address, since }) => {
-      const text = `${name} at ${address} was unreachable when it was removed on ${since}, so its services may come back. Every rollout tries to reach it until you pass -e mesosc_gone=${address}`;
+      const text = `${name} at ${address} was unreachable when it was removed on ${since}, so its services may come back. Every rollout tries to reach it until you run \`mesosc apply --set gone=${address}\``;
       return `${palette.warning("warning")}: ${visible(text)}\n`;
     })
     .join("");

@@ -41,7 +41,7 @@ export const unexpectedMember: OutputCode<{ archive: string; member: string; wha
 export const otherDaemon: OutputCode<{ archive: string; daemon: string; node: string }> = {
   code: "archive-other-daemon",
   title: "backup of a daemon other than ZooKeeper",
-  why: `\`mesosc restore\` restores ZooKeeper ensembles. Masters save their replicated logs in the same directory, in archives with \`masters\` in their names. A master that has lost its log normally copies it from the others, when you run the playbook with \`-e mesosc_resync=NODE\`.`,
+  why: `\`mesosc restore\` restores ZooKeeper ensembles. Masters save their replicated logs in the same directory, in archives with \`masters\` in their names. A master that has lost its log normally copies it from the others, when you run \`mesosc apply --set resync=NODE\`.`,
   message: ({ archive, daemon, node }) => `${archive} is a backup of ${daemon} on ${node}, not of a ZooKeeper ensemble`,
   help: () => "choose an archive with the ensemble's name; `mesosc backups` lists them",
 };

@@ -8,7 +8,7 @@ export const caDates: OutputCode<{ path: string; reason: string; isEarly: boolea
   why: `A certificate is only valid while its CA is, so renewal can't extend it beyond the CA's expiry. mesosc never replaces a CA by itself, because every client has to trust the new one. Replace the CA before it expires, while a rollout without downtime is still possible.`,
   message: ({ path, reason }) => `the CA in ${path} ${reason}`,
   help: ({ isEarly }) =>
-    isEarly ? "check this machine's clock" : "replace it with `mesosc certs --new-ca`, and roll out the change",
+    isEarly ? "check this machine's clock" : "replace it with `mesosc certs --new-ca`, and run `mesosc apply`",
 };
 
 export const caUnavailable: OutputCode<{ path: string; reason: string }> = {

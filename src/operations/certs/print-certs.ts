@@ -100,9 +100,8 @@ function changeNotes(required: readonly CertificateJson[], directory: string): r
       ? [`The password of ${pkcs12.keyStore} and ${pkcs12.trustStore} is in ${directory}/${pkcs12.passwordFile}.`]
       : [],
   );
-  if (clients.length > 0)
-    lines.push(`The playbook doesn't deliver the certificates of clients: ${formatList(clients)}.`);
+  if (clients.length > 0) lines.push(`A rollout doesn't deliver the certificates of clients: ${formatList(clients)}.`);
   if (changed.some(({ kind }) => kind === "node") && required.every(({ state }) => state !== "missing"))
-    lines.push("To deploy the certificates, run `mesosc compile` and roll out the result.");
+    lines.push("To deploy the certificates, run `mesosc apply`.");
   return lines;
 }

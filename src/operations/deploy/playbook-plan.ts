@@ -4,7 +4,7 @@ import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { backupStepsOn } from "../plan/steps/backup-steps.ts";
 import { backupFacts, changeId, type BackupFacts } from "./playbook-backups.ts";
 import { watchedOwnSettings, watchedSettings } from "../plan/strategy/transition-rules.ts";
-import { clientChangeText } from "../plan/clients/client-change.ts";
+import { clientChangeText, reminderText } from "../plan/clients/client-change.ts";
 import { groupOf } from "../plan/groups.ts";
 import { importedFacts } from "./imported-facts.ts";
 import { blockingDecisions, type Plan } from "../plan/plan.ts";
@@ -67,8 +67,10 @@ interface PlaybookStep extends Pick<
 
 interface PlaybookClientChange {
   readonly client: string;
-  /** The sentence that `mesosc plan` prints. */
+  /** What `mesosc plan` prints after the client's name. */
   readonly text: string;
+  /** See `reminderText`. */
+  readonly reminder: string;
   /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
   readonly stop: number;
   /** The operator confirms a required change: at the `start`, or `later` if it needs some steps first. */
@@ -143,7 +145,7 @@ function clientChanges({ clients, steps }: Plan): readonly PlaybookClientChange[
     const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
     const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
     const confirm = urgency === "must" && after < before ? when : "";
-    return { client, text: `${client} ${clientChangeText(change)}`, stop, confirm, blocks };
+    return { client, text: clientChangeText(change), reminder: reminderText(change), stop, confirm, blocks };
   });
 }
 

@@ -73,7 +73,7 @@ function versionRequirements(context: ServiceContext): readonly ServiceRequireme
   const common = { claim: `${daemonTitle(member)} is installed`, span: writtenSpan(member.versionOrigin, member) };
   const isUpgrade = isVerifiedUpgrade(context);
   const alternative = isUpgrade
-    ? "let the playbook do it with `mesosc_install`"
+    ? "give the rollout an install command (see `mesosc explain software-missing`)"
     : "set the installed version in `versions`";
   const different = softwareFailure(
     versionMismatch,

@@ -55,9 +55,9 @@ function* findingsOf(certificate: PresentedCertificate, now: number, due: number
 }
 
 function remedyFor({ at: { store }, isInSync }: KnownCertificate): string {
-  if (isInSync === false) return "compile and roll out";
-  if (store.isManaged) return "run `mesosc certs`, and roll out";
-  return store.content === undefined ? "replace it on the host, and restart" : "replace it, and roll out";
+  if (isInSync === false) return "run `mesosc apply`";
+  if (store.isManaged) return "run `mesosc certs`, then `mesosc apply`";
+  return store.content === undefined ? "replace it on the host, and restart" : "replace it, and run `mesosc apply`";
 }
 
 let isoFormat: Intl.DateTimeFormat | undefined;

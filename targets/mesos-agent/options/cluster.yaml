@@ -94,7 +94,7 @@ options:
       - title: changing the executor socket
         if: http_executor_domain_sockets
         problem: agents kill tasks whose executors use the old socket, such as tasks in Marathon pods
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/executor/executor.cpp (MESOS_DOMAIN_SOCKET)"

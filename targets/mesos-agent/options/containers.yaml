@@ -18,7 +18,7 @@ definitions:
     title: changing the net_cls handles
     replaces: true
     problem: agents fail to start while containers with a previous handle are running
-    first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+    first: keep the old value, or allow the change so that the rollout drains and replaces the agents
     drains: true
     sources:
       - "apache/mesos: src/slave/containerizer/mesos/isolators/cgroups/subsystems/net_cls.cpp (recoverHandle)"
@@ -200,7 +200,7 @@ options:
     detours:
       - title: changing the root cgroup
         problem: agents can neither limit nor kill containers that are already running
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/slave/containerizer/mesos/linux_launcher.cpp (destroy)"
@@ -271,7 +271,7 @@ options:
         changes: packaging
         from: container
         problem: executors and their tasks stop with the agent's container
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: docs/agent-recovery.md"
@@ -546,7 +546,7 @@ options:
         from: "true"
         to: "false"
         problem: agents kill tasks whose executors use the socket, such as tasks in Marathon pods
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/executor/executor.cpp (MESOS_DOMAIN_SOCKET)"
@@ -739,7 +739,7 @@ options:
         from: posix
         to: linux
         problem: agents can't kill containers that are already running
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/slave/containerizer/mesos/linux_launcher.cpp (destroy)"
@@ -826,7 +826,7 @@ options:
       - title: changing the runtime directory
         replaces: true
         problem: agents lose track of the containers of task groups, such as Marathon pods, and kill their tasks
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/slave/containerizer/mesos/containerizer.cpp (recover)"

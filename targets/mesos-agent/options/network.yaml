@@ -231,7 +231,7 @@ options:
     detours:
       - title: changing the state directory of CNI networks
         problem: agents never release the addresses of containers that are already running
-        first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
         drains: true
         sources:
           - "apache/mesos: src/slave/containerizer/mesos/isolators/network/cni/paths.cpp (getCniRootDir)"

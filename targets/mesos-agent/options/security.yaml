@@ -33,7 +33,7 @@ definitions:
     if: authenticate_http_executors
     problem: >-
       agents kill running tasks whose executors have a token signed with the old key, such as tasks in Marathon pods
-    first: keep the old value, or allow the change so that the playbook drains and replaces the agents
+    first: keep the old value, or allow the change so that the rollout drains and replaces the agents
     drains: true
     sources:
       - https://mesos.apache.org/documentation/latest/authentication/

@@ -46,7 +46,7 @@ test.skipIf(lacks("openssl"))("the earliest expiry of the chain is a warning, wh
   const renew = "x509 -req -in request.pem -CA ca.pem -CAkey ca.key -days 90 -out cert.pem";
   execFileSync("openssl", renew.split(" "), { cwd: folder, stdio: "pipe" });
   const { results, exitCode } = await statusOf(presenting(folder), folder);
-  expect(results).toMatch(/CA certificate at port \d+ expires on \S+; replace it, and roll out +c.mesos:4/);
+  expect(results).toMatch(/CA certificate at port \d+ expires on \S+; replace it, and run `mesosc apply` +c.mesos:4/);
   expect(results).toMatch(/1 service is in sync.*; 1 certificate warning\n/);
   expect(exitCode).toBe(0);
   const { results: metrics } = await statusOf(presenting(folder), folder, masters, "--format", "prometheus");
@@ -60,7 +60,7 @@ test.skipIf(lacks("openssl")).each(["TLSv1.2", "TLSv1.3"] as const)(
   async (maxVersion) => {
     const { results } = await statusOf(presenting(certified(90), { requestCert: true, maxVersion }), certified(90));
     expect(results).toMatch(/certificate expiry \S+ +1 unknown, 1 out of sync/);
-    expect(results).toContain("differs from the issued one; compile and roll out");
+    expect(results).toContain("differs from the issued one; run `mesosc apply`");
   },
 );
 

@@ -10,7 +10,7 @@ export default declareChangeCheck({
   title: "changed node address",
   why: `When the address of a node changes, either its host has a new address or a different host has taken over the node's name. mesosc can't determine which from the cluster file.
 
-\`mesosc plan\` assumes that the host was replaced: it stops the services on the old host and starts new ones, which replicate their data from their peers. The playbook (\`mesosc compile --format ansible\`) follows the same plan. If the playbook finds the old services at the new address, it records that the host is the same, changes nothing, and asks you to compile again.
+\`mesosc plan\` assumes that the host was replaced: it stops the services on the old host and starts new ones, which replicate their data from their peers. \`mesosc apply\` follows the same plan. If it finds the old services at the new address, it records that the host is the same, and plans again.
 
 If you deploy manually, stop the services on the old host yourself: two ZooKeeper servers with the same ID interfere with each other.`,
   bad: {
@@ -43,7 +43,7 @@ masters on n[1..3]`,
         span,
         message: `${formatList(group.map((move) => move.name))} ${isOne ? "has a new address" : "have new addresses"}`,
         label: `${name} was at ${from}`,
-        help: "run the playbook, or follow the steps of `mesosc plan`",
+        help: "run `mesosc apply`, or follow the steps of `mesosc plan`",
       };
     }
   },

@@ -33,9 +33,9 @@ const check = declareChangeCheck({
   title: "changed agent identity",
   why: `An agent checkpoints the host name, port, attributes, resources and fault domain that it registered with. If any of them differs after a restart, the agent exits with "Incompatible agent info detected" and enters a restart loop, and the master soon marks its tasks as lost. mesosc compares these settings with the deployed state or, without a state file, with the last compile.
 
-If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` preserves the tasks (Mesos 1.5 and later). For any other change, the agent must be drained, which kills its tasks, and started with a new ID. The playbook does this once you allow this warning or pass \`-e mesosc_unsafe=true\`.
+If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` preserves the tasks (Mesos 1.5 and later). For any other change, the agent must be drained, which kills its tasks, and started with a new ID. \`mesosc apply\` does this once you allow this warning or pass \`--allow downtime\`.
 
-To drain the agent without the playbook, send this request to the leading master (Mesos 1.9 and later). The agent reports its ID at \`/state\`:
+To drain the agent manually, send this request to the leading master (Mesos 1.9 and later). The agent reports its ID at \`/state\`:
 
     curl MASTER:5050/api/v1 -H 'Content-Type: application/json' \\
       -d '{"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": "ID"}}}'
@@ -79,9 +79,9 @@ export default check;
 function adviceFor({ member, option, before, acceptedWith }: Change, isSameBefore: boolean): string {
   if (acceptedWith !== undefined) return `set \`${acceptedWith}\` to keep the tasks`;
   if (optionOf(member, option) === undefined)
-    return `${daemonTitle(member)} has no such option, so allow the change; the playbook then drains and replaces the agent`;
+    return `${daemonTitle(member)} has no such option, so allow the change; the rollout then drains and replaces the agent`;
   if (before === undefined || isWritten(settingOf(member, option))) {
-    return "keep the old value, or allow the change so that the playbook drains and replaces the agent";
+    return "keep the old value, or allow the change so that the rollout drains and replaces the agent";
   }
   return isSameBefore
     ? `to keep it running, set \`${option} = ${literalOf(before, optionOf(member, option))}\``

@@ -14,9 +14,9 @@ export default declareChangeCheck({
   title: "quorum that depends on new masters",
   why: `The masters store their registry in a replicated log. A new master copies the log from the existing masters, but only if they form a quorum without it. If you grow from one master to three, the quorum is 2 and only one master has the log: each elected leader exits after a minute with "Failed to perform fetch within 1mins".
 
-When you grow from a single master, the playbook (\`mesosc compile --format ansible\`) copies the log. To do this manually, stop the existing master, copy \`replicated_log\` from its \`work_dir\` to the new masters, preserving ownership, and start all masters with the new files. Agents keep their IDs and tasks.
+When you grow from a single master, \`mesosc apply\` copies the log. To do this manually, stop the existing master, copy \`replicated_log\` from its \`work_dir\` to the new masters, preserving ownership, and start all masters with the new files. Agents keep their IDs and tasks.
 
-You can grow from three masters to five, or from five to nine, in one step. Restart the existing masters with the new files before you start the new ones. The playbook handles larger additions and replacements in phases, each with its own quorum.`,
+You can grow from three masters to five, or from five to nine, in one step. Restart the existing masters with the new files before you start the new ones. \`mesosc apply\` handles larger additions and replacements in phases, each with its own quorum.`,
   bad: {
     before: "masters on m[1..3]",
     "cluster.mesos": `
@@ -58,14 +58,14 @@ masters on m[1..5]`,
     } else {
       const added =
         old.length === 1
-          ? "the playbook copies the registry to the new masters; to do it manually, see `mesosc explain quorum-new`"
-          : `the playbook adds the new masters in phases; to do it manually, grow from ${old.length} to ${2 * old.length - 1} masters first`;
+          ? "`mesosc apply` copies the registry to the new masters; to do it manually, see `mesosc explain quorum-new`"
+          : `\`mesosc apply\` adds the new masters in phases; to do it manually, grow from ${old.length} to ${2 * old.length - 1} masters first`;
       const isReplaced = before.length > old.length;
       yield {
         ...finding,
         message: `the masters would not reach a quorum of ${quorum}: only ${formatList(old)} ${old.length === 1 ? "has" : "have"} the registry`,
         help: isReplaced
-          ? "the playbook replaces one master at a time; to do it manually, deploy each replacement separately"
+          ? "`mesosc apply` replaces one master at a time; to do it manually, deploy each replacement separately"
           : added,
       };
     }

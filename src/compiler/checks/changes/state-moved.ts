@@ -20,7 +20,7 @@ const check = declareChangeCheck({
   title: "changed state location",
   why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a ZooKeeper path, lose all their apps and jobs.
 
-mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. The playbook does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
+mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {
@@ -73,7 +73,7 @@ function movedWording(role: Role, nodes: string, option: string, from: string): 
   const state = ownFiles(role, option) ?? "the state";
   return {
     message: `${state} of ${roleTitle(role)} on ${nodes} must be moved from ${from}`,
-    help: "the playbook copies it while the service is stopped; if you deploy without the playbook, copy it yourself",
+    help: "`mesosc apply` copies it while the service is stopped; if you deploy manually, copy it yourself",
   };
 }
 
@@ -81,7 +81,7 @@ function lostWording(role: Role, nodes: string, option: string, from: string): W
   // Running tasks use the state.
   const advice =
     role.target.rollout.drained === true
-      ? "allow the change so that the playbook drains and replaces the agent"
+      ? "allow the change so that the rollout drains and replaces the agent"
       : "move the state while the service is stopped";
   return {
     message: `${roleWithVerb(roleTitle(role), "start")} without state on ${nodes}: the state is still in ${from}`,

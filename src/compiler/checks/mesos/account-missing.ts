@@ -13,7 +13,7 @@ export default declareCheck({
   title: "task user missing on agents",
   why: `Unless \`switch_user = false\` is set, an agent runs each task as the user that the task or its framework specifies. If that user doesn't exist on the host, the task fails with "No such user" or "Failed to get user information".
 
-A package creates the user for its service only on the hosts where it is installed: \`marathon\` exists on Marathon hosts, not on every agent. mesosc can't check other users, such as \`web\`, at compile time. The playbook verifies that they exist before it changes anything.`,
+A package creates the user for its service only on the hosts where it is installed: \`marathon\` exists on Marathon hosts, not on every agent. mesosc can't check other users, such as \`web\`, at compile time. \`mesosc apply\` verifies that they exist before it changes anything.`,
   bad: `
 cluster c { versions { marathon = 1.11.24 } }
 agents on a[1..2]

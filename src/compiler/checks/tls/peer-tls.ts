@@ -15,7 +15,7 @@ export default declareRoleCheck({
   title: "TLS on only some servers or masters",
   why: `A ZooKeeper server with TLS and one without it can't connect to each other, unless both have \`portUnification = true\`. The same applies to masters, unless those with TLS have LIBPROCESS_SSL_SUPPORT_DOWNGRADE. The minority can't join the quorum.
 
-You don't have to enable TLS node by node: set \`tls = true\` for the whole role, and the playbook rolls it out in phases. Without \`tls = true\`, the diagnostic is a warning.`,
+You don't have to enable TLS node by node: set \`tls = true\` for the whole role, and \`mesosc apply\` rolls it out in phases. Without \`tls = true\`, the diagnostic is a warning.`,
   bad: `
 cluster c { os = debian12 }
 ensemble main on m[1..3] {
@@ -41,7 +41,7 @@ ensemble main on m[1..3] {
       nodes,
       message: `in ${roleTitle(role)}, ${formatList(nodes)} can't connect to the members that use TLS`,
       label: `not on ${formatList(nodes)}`,
-      help: "use the same TLS settings for the whole role; the playbook changes them in phases",
+      help: "use the same TLS settings for the whole role; `mesosc apply` changes them in phases",
     };
   },
 });

@@ -9,7 +9,7 @@ export default declareCheck({
   title: "dynamic reconfiguration enabled",
   why: `With \`reconfigEnabled = true\`, each server rewrites zoo.cfg after the first election: it removes comments, reorders the settings, and moves the server lines to a separate, numbered file. From then on, the file on the host always differs from the generated one, so comparing them can't detect drift.
 
-  A restarted server gets the server list from its peers, not from the generated file. If you change the list in the cluster file, the playbook therefore restarts the servers once with dynamic reconfiguration disabled, which causes a few seconds of downtime. This also reverts any reconfiguration that isn't in the cluster file.
+  A restarted server gets the server list from its peers, not from the generated file. If you change the list in the cluster file, \`mesosc apply\` therefore restarts the servers once with dynamic reconfiguration disabled, which causes a few seconds of downtime. This also reverts any reconfiguration that isn't in the cluster file.
 
   mesosc makes the ZooKeeper user the owner of the configuration directory, because the server does not start otherwise.`,
   bad: `
@@ -24,7 +24,7 @@ ensemble main on m[1..3] { reconfigEnabled = true }
           span,
           message: `ensemble ${name} will overwrite the zoo.cfg that mesosc generates`,
           label: "makes ZooKeeper rewrite zoo.cfg",
-          help: "remove it; to change members, edit this file, compile and run the playbook",
+          help: "remove it; to change members, edit this file and run `mesosc apply`",
           fix: removeSetting(setting),
         };
       }

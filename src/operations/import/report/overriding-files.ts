@@ -31,7 +31,7 @@ export function overridingFiles(
       .filter(({ path }) => !isImported(path))
       .map(({ path, names }) => {
         const what = names.length === 0 ? "this file" : formatList(names);
-        const reason = `${what} would override the generated files; the playbook removes this file, or you can remove it manually`;
+        const reason = `${what} would override the generated files; \`mesosc apply\` removes this file, or you can remove it manually`;
         return { path, reason };
       });
   });

@@ -179,13 +179,13 @@ const newMembers: Blocker = {
 
 function expiryAction({ change: { service, target } }: StoreChange): readonly ManualAction[] {
   if (!hasVoters(target.role)) return [];
-  const text = `the deployed certificates have expired: run the playbook with \`-e mesosc_full_restart=${service.name}\``;
+  const text = `the deployed certificates have expired: run \`mesosc apply --set full_restart=${service.name}\``;
   return [{ service: service.name, text }];
 }
 
 function actions({ change, facts, addsTrust, problem }: RotatingStore, context: RotationContext): ManualAction[] {
   if (facts.outside === undefined) return [];
-  let when = addsTrust ? "when the playbook stops" : "before you continue";
+  let when = addsTrust ? "when the rollout pauses" : "before you continue";
   if (problem !== undefined) when = "during the rollout";
   const text = `${when}, ${facts.outside.replaceAll("{directory}", () => context.cluster.certificates.directory)}`;
   return [{ service: change.service.name, text }];

@@ -55,6 +55,6 @@ export function changesObservers({ changes }: PlannedChange): boolean {
   );
 }
 
-function isObserverLine(value: RecordValue | undefined): boolean {
+export function isObserverLine(value: RecordValue | undefined): boolean {
   return isAddress(value) && value.ports.endsWith(":observer");
 }

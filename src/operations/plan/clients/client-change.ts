@@ -31,6 +31,14 @@ export function clientChangeText(change: Finding): string {
   return `${timingText(change)}: ${change.action}`;
 }
 
+/** For when the steps are done. Empty for a precaution, which is then too late. */
+export function reminderText(change: Finding): string {
+  const { subject, urgency, after, before } = change;
+  const isPrecaution = urgency === "must" || (urgency === "verify" && subject === "addresses" && after === 0);
+  if (isPrecaution && after < (before ?? 0)) return "";
+  return clientChangeText({ ...change, after: 0, before: before === undefined ? undefined : 0 });
+}
+
 function timingText({ urgency, after, before }: Finding): string {
   const verb = urgency === "verify" ? "may have to change" : `${urgency} change`;
   if (before === undefined) return after === 0 ? verb : `${verb} after step ${after}`;

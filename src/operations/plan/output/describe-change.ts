@@ -6,6 +6,7 @@ import type { Parts, RecordText, RecordValue, ServerList } from "../../../compil
 import { isAddress, isList, isSecret, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
 import { printSettingName } from "../../../compiler/record/setting-name.ts";
 import { sourceSetting } from "../changes/hidden-values.ts";
+import { isObserverLine } from "../changes/observers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { describeStores, replacesStore } from "../certificates/store-changes.ts";
 
@@ -22,15 +23,31 @@ export function describeChanges(planned: PlannedChange): readonly string[] {
   const servers = changes.filter(({ before, after }) => isAddress(before ?? after));
   const added = servers.filter(({ before }) => before === undefined);
   const removed = servers.filter(({ after }) => after === undefined);
-  const moved = servers.filter(({ before, after }) => before !== undefined && after !== undefined);
+  const changed = servers.filter(({ before, after }) => before !== undefined && after !== undefined);
   const others = changes.filter((each) => !servers.includes(each) && !replacesStore(planned, each));
 
   const lines: string[] = [];
   if (added.length + removed.length > 0) lines.push(countServers(added.length, removed.length));
-  if (moved.length > 1) lines.push(`${String(moved.length)} servers with new addresses or ports`);
-  else lines.push(...moved.flatMap(linesOf));
+  if (changed.length > 1) lines.push(...summarizeServers(changed));
+  else lines.push(...changed.flatMap(linesOf));
   lines.push(...describeStores(planned), ...others.flatMap(linesOf));
   return lines.map((line) => visible(line));
+}
+
+/** A server whose role and address both change counts in both lines. */
+function summarizeServers(servers: readonly Change[]): readonly string[] {
+  const kinds = {
+    "promoted to voter": servers.filter(({ before, after }) => isObserverLine(before) && !isObserverLine(after)),
+    "demoted to observer": servers.filter(({ before, after }) => !isObserverLine(before) && isObserverLine(after)),
+    "with new addresses or ports": servers.filter(({ before, after }) => withoutRole(before) !== withoutRole(after)),
+  };
+  return Object.entries(kinds).flatMap(([kind, { length }]) =>
+    length > 0 ? `${pluralize(length, "server")} ${kind}` : [],
+  );
+}
+
+function withoutRole(server: RecordValue = ""): string {
+  return printRecordValue(server).replace(":observer", "");
 }
 
 export function describeSetting(name: string, { before, after }: Pick<Change, "before" | "after">): readonly string[] {

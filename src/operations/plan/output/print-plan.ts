@@ -3,6 +3,7 @@ import { describe } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { codeCell, codeSpan, prose } from "../../../compiler/diagnostics/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";
 import { bundleRows } from "../changes/bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
@@ -45,15 +46,25 @@ function printText(plan: Plan): string {
 function textClients({ clients }: Plan): Lines {
   return section(
     ["Clients"],
-    clients.map((each) => visible(`   -  ${each.client} ${clientChangeText(each)}`)),
+    sharedChanges(clients).map(({ names, text }) => visible(`   -  ${names.join(", ")} ${text}`)),
   );
 }
 
 function markdownClients({ clients }: Plan): Lines {
   return section(
     ["### Clients", ""],
-    clients.map((each) => `- ${codeSpan(each.client)} ${prose(clientChangeText(each))}`),
+    sharedChanges(clients).map(
+      ({ names, text }) => `- ${names.map((name) => codeSpan(name)).join(", ")} ${prose(text)}`,
+    ),
   );
+}
+
+/** A change that several clients need is listed once. */
+function sharedChanges(clients: Plan["clients"]): readonly { names: readonly string[]; text: string }[] {
+  return Array.from(groupBy(clients, clientChangeText), ([text, alike]) => ({
+    names: alike.map(({ client }) => client),
+    text: alike.length > 1 ? `each ${text}` : text,
+  }));
 }
 
 function rowsOf({ changes, bundles }: Plan): readonly Row[] {
@@ -126,12 +137,12 @@ function paragraphs(all: readonly Lines[]): string {
 }
 
 const unknownFilesNote =
-  "Where the deployed files are unknown, the settings are unchanged: the playbook restarts the service unless it has already deployed the same files.";
+  "Where the deployed files are unknown, the settings are unchanged: the rollout restarts the service unless it has already deployed the same files.";
 const secretsNote =
-  "These values may have changed. If the playbook finds a different value on a host, it stops unless you pass `-e mesosc_replace_secrets=true`.";
+  "These values may have changed. If `mesosc apply` finds a different value on a host, it stops unless you pass `--set replace_secrets=true`.";
 
 const installNote =
-  "mesosc doesn't install packages: install them before the rollout, or set `mesosc_install` to a command that the playbook runs.";
+  "mesosc doesn't install packages: install them before the rollout, or run `mesosc apply --set install.SERVICE=COMMAND`.";
 
 function notes({ changes, steps, notCompared }: Plan): Lines {
   const lines = steps.some(({ installs }) => installs.length > 0) ? [installNote] : [];

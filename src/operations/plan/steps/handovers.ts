@@ -57,7 +57,7 @@ export function unsupervisedActions(steps: readonly Step[]): readonly ManualActi
       .slice(0, index)
       .find(({ interrupts = [] }) => interrupts.some((each) => each.service === service));
     if (nodes.length === 0 || cause === undefined) return [];
-    const text = `if the process on ${joinNames(nodes)} exits while ${cause.service} restarts, nothing starts it again and the rollout stops; then run the playbook again`;
+    const text = `if the process on ${joinNames(nodes)} exits while ${cause.service} restarts, nothing starts it again and the rollout stops; then repeat the command`;
     return [{ service, text }];
   });
 }

@@ -180,5 +180,5 @@ function resultText({ phase, rotation }: Step): string {
 function moveText({ moves }: Step): string {
   if (moves.length === 0) return "";
   const options = formatList(moves.map((name) => `\`${name}\``));
-  return `; the playbook copies the state of each stopped service to its new ${options}`;
+  return `; the rollout copies the state of each stopped service to its new ${options}`;
 }

@@ -44,5 +44,5 @@ function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
 function clientsText({ awaitsClients, clientChanges = [] }: Step, style: NameStyle): string {
   const names = [...new Set(clientChanges.map(({ client }) => style.service(client)))];
   const clients = names.length === 0 ? "the clients" : `the clients (${names.join(", ")})`;
-  return awaitsClients === undefined ? "" : `; the playbook stops here: update ${clients}, then run it again`;
+  return awaitsClients === undefined ? "" : `; the rollout pauses here: update ${clients}, then run it again`;
 }

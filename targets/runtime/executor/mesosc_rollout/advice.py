@@ -34,6 +34,7 @@ APPLY = {
     "selection": "--node",
     "forks": "that requires {argument} connections at once",
     "variable": "--set {argument}",
+    "variable install": "--set install.SERVICE=COMMAND",
     "set": "--set {argument}={value}",
     "set unsafe": "--allow downtime",
     "set revert": "--allow revert",

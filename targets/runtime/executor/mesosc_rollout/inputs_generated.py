@@ -32,9 +32,9 @@ class PlaybookStep(TypedDict):
     drains: bool
     identityFiles: dict[str, str]
     clients: str
+    service: str
     action: PlaybookStepAction
     wait: PlaybookStepWait
-    service: str
     group: str
     nodes: list[str]
     needs: PlaybookStepNeeds
@@ -48,6 +48,7 @@ PlaybookClientChangeConfirm = Literal["", "later", "start"]
 class PlaybookClientChange(TypedDict):
     client: str
     text: str
+    reminder: str
     stop: int
     confirm: PlaybookClientChangeConfirm
     blocks: int

@@ -192,5 +192,5 @@ test.each([
   ["3.9.4", "3.9.5", false],
 ])("ZooKeeper %s → %s: a warning about gaps in the transaction log is %s", (before, after, isExpected) => {
   const texts = planBetween(ensemble(before), ensemble(after)).outside.map(({ text }) => text);
-  expect(texts.some((text) => /cached out of order.*mesosc_resync/.test(text))).toBe(isExpected);
+  expect(texts.some((text) => /cached out of order.*--set resync/.test(text))).toBe(isExpected);
 });

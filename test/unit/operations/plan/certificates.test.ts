@@ -64,7 +64,7 @@ describe("a new CA", () => {
       "z[1..3]  zookeeper  CA and certificate replaced  restart
 
       Steps
-         1  zookeeper: rolling restart of z[1..3], leader last; after that, the old and the new CA are both trusted; the playbook stops here: update the clients (app), then run it again
+         1  zookeeper: rolling restart of z[1..3], leader last; after that, the old and the new CA are both trusted; the rollout pauses here: update the clients (app), then run it again
          2  zookeeper: rolling restart of z[1..3], leader last; after that, the new certificates are in use
          3  zookeeper: rolling restart of z[1..3], leader last; after that, only the new CA is trusted
 
@@ -73,7 +73,7 @@ describe("a new CA", () => {
          -  app must change after step 1 and before step 3, or it is cut off: present a certificate from a CA in the new truststore of ensemble main
 
       Manual actions outside the cluster file
-         -  zookeeper: when the playbook stops, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
+         -  zookeeper: when the rollout pauses, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
 
       0 nodes to add, 3 to change, 0 to remove. 9 restarts. 1 client to update."
     `);
@@ -91,7 +91,7 @@ describe("a new CA", () => {
          1  zookeeper: rolling restart of z[1..3], leader last; after that, the old and the new CA are both trusted; this interrupts marathon (it exits when its ZooKeeper connection drops)
          2  mesos-master: rolling restart of z[1..3], leader last; after that, the old and the new CA are both trusted; this interrupts marathon (its leader exits when another master is elected)
          3  mesos-slave: rolling restart of z[1..3]; after that, the old and the new CA are both trusted
-         4  marathon: rolling restart of z[1..3]; after that, the old and the new CA are both trusted; the playbook stops here: update the clients (ops), then run it again
+         4  marathon: rolling restart of z[1..3]; after that, the old and the new CA are both trusted; the rollout pauses here: update the clients (ops), then run it again
          5  zookeeper: rolling restart of z[1..3], leader last; after that, the new certificates are in use; this interrupts marathon (it exits when its ZooKeeper connection drops)
          6  mesos-master: rolling restart of z[1..3], leader last; after that, the new certificates are in use; this interrupts marathon (its leader exits when another master is elected)
          7  mesos-slave: rolling restart of z[1..3]; after that, the new certificates are in use
@@ -106,9 +106,9 @@ describe("a new CA", () => {
          -  ops must change before step 8, or it is cut off: trust the new CA of marathon in addition to the old one
 
       Manual actions outside the cluster file
-         -  zookeeper: when the playbook stops, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
-         -  mesos-master: when the playbook stops, give each HTTPS client certs/c/trust.pem, which has both CAs
-         -  marathon: when the playbook stops, give each HTTPS client certs/c/trust.pem, which has both CAs
+         -  zookeeper: when the rollout pauses, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
+         -  mesos-master: when the rollout pauses, give each HTTPS client certs/c/trust.pem, which has both CAs
+         -  marathon: when the rollout pauses, give each HTTPS client certs/c/trust.pem, which has both CAs
 
       0 nodes to add, 3 to change, 0 to remove. 36 restarts. 1 client to update."
     `);
@@ -209,7 +209,7 @@ describe("a new CA", () => {
          -  app must change during step 1, and is cut off until it does: present a certificate from a CA in the new truststore of ensemble main
 
       Manual actions outside the cluster file
-         -  zookeeper: the deployed certificates have expired: run the playbook with -e mesosc_full_restart=zookeeper
+         -  zookeeper: the deployed certificates have expired: run mesosc apply --set full_restart=zookeeper
          -  zookeeper: during the rollout, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
 
       0 nodes to add, 3 to change, 0 to remove. 3 restarts. 1 client to update."
@@ -228,7 +228,7 @@ describe("`tls = true`", () => {
          3  zookeeper: rolling restart of z[1..3] with portUnification = false, leader last; this interrupts marathon (it exits when its ZooKeeper connection drops)
          4  mesos-master: rolling restart of z[1..3] with LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true, leader last; after that, all services accept connections with and without TLS; this interrupts marathon (its leader exits when another master is elected)
          5  marathon: rolling restart of z[1..3] with LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true; after that, all services accept connections with and without TLS
-         6  mesos-slave: rolling restart of z[1..3]; the playbook stops here: update the clients (ops), then run it again
+         6  mesos-slave: rolling restart of z[1..3]; the rollout pauses here: update the clients (ops), then run it again
          7  mesos-master: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE, leader last; this interrupts marathon (its leader exits when another master is elected)
          8  marathon: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE
 
@@ -264,10 +264,10 @@ describe("`tls = true`", () => {
     expect((await project.plan()).replace(/^z\[[^]*?\nSteps/m, "Steps")).toMatchInlineSnapshot(`
       "Steps
          1  zookeeper: rolling restart of z[1..3] with sslQuorum = true, portUnification = true and the previous ssl.quorum.*, secureClientPort*, serverCnxnFactory and ssl.*, leader last; after that, servers accept connections with and without TLS, and clients can use both ports; this interrupts marathon (it exits when its ZooKeeper connection drops)
-         2  zookeeper: rolling restart of z[1..3] with portUnification = true and the previous ssl.quorum.*, secureClientPort*, serverCnxnFactory and ssl.*, leader last; after that, servers don't use TLS, and clients can use both ports; this interrupts marathon (it exits when its ZooKeeper connection drops); the playbook stops here: update the clients, then run it again
+         2  zookeeper: rolling restart of z[1..3] with portUnification = true and the previous ssl.quorum.*, secureClientPort*, serverCnxnFactory and ssl.*, leader last; after that, servers don't use TLS, and clients can use both ports; this interrupts marathon (it exits when its ZooKeeper connection drops); the rollout pauses here: update the clients, then run it again
          3  zookeeper: rolling restart of z[1..3] with portUnification = false and without the previous ssl.quorum.*, secureClientPort*, serverCnxnFactory and ssl.*, leader last; this interrupts marathon (it exits when its ZooKeeper connection drops)
          4  mesos-master: rolling restart of z[1..3] with LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true and the previous environment LIBPROCESS_SSL_*, leader last; after that, all services accept connections with and without TLS; this interrupts marathon (its leader exits when another master is elected)
-         5  marathon: rolling restart of z[1..3] with LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true and the previous environment LIBPROCESS_SSL_*; after that, all services accept connections with and without TLS; the playbook stops here: update the clients (ops), then run it again
+         5  marathon: rolling restart of z[1..3] with LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true and the previous environment LIBPROCESS_SSL_*; after that, all services accept connections with and without TLS; the rollout pauses here: update the clients (ops), then run it again
          6  mesos-master: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE and the previous environment LIBPROCESS_SSL_*, leader last; this interrupts marathon (its leader exits when another master is elected)
          7  mesos-slave: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE and the previous environment LIBPROCESS_SSL_*
          8  marathon: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE and the previous environment LIBPROCESS_SSL_*

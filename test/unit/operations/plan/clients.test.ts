@@ -305,3 +305,17 @@ test("only clients with a buffer setting have to follow the servers' limit", () 
   const clients = "client kafka\nclient clickhouse\nclient patroni";
   expect(advice(zk("", clients), zk("jute.maxbuffer = 4MB", clients))).toMatch(/^kafka .* buffer size .*$/);
 });
+
+test.each(["text", "markdown"] as const)("the %s plan lists a change that several clients need once", (format) => {
+  const plan = printPlan(planFrom(stored(zk("", two)), zk("", two, [1, 2, 4])), format).replaceAll("`", "");
+  expect(plan.match(/\w.* may have to change/g)).toEqual(["solr, kafka each may have to change"]);
+});
+
+test("promoted and demoted servers keep their addresses", () => {
+  const five = (settings = ""): string => zk(settings, "", [1, 2, 3, 4, 5]);
+  const observing = five("observers = [z4, z5]");
+  const plans = [planFrom(stored(observing), five()), planFrom(stored(five()), observing)];
+  const text = plans.map((plan) => printPlan(plan, "text")).join("");
+  expect(text).toMatch(/2 servers promoted to voter[^]*2 servers demoted to observer/);
+  expect(text).not.toContain("new addresses");
+});

@@ -40,7 +40,7 @@ test.each([
   ["mandatory authentication", "3.8.4", 'users { kafka = "s3cret" }'],
 ])("a data move keeps the phases of %s, and happens in the first", (_, version, settings) => {
   const steps = (more: string) => plan(ensemble(version, 3), ensemble("3.8.4", 3, `${settings}  ${more}`));
-  const move = /; the playbook copies [^;\n]*/g;
+  const move = /; the rollout copies [^;\n]*/g;
   const withMove = steps('dataLogDir = "/srv/log"');
   expect(withMove.replace(move, "")).toBe(steps(""));
   expect(withMove.split("\n")[0]?.match(move)).toEqual(withMove.match(move));
@@ -93,7 +93,7 @@ test("clients are updated before the plaintext port closes", () => {
   const more = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory  ssl.keyStore.location = "/k"  ssl.trustStore.location = "/t"`;
   expect(plan(ensemble("3.8.4", 3), ensemble("3.8.4", 3, `clientPort = 0  ${more}`))).toMatchInlineSnapshot(
     `
-    "1  zookeeper: rolling restart of z[1..3] with the previous \`clientPort\`, leader last; after that, clients can use both ports; the playbook stops here: update the clients, then run it again
+    "1  zookeeper: rolling restart of z[1..3] with the previous \`clientPort\`, leader last; after that, clients can use both ports; the rollout pauses here: update the clients, then run it again
     2  zookeeper: rolling restart of z[1..3] without the previous \`clientPort\`, leader last"
   `,
   );

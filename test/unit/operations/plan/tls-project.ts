@@ -55,7 +55,7 @@ export class Project {
       steps: { service: string; rotation?: string; wait: string; text: string }[];
     };
     return steps
-      .map(({ rotation, wait, text }) => (rotation ?? wait) + (text.includes("stops here") ? ", stop" : ""))
+      .map(({ rotation, wait, text }) => (rotation ?? wait) + (text.includes("pauses here") ? ", stop" : ""))
       .join(", ");
   }
 

@@ -48,17 +48,17 @@ test("the playbook stops once for the clients, and the last step names the setti
   const after = ensemble(`${users}  sslQuorum = true  ${stores}`);
   expect(stepsBetween(ensemble(""), after)).toMatchInlineSnapshot(`
     "1  zookeeper: rolling restart of z[1..3] with \`sessionRequireClientSASLAuth = false\`, \`sslQuorum = false\` and \`portUnification = true\`, leader last; after that, servers accept clients with and without credentials, and servers accept connections with and without TLS
-    2  zookeeper: rolling restart of z[1..3] with \`sessionRequireClientSASLAuth = false\` and \`portUnification = true\`, leader last; after that, servers accept clients with and without credentials, and servers use TLS; the playbook stops here: update the clients, then run it again
+    2  zookeeper: rolling restart of z[1..3] with \`sessionRequireClientSASLAuth = false\` and \`portUnification = true\`, leader last; after that, servers accept clients with and without credentials, and servers use TLS; the rollout pauses here: update the clients, then run it again
     3  zookeeper: rolling restart of z[1..3] with \`sessionRequireClientSASLAuth = true\` and \`portUnification = false\`, leader last"
   `);
   expect(text(ensemble(""), after)).toContain(
-    "zookeeper: when the playbook stops, configure all clients with credentials",
+    "zookeeper: when the rollout pauses, configure all clients with credentials",
   );
 });
 
 test("a step that copies state mentions the copy", () => {
   expect(text(ensemble(""), ensemble('dataDir = "/data"'))).toContain(
-    "; the playbook copies the state of each stopped service to its new `dataDir`\n",
+    "; the rollout copies the state of each stopped service to its new `dataDir`\n",
   );
 });
 

@@ -387,7 +387,7 @@ ensemble main on z* { dataLogDir = "/srv//log/"  group.1 = "3:1:2" }
 test("warns about hosts that were unreachable when they were removed", () => {
   const machine = { name: "z2", address: "10.0.0.2", since: "2026-12-20" };
   expect(printUnreached([machine], plain)).toBe(
-    "warning: z2 at 10.0.0.2 was unreachable when it was removed on 2026-12-20, so its services may come back. Every rollout tries to reach it until you pass -e mesosc_gone=10.0.0.2\n",
+    "warning: z2 at 10.0.0.2 was unreachable when it was removed on 2026-12-20, so its services may come back. Every rollout tries to reach it until you run `mesosc apply --set gone=10.0.0.2`\n",
   );
 });
 

@@ -42,7 +42,7 @@ export const init: CliCommand = {
     if (attempt(() => createFile(resolve(shell.folder, file), text), "EEXIST") !== undefined) {
       throw new UsageError(`${visible(file)} already exists`, "choose another name, or delete the file first");
     }
-    shell.messages.write(`created ${visible(file)}; next, run: mesosc compile ${visible(file)} -o out/\n`);
+    shell.messages.write(`created ${visible(file)}; enter your hosts, then run: mesosc apply ${visible(file)}\n`);
     return 0;
   },
 };

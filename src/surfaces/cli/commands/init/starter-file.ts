@@ -120,7 +120,7 @@ export function starterEnsemble(
 function commandLines(clients: readonly StarterClient[], file: string): readonly string[] {
   const commands = new Map([
     [`check ${file}`, "check the file for problems"],
-    [`compile ${file} -o out/`, "write out/<node>/etc/…, to be copied to / on each node"],
+    [`apply ${file}`, "review the plan, and deploy it over SSH"],
   ]);
   for (const { name, title } of clients)
     commands.set(`client-config ${file} --for ${name}`, `print the connection settings for ${title}`);

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from ..advice import offer
 from ..inputs_generated import PlaybookClientChange
@@ -27,27 +27,48 @@ def awaited(run: Run, index: int | None = None) -> str:
 def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
     """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
     confirmed = run.options.names("clients_updated")
-    lines = [f"Client {each['text']}." for each in due if each["client"] not in confirmed and "all" not in confirmed]
+    lines = _lines((each["client"], each["text"]) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
     names = [each["client"] for each in due]
     return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 
 
 def planned_lines(run: Run) -> list[str]:
-    return [f"Client {each['text']}." for each in run.plan.client_changes]
+    """Doesn't refer to steps that an earlier run has completed."""
+
+    def text(change: PlaybookClientChange) -> str:
+        if change["blocks"]:
+            is_ahead = bool(run.step(change["blocks"] - 1).hosts)
+        else:
+            is_ahead = bool(run.rollout.bundles) or any(step.hosts for step in run.rollout.steps[: len(run.plan.steps)])
+        return change["text"] if is_ahead else change["reminder"]
+
+    return _lines((each["client"], text(each)) for each in run.plan.client_changes)
 
 
 def pause_lines(run: Run, completed: int) -> list[str]:
     """The changes for which this run has stopped, after that many steps."""
     changes = [each for each in run.plan.client_changes if 0 < each["stop"] <= completed]
     due = [each for each in changes if run.step(each["stop"] - 1).hosts]
-    optional = [f"Client {each['text']}." for each in due if not each["confirm"]]
+    optional = _lines((each["client"], each["text"]) for each in due if not each["confirm"])
     request = _request(run, [each for each in due if each["confirm"]])
     return [*optional, request] if request else optional
 
 
 def final_lines(run: Run) -> list[str]:
     """The changes that the rollout didn't wait for."""
-    return [f"Client {each['text']}." for each in run.plan.client_changes if not each["stop"] and not each["confirm"]]
+    return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
+
+
+def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:
+    """A change that several clients need is listed once."""
+    clients: dict[str, list[str]] = {}
+    for client, text in changes:
+        clients.setdefault(text, []).append(client)
+    return [
+        f"Clients {', '.join(names)} each {text}." if len(names) > 1 else f"Client {names[0]} {text}."
+        for text, names in clients.items()
+        if text
+    ]
 
 
 def with_history(record: Record, state: State) -> Record:

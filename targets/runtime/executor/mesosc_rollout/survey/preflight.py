@@ -51,7 +51,7 @@ class Preflight:
         return [
             *_lines(self.found("blocks") if with_blockers else ()),
             *_lines(self.found("warns")),
-            *(f"{line} (checked again after [[variable install]])" for line in _lines(self.found("deferred"))),
+            *(f"{line} (checked again after the install command)" for line in _lines(self.found("deferred"))),
         ]
 
     @cached_property
@@ -135,7 +135,7 @@ def require_ready(task: Task) -> None:
     blockers = Preflight(run, run.rollout).blockers(step, host)
     if blockers:
         results = run.preflight.get(host)
-        when = " after [[variable install]]" if results and results.installed else ""
+        when = " after the install command" if results and results.installed else ""
         lines = _explained(f"Preflight failed{when}", blockers)
         raise RolloutError("\n".join([*lines, f"{step.service} was not started or restarted on {host}."]))
 

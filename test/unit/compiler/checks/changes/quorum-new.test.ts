@@ -20,8 +20,12 @@ test("one master cannot become three at once", () => {
   expect(messages(code, masters("m[1..3]"), { previous })).toEqual([
     "the masters would not reach a quorum of 2: only m1 has the registry",
   ]);
-  expect(help(code, masters("m[1..3]"), { previous })).toContain("the playbook copies the registry to the new masters");
-  expect(help(code, masters("m[1..5]"), { previous })).toContain("the playbook copies the registry to the new masters");
+  expect(help(code, masters("m[1..3]"), { previous })).toContain(
+    "`mesosc apply` copies the registry to the new masters",
+  );
+  expect(help(code, masters("m[1..5]"), { previous })).toContain(
+    "`mesosc apply` copies the registry to the new masters",
+  );
   expect(messages(code, masters("m[1..3]", "{ registry = in_memory }"), { previous })).toEqual([]);
 });
 
@@ -48,6 +52,6 @@ test("new masters alone start an empty registry", () => {
 
 test("three masters cannot become seven at once", () => {
   expect(help(code, masters("m[1..7]"), { previous: masters("m[1..3]") })).toBe(
-    "the playbook adds the new masters in phases; to do it manually, grow from 3 to 5 masters first",
+    "`mesosc apply` adds the new masters in phases; to do it manually, grow from 3 to 5 masters first",
   );
 });

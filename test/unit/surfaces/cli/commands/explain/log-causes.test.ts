@@ -34,7 +34,7 @@ test.each([
   ],
   [
     "Unable to load database on disk\njava.lang.IllegalStateException: Committed proposal cached out of order: 0x4 is not the next proposal of 0x2",
-    "mesosc_resync",
+    "resync=NODE",
     "Kerberos",
   ],
 ])("%s", async (text, cause, other) => {
@@ -92,7 +92,7 @@ test.each([
   ["backup", "mesosc explain restore"],
   ["backup keep", "backup { keep = … }"],
   ["restore", "mesosc restore NODE:PATH --dry-run"],
-  ["resync", "-e mesosc_resync=NODE"],
+  ["resync", "--set resync=NODE"],
 ])("explain %s", async (word, command) => {
   expect(await explain(word)).toContain(command);
 });
@@ -101,5 +101,5 @@ test("every ZooKeeper message about corrupt data points to a resync and to a res
   const messages = daemons.find(({ name }) => name === "zookeeper")?.messages ?? [];
   const aboutData = messages.filter(({ cause }) => /corrupt|diverged from the leader|Epoch` file/.test(cause));
   expect(aboutData.length).toBeGreaterThan(10);
-  for (const { text, recovery } of aboutData) expect(recovery, text).toMatch(/mesosc_resync=NODE.*mesosc restore/);
+  for (const { text, recovery } of aboutData) expect(recovery, text).toMatch(/--set resync=NODE.*mesosc restore/);
 });
