@@ -1,5 +1,6 @@
 // Runs in each worker before each test file. The imported modules are evaluated only once per worker.
 import { beforeEach, expect, vi } from "vitest";
+import "./fast-keys.ts";
 import "./join-run.ts";
 import "./only-loopback.ts";
 import { basicSuites, pathOf, suiteOf, timeoutOf } from "./suites.ts";
