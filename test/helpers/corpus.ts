@@ -2,9 +2,8 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";
-import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { firstOfEach } from "../../src/support/group-by.ts";
-import { analysisOf, type Given } from "./analyze.ts";
+import { type Given } from "./analyze.ts";
 import { examples } from "./examples.ts";
 import { goldenCaseInput } from "./golden-case.ts";
 
@@ -52,19 +51,4 @@ export function corpus(): readonly CorpusEntry[] {
     ...examples.map(({ code, kind, texts, given }) => ({ name: `${code.code} ${kind}`, files: texts, given })),
   ];
   return firstOfEach(all, ({ files, given }) => JSON.stringify([files, given]));
-}
-
-export interface CorpusCluster {
-  readonly name: string;
-  readonly checked: CheckedCluster;
-}
-
-let clusters: readonly CorpusCluster[] | undefined;
-
-/** The clusters of the entries without errors. The test files of a worker share them. */
-export function corpusClusters(): readonly CorpusCluster[] {
-  return (clusters ??= corpus().flatMap(({ name, files, given }) => {
-    const { checked } = analysisOf(files, given);
-    return checked === undefined ? [] : [{ name, checked }];
-  }));
 }

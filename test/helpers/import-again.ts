@@ -4,11 +4,15 @@ import { generate } from "../../src/compiler/generate/generate.ts";
 import { importCluster, type Imported } from "../../src/operations/import/import-cluster.ts";
 import type { NodeSource } from "../../src/operations/import/nodes/imported-node.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
+import { memoize } from "../../src/support/memoize.ts";
 import { targets } from "./init.ts";
+
+/** Generates each cluster once. */
+export const generatedNodes = memoize((cluster: CheckedCluster) => [...generate(cluster).nodes()]);
 
 /** The generated files of each node, with the facts that the collector would add. */
 export function generatedHosts(cluster: CheckedCluster): readonly NodeSource[] {
-  return [...generate(cluster).nodes()].map(({ node, files, address, os, releases }) => ({
+  return generatedNodes(cluster).map(({ node, files, address, os, releases }) => ({
     name: node,
     files: storeOf(files),
     address,

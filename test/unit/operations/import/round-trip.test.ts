@@ -1,26 +1,10 @@
-// Tests that compiling and then importing a cluster preserves its meaning, for every cluster file in the repository.
+// Tests that compiling and then importing a cluster preserves its meaning. See also system/corpus.test.ts.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { corpusClusters } from "../../../helpers/corpus.ts";
 import { runs } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { validCluster } from "../../../helpers/valid-cluster.ts";
-
-const programs = corpusClusters().filter(({ checked }) => checked.roles.some(({ members }) => members.length > 0));
-
-test.each(programs)("$name", async ({ checked }) => {
-  const { comparison, questions, diagnostics, text, skipped } = await importAgain(checked);
-  expect(questions).toEqual([]);
-  // A firewall is the only thing that import reports instead of recovering.
-  const hasFirewall = checked.nodes.some(({ firewall }) => firewall !== undefined);
-  const reasons = skipped.map(({ reason }) => reason).filter((reason) => !reason.startsWith("invisible characters"));
-  expect([...new Set(reasons)], text).toEqual(hasFirewall ? [expect.stringContaining("recover a firewall")] : []);
-  const errors = diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code);
-  expect(errors, text).toEqual([]);
-  const different = comparison?.filter(({ differences }) => differences.length > 0);
-  expect(different, text).toEqual([]);
-});
 
 test("generated clusters, with values that are hard to quote", async () => {
   await fc.assert(

@@ -1,29 +1,16 @@
-// mesosc recognizes the files that it generates, for every cluster file in the project. The end-to-end tests check the same on booted hosts.
+// mesosc recognizes the files that it generates. See also system/corpus.test.ts.
+// The end-to-end tests check the same on booted hosts.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
-import { otherFiles } from "../../../../src/compiler/record/record.ts";
-import { inspectHosts } from "../../../../src/operations/status/inspect-hosts.ts";
-import { readHosts } from "../../../../src/operations/status/read-hosts.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { analysisOf, type Given } from "../../../helpers/analyze.ts";
-import { corpusClusters } from "../../../helpers/corpus.ts";
-import { generatedHosts, importAgain } from "../../../helpers/import-again.ts";
+import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
+import { expectInSync } from "./in-sync.ts";
 
 const root = join(import.meta.dirname, "../../../..");
-
-/** What `status --from` and `plan --from` compare: the settings, and the files. */
-async function expectInSync(cluster: CheckedCluster): Promise<void> {
-  const machines = await readHosts(generatedHosts(cluster), cluster, targets);
-  if ("unclear" in machines) throw new Error(machines.unclear.join("\n"));
-  const { problems } = inspectHosts(cluster, machines, undefined);
-  expect(problems.map(({ diagnostic }) => describe(diagnostic).message)).toEqual([]);
-  const digests = [...machines.hosts.values()].flatMap(({ files }) => [...files]);
-  expect(digests.filter(([, digest]) => digest === otherFiles)).toEqual([]);
-}
 
 async function expectRecognized(cluster: CheckedCluster | undefined): Promise<void> {
   if (cluster === undefined) throw new Error("the cluster file has errors");
@@ -35,11 +22,6 @@ async function expectRecognized(cluster: CheckedCluster | undefined): Promise<vo
     text,
   ).toEqual([]);
 }
-
-// test/unit/operations/import/round-trip.test.ts imports these. In one, `prefix` has a different version from the cluster file.
-test.each(corpusClusters().filter(({ name }) => name !== "prefix-release bad"))("$name", ({ checked }) =>
-  expectInSync(checked),
-);
 
 const secrets: Given = { environment: { AGENT_SECRET: "moon-42", MARATHON_SECRET: "sun-43" } };
 
