@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import gc
+import json
 import os
 import shlex
 import sys
@@ -15,7 +17,7 @@ from typing import Any
 
 sys.path.append(str(Path(__file__).parents[2] / "targets/runtime/executor"))
 
-from mesosc_rollout.hosts import host
+from mesosc_rollout.hosts import findings, host
 from mesosc_rollout.state.records import Record
 
 from .campaign import Campaign
@@ -114,9 +116,12 @@ def abort(failure: threading.ExceptHookArgs) -> None:
 
 
 threading.excepthook = abort
-# Both are pure functions, and would take most of the time.
+# These are pure functions, and would take most of the time.
 Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
 host.shlex = SimpleNamespace(split=cache(shlex.split))
+findings.json = SimpleNamespace(loads=lru_cache(maxsize=500)(json.loads))
+# Frequent collections would traverse the cached projects again and again.
+gc.set_threshold(50_000)
 
 received = ask_parent({"ready": True})
 functions = {

@@ -8,6 +8,7 @@ import { load } from "js-yaml";
 import { memoizeText } from "../../src/support/memoize.ts";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { backupArchive } from "../helpers/backup-archive.ts";
+import { currentRun } from "../helpers/test-run.ts";
 import { provideCertificates } from "./certificates.ts";
 
 interface Task {
@@ -40,9 +41,11 @@ interface Request extends Readonly<Record<string, unknown>> {
 type Boot = (host: string) => Promise<string | undefined>;
 
 export async function simulate<Result>(request: Request, boot?: Boot): Promise<Result> {
-  const python = spawn("python3", ["-B", "-m", "simulation"], {
+  // The simulations of one test run share their bytecode.
+  const bytecode = { PYTHONPYCACHEPREFIX: join(currentRun().folders[0], "bytecode"), PYTHONDONTWRITEBYTECODE: "" };
+  const python = spawn("python3", ["-m", "simulation"], {
     cwd: dirname(import.meta.dirname),
-    env: { ...process.env, PYTHONHASHSEED: "0" },
+    env: { ...process.env, ...bytecode, PYTHONHASHSEED: "0" },
     stdio: ["pipe", "pipe", "inherit"],
   });
   const closed = once(python, "close");

@@ -30,6 +30,8 @@ class Witness:
     """`s1 dies`, or `s1 dies at 0`."""
     reaction: str = "repeat"
     start: str = "plan"
+    first_point: int = 1
+    """The search starts at this moment, and tries the earlier ones last."""
 
 
 def _without_rule(rule: object) -> Disable:
@@ -83,9 +85,9 @@ UPGRADE = "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave"
 FIVE = "a setting: 5 stay, 0 join, 0 leave"
 
 WITNESSES: dict[str, Witness] = {
-    "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but",)),
+    "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but",), first_point=21),
     "hosts_are_ready": Witness(RESTART, ("s2 rejects-probes at 0",)),
-    "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes",)),
+    "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes",), first_point=28),
     "membership_change_reaches_all": Witness("servers: 1 stay, 2 join, 0 leave", ("j1 dies at 0",)),
     "port_is_owned": Witness(RESTART, ("s2 is-started-by-hand at 0",)),
     "data_is_in_place": Witness(
@@ -96,18 +98,18 @@ WITNESSES: dict[str, Witness] = {
     "quorum_remains": Witness(RESTART, ("s2 dies at 0",)),
     "downtime_will_end": Witness("servers: 1 stay, 2 join, 0 leave", (), start="limit"),
     "host_can_rejoin": Witness("a setting with TLS: 3 stay, 0 join, 0 leave", ("certificates-expire at 0",)),
-    "facts_are_fresh": Witness(MASTERS, ("command-is-slow", "s3 dies")),
-    "checkpoint": Witness(RESTART, ("s1 crashes",)),
+    "facts_are_fresh": Witness(MASTERS, ("command-is-slow", "s3 dies"), first_point=21),
+    "checkpoint": Witness(RESTART, ("s1 crashes",), first_point=48),
     "agents_are_back": Witness("masters with agents", ("files-prevent-registration at 0",)),
     "registration_deadline": Witness("agents: 3 change, 1 joins", ("files-prevent-registration at 0",)),
     "drain": Witness("agents: 2 are replaced", ()),
-    "permit": Witness(RESTART, ("command-is-stuck",)),
+    "permit": Witness(RESTART, ("command-is-stuck",), first_point=14),
     "handover": Witness(f"imported, {RESTART}", ()),
     "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh at 0",)),
-    "drift": Witness(RESTART, ("controller-is-killed",), "stale-revert"),
+    "drift": Witness(RESTART, ("controller-is-killed",), "stale-revert", first_point=16),
     "preflight": Witness(REPLACEMENT, ("s2 lacks-software at 0",)),
     "host_is_ready": Witness(RESTART, ("s1 is-stopped at 0", "s2 lacks-software at 0")),
-    "intent": Witness(GROWTH, ("controller-is-killed",), "stale-revert"),
+    "intent": Witness(GROWTH, ("controller-is-killed",), "stale-revert", first_point=22),
     "backup": Witness(UPGRADE, ()),
     "backup_is_kept": Witness(UPGRADE, ("controller-is-killed at 60",)),
     "firewall_opens": Witness(f"firewall, {GROWTH}", ()),
@@ -118,7 +120,8 @@ WITNESSES: dict[str, Witness] = {
 def _scenarios(campaign: Campaign, witness: Witness) -> Iterator[Scenario]:
     base = Scenario(witness.change, witness.start, reaction=witness.reaction)
     is_timed = all(" at " in fault for fault in witness.faults)
-    for point in [0] if is_timed else range(1, len(campaign.simulate(base).first_points)):
+    points = [0] if is_timed else range(1, len(campaign.simulate(base).first_points))
+    for point in sorted(points, key=lambda each: each < witness.first_point):
         texts = (fault if " at " in fault else f"{fault} at {point}" for fault in witness.faults)
         yield replace(base, faults=tuple(map(Fault.parse, texts)))
 

@@ -1,16 +1,23 @@
 // Runs the real executor against simulated hosts, with faults. docs/development.md explains `SIMULATE`.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { seed } from "../helpers/fuzz.ts";
+import { isFull, seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { planOf, type ClusterChange } from "./changes.ts";
 import { simulate } from "./driver.ts";
 import { caRotations, changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./inputs.ts";
 import { regressions } from "./regressions.ts";
 
-const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
-/** How many times larger than the usual sample. */
-const scale = size === "all" ? Infinity : Number(size);
+const { SIMULATE: size, SCENARIO: traced, MODE: mode } = process.env;
+/** How many times larger than the sample of CI. */
+const scale = size === "all" ? Infinity : Number(size ?? 1);
+/** `npm test` runs each change without faults, and then only the first scenario of CI's sample. */
+const isQuick = mode === "basic" && size === undefined && !isFull;
+
+function sampleSize(singles: number, pairs: number): { readonly singles: number | null; readonly pairs: number } {
+  if (isQuick) return { singles: 1, pairs: 0 };
+  return scale === Infinity ? { singles: null, pairs: 500 } : { singles: singles * scale, pairs: pairs * scale };
+}
 
 interface Outcome {
   readonly counts: Readonly<Record<string, number>>;
@@ -38,8 +45,7 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
 // The largest runs take longer than any timeout.
 describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants in typical changes", async () => {
-    const [singles, pairs] = scale === Infinity ? [null, 500] : [8 * scale, 3 * scale];
-    await expectNoFailures("typical changes", { changes: typicalRollouts, singles, pairs });
+    await expectNoFailures("typical changes", { changes: typicalRollouts, ...sampleSize(8, 3) });
   });
 
   test("keeps the invariants in all kinds of membership changes", async () => {
@@ -51,47 +57,11 @@ describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {
   });
 
   test.each(caRotations)("keeps the invariants with $name", async (change) => {
-    const [singles, pairs] = scale === Infinity ? [null, 500] : [6 * scale, 2 * scale];
-    await expectNoFailures(change.name, { changes: [change], singles, pairs });
+    await expectNoFailures(change.name, { changes: [change], ...sampleSize(6, 2) });
   });
 
   test("keeps the invariants in the scenarios that once failed", async () => {
     await expectNoFailures("regressions", { changes: typicalRollouts, scenarios: regressions });
-  });
-
-  test("fails the simulation without any one of its safety rules", async () => {
-    const request = { do: "mutate", folder: temporaryFolder(), changes: typicalRollouts } as const;
-    expect(await simulate(request)).toMatchInlineSnapshot(`
-      {
-        "agents_are_back": "false success",
-        "backup": "no backup",
-        "backup_is_kept": "backup replaced",
-        "checkpoint": "false success",
-        "data_is_in_place": "lost write",
-        "downtime_will_end": "endless downtime",
-        "drain": "undrained",
-        "drift": "unplanned change",
-        "facts_are_fresh": "unannounced downtime",
-        "firewall_opens": "firewall",
-        "handover": "false success",
-        "host_can_rejoin": "broken service",
-        "host_is_ready": "unready host",
-        "hosts_are_ready": "broken service",
-        "intent": "false success",
-        "leavers_are_down": "lost write",
-        "lock_is_held": "two runs",
-        "members_share_one_history": "foreign data, unannounced downtime, endless downtime, false success",
-        "membership_change_reaches_all": "endless downtime",
-        "no_empty_majority": "lost write",
-        "permit": "unannounced downtime",
-        "port_is_owned": "foreign process, broken service",
-        "preflight": "late refusal",
-        "previous_hosts_are_healthy": "spreading failure",
-        "probes_after_stop": "lost write",
-        "quorum_remains": "unannounced downtime",
-        "registration_deadline": "lost tasks",
-      }
-    `);
   });
 
   if (traced?.startsWith("restore: ") === false) {

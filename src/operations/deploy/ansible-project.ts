@@ -8,6 +8,7 @@ import { membersOn, type CheckedCluster, type Node } from "../../compiler/model/
 import { withNewNames } from "../../compiler/record/compare.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { serviceLine } from "../../compiler/record/stored.ts";
+import { memoizeText } from "../../support/memoize.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { playbookView } from "./ansible-playbook.ts";
 import { bundleNames } from "../plan/changes/bundle-changes.ts";
@@ -111,7 +112,7 @@ export function ansibleProject(
     playbook: [
       ...copied.map(([name, text]) =>
         name.endsWith(".hbs")
-          ? outputFile(name.replace(/\.hbs$/, ""), render({ name, text }, values))
+          ? outputFile(name.replace(/\.hbs$/, ""), render(templateOf(name)(text), values))
           : outputFile(name, text),
       ),
       outputFile("tasks/host.sh", scripts),
@@ -126,6 +127,9 @@ export function ansibleProject(
     previous: previousLines(previous?.record.cluster, known),
   };
 }
+
+/** `render` compiles each template object once. */
+const templateOf = memoizeText((name) => memoizeText((text) => ({ name, text })));
 
 function outputFile(path: string, content: string): Output {
   return { kind: "file", path, mode: 0o644, content, secret: false };

@@ -172,7 +172,8 @@ class Plan:
 
     def group(self, name: str) -> Group:
         """A group that was removed from the cluster file has no members."""
-        return next((group for group in self.groups if group.name == name), Group(name))
+        found = next((group for group in self.groups if group.name == name), None)
+        return found or Group(name)
 
     @property
     def masters(self) -> Group:

@@ -82,7 +82,8 @@ class Report:
 
 def words_after(keyword: str, lines: Sequence[str]) -> list[str]:
     """The rest of each line that starts with the keyword. A login shell can print other lines."""
-    return [line[len(keyword) + 1 :].strip() for line in lines if line == keyword or line.startswith(f"{keyword} ")]
+    prefix = f"{keyword} "
+    return [line[len(prefix) :].strip() for line in lines if line == keyword or line.startswith(prefix)]
 
 
 def parse_report(service: str, lines: Sequence[str], time: float) -> Report | None:

@@ -1,0 +1,43 @@
+// Validates the simulation: disabling any safety rule of a rollout must violate an invariant.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
+import { simulate } from "./driver.ts";
+import { typicalRollouts } from "./inputs.ts";
+
+describe.skipIf(lacks("python3"))("the executor", () => {
+  test("fails the simulation without any one of its safety rules", async () => {
+    const request = { do: "mutate", folder: temporaryFolder(), changes: typicalRollouts } as const;
+    expect(await simulate(request)).toMatchInlineSnapshot(`
+      {
+        "agents_are_back": "false success",
+        "backup": "no backup",
+        "backup_is_kept": "backup replaced",
+        "checkpoint": "false success",
+        "data_is_in_place": "lost write",
+        "downtime_will_end": "endless downtime",
+        "drain": "undrained",
+        "drift": "unplanned change",
+        "facts_are_fresh": "unannounced downtime",
+        "firewall_opens": "firewall",
+        "handover": "false success",
+        "host_can_rejoin": "broken service",
+        "host_is_ready": "unready host",
+        "hosts_are_ready": "broken service",
+        "intent": "false success",
+        "leavers_are_down": "lost write",
+        "lock_is_held": "two runs",
+        "members_share_one_history": "foreign data, unannounced downtime, endless downtime, false success",
+        "membership_change_reaches_all": "endless downtime",
+        "no_empty_majority": "lost write",
+        "permit": "unannounced downtime",
+        "port_is_owned": "foreign process, broken service",
+        "preflight": "late refusal",
+        "previous_hosts_are_healthy": "spreading failure",
+        "probes_after_stop": "lost write",
+        "quorum_remains": "unannounced downtime",
+        "registration_deadline": "lost tasks",
+      }
+    `);
+  });
+});
