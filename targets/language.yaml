@@ -209,6 +209,9 @@ settings:
 sections:
   versions: "The software versions: `versions { mesos = 1.11.0 }`."
   certificates: "Where and how `mesosc certs` issues the certificates for `tls = true`. All settings are optional."
+  ssh: >-
+    How commands and the Ansible inventory connect to the hosts. Flags override these settings, and changing them
+    restarts nothing.
   service: "How the init system runs the service: restarts and limits."
   environment: Environment variables of the service.
   jvm: "The Java virtual machine: the Java installation, heap size and JVM options."
@@ -411,6 +414,31 @@ certificates:
     summary: Additional names in each node's certificate, such as `"${node.name}.example.com"` or a load balancer.
     default:
       - { value: null, words: none }
+
+ssh:
+  - name: user
+    type: string
+    expects: a user name such as admin
+    summary: The user who logs in to the hosts.
+    default:
+      - { value: null, words: from your SSH configuration }
+  - name: sudo
+    type: boolean
+    summary: Runs commands as root through sudo. mesosc prompts for a password, or reads `MESOSC_SUDO_PASSWORD`.
+    default:
+      - { value: false }
+  - name: jump
+    type: string
+    expects: a host such as bastion or "admin@bastion:2222"
+    summary: The jump host, or several with commas between them. `user` and `port` don't apply to it.
+    default:
+      - { value: null, words: from your SSH configuration }
+  - name: port
+    type: port
+    minimum: 1
+    summary: The port of the hosts' SSH servers.
+    default:
+      - { value: null, words: from your SSH configuration }
 
 client:
   - name: zk

@@ -46,7 +46,7 @@ export const hostUnreachable = declare<Words>({
   severity: "error",
   allowable: false,
   title: "host that preflight couldn't reach",
-  why: `mesosc couldn't run the preflight script on the host, so nothing is known about it. mesosc connects to the node's address with your \`ssh\`, which must work without a prompt. Use \`--ssh-user\`, \`--ssh-config\` or \`--ssh-option\` to configure it.
+  why: `mesosc couldn't run the preflight script on the host, so nothing is known about it. mesosc connects to the node's address with your \`ssh\`, which must work without a prompt. Use the cluster's \`ssh\` section, \`--ssh-user\`, \`--ssh-config\` or \`--ssh-option\` to configure it.
 
 To check only the other hosts, select them with \`--node\`.`,
   bad: `

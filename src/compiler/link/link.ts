@@ -16,6 +16,7 @@ import { createFirewallReader } from "./nodes/firewall.ts";
 import { checkLabels } from "./nodes/labels.ts";
 import { makeNodes, type Nodes } from "./nodes/nodes.ts";
 import { createSelectors, type Selectors } from "./nodes/selectors.ts";
+import { readSshSection } from "./nodes/ssh.ts";
 import { deriveConsumerOptions } from "./roles/consumer-options.ts";
 import { checkUnusedDeploymentSettings } from "./roles/deployment.ts";
 import { deriveFeatureVariables } from "./roles/feature-variables.ts";
@@ -132,6 +133,7 @@ export function link(
     nodes: [...nodes.drafts.values()].map(({ node }) => node),
     ...roles,
     clients,
+    ssh: readSshSection(context),
     certificates: {
       ...certificateSettings,
       names: readCertificateNames(nodes, roles.roles, context),

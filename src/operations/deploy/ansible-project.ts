@@ -91,10 +91,13 @@ export function ansibleProject(
   const plan = playbookPlan(groups, previous?.plan);
   // Several inventories can be passed at once, and their cluster and group names can collide.
   const own = `${groupName(cluster.name)}_${sha256(hostList).slice(0, 8)}`;
+  const jumpHost = cluster.ssh?.jump?.replaceAll(/^[^,]*@|:\d+$|[[\]]/g, "");
   const values = {
     cluster: cluster.name,
     own,
-    nodes,
+    // OpenSSH refuses to connect to a host through itself.
+    nodes: nodes.map((node) => ({ ...node, isJumpHost: node.address === jumpHost })),
+    connection: connectionVariables(cluster),
     groups: groups.map(({ name, members }) => ({ name, nodes: members.map(({ node }) => node.name) })),
     ...playbookView(plan, bundleNames(cluster, known)),
   };
@@ -182,4 +185,17 @@ function phasesSideBySide(strategies: Plan["strategies"]): readonly ReadonlyMap<
     }
   }
   return all;
+}
+
+/** The `ssh` section as lines of YAML. */
+function connectionVariables({ ssh = {} }: CheckedCluster): readonly string[] {
+  const variables = {
+    ansible_user: ssh.user,
+    ansible_port: ssh.port,
+    ansible_become: ssh.sudo,
+    ansible_ssh_common_args: ssh.jump === undefined ? undefined : `-o ProxyJump=${ssh.jump}`,
+  };
+  return Object.entries(variables).flatMap(([name, value]) =>
+    value === undefined ? [] : `${name}: ${JSON.stringify(value)}`,
+  );
 }

@@ -2,6 +2,7 @@
 import type { Version } from "../../compiler/catalog/version.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
+import type { SshSection } from "../../compiler/model/cluster.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { ImportedDaemon } from "./nodes/imported-node.ts";
@@ -18,6 +19,7 @@ export interface Header {
   /** The most common platform among the nodes. */
   readonly platform: string;
   readonly versions: ReadonlyMap<string, Version>;
+  readonly ssh?: SshSection | undefined;
   readonly questions: readonly Question[];
   /** Says which nodes have settings that no running process confirms. */
   readonly unconfirmed: string | undefined;

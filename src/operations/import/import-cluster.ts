@@ -6,6 +6,7 @@ import type { Cluster } from "../../compiler/model/cluster.ts";
 import { compare } from "../../compiler/record/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { SshSection } from "../../compiler/model/cluster.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { PemReader } from "../../support/pem.ts";
 import { allowErrors } from "./allow-errors.ts";
@@ -30,6 +31,8 @@ export interface ImportOptions {
   readonly targets: Targets;
   /** Without it, certificates aren't checked. */
   readonly pem?: PemReader | undefined;
+  /** How the hosts were reached. */
+  readonly ssh?: SshSection | undefined;
 }
 
 export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
@@ -58,13 +61,13 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
 
 export async function importCluster(
   sources: AsyncIterable<NodeSource> | Iterable<NodeSource>,
-  { name, targets, pem }: ImportOptions,
+  { name, targets, pem, ssh }: ImportOptions,
 ): Promise<Imported> {
   const nodes: ImportedNode[] = [];
   for await (const source of sources) nodes.push(readNode(source, targets));
   const running = withoutStopped(withoutColocated(nodes));
   const cluster = withRunningNames(oneCluster(running.nodes));
-  const header = headerOf(cluster, name, targets, running.questions);
+  const header = { ...headerOf(cluster, name, targets, running.questions), ssh };
 
   const files = createExtractedFiles();
   const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);

@@ -33,9 +33,11 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
   return text.replaceAll(/\n{3,}/g, "\n\n");
 }
 
-function writeHeader({ name, platform, versions, questions, unconfirmed }: Header): string {
+function writeHeader({ name, platform, versions, ssh = {}, questions, unconfirmed }: Header): string {
   const settings: Setting[] = [["os", valueOf(platform)]];
   for (const [daemon, version] of versions) settings.push([`versions ${daemon}`, valueOf(version)]);
+  for (const [key, value] of Object.entries(ssh))
+    if (value !== undefined) settings.push([`ssh ${key}`, valueOf(String(value))]);
   const comments = questions.map((question) => `# TODO: ${printQuestion(question)}\n`).join("");
   const note = unconfirmed === undefined ? "" : `# ${unconfirmed}\n`;
   return `${note}${comments}cluster ${writeValue(valueOf(name))}${writeBlock(settings)}\n\n`;

@@ -145,8 +145,11 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
   });
 
   it("imports a host under its own name, and names the other members without connecting to them", async () => {
-    const { messages } = await command("import", "--ssh", `root@${talkative}`, "-o", "new/prod.mesos");
-    expect(readFileSync(join(folder, "new/prod.mesos"), "utf8"), messages).toMatch(/^node z1\b/m);
+    const flags = ["--sudo", "--ssh-option", "ProxyJump=root@alias", "-o", "new/prod.mesos"];
+    const { messages } = await command("import", "--ssh", `root@${talkative}`, ...flags);
+    const text = readFileSync(join(folder, "new/prod.mesos"), "utf8");
+    expect(text, messages).toMatch(/^node z1\b/m);
+    expect(text.replaceAll(/\s+/g, " ")).toContain('ssh { user = root sudo = true jump = "root@alias" }');
     expect(messages).toContain(`--ssh root@${talkative} root@${withoutKey} root@${refusing}\n`);
   });
 

@@ -15,6 +15,7 @@ export type Area =
   | "jvm"
   | "backup"
   | "certificates"
+  | "ssh"
   | "resources"
   | "attributes"
   | "kerberos"
@@ -142,6 +143,7 @@ export function reportTwice(key: string, second: Span, first: Span, report: Repo
 export const misplacedSections: ReadonlyMap<string, string> = new Map([
   ["versions", "use `version = …`: a role runs only one daemon"],
   ["certificates", "write `certificates { … }` in the cluster block, and `tls = true` in each role that uses TLS"],
+  ["ssh", "write `ssh { … }` in the cluster block; for a single host, use ~/.ssh/config"],
   ["kerberos", 'write `kerberos { principal = "zookeeper/_HOST@REALM"  keytab = "…" }` in an ensemble'],
   ["peer_users", 'write `peer_users { quorum = secret("env:QUORUM_PASSWORD") }` in an ensemble'],
   ["backup", 'write `backup { to = "…" }` in an ensemble; it also applies to the masters that use the ensemble'],

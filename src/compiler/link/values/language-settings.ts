@@ -77,13 +77,14 @@ export function languageOption(name: string): Option {
 }
 
 /** The sections whose keys mesosc defines. */
-export type BuiltInSection = "service" | "jvm" | "kerberos" | "backup" | "certificates";
+export type BuiltInSection = "service" | "jvm" | "kerberos" | "backup" | "certificates" | "ssh";
 
 export const sectionOptions: Readonly<Record<BuiltInSection, ReadonlyMap<string, Option>>> = {
   service: asOptions(language.service as readonly OptionFacts[]),
   kerberos: asOptions(language.kerberos as readonly OptionFacts[]),
   jvm: asOptions(language.jvm as readonly OptionFacts[]),
   certificates: asOptions(language.certificates as readonly OptionFacts[]),
+  ssh: asOptions(language.ssh as readonly OptionFacts[]),
   backup: asOptions(language.backup as readonly OptionFacts[]),
 };
 
@@ -96,7 +97,7 @@ export function isBuiltInSection(name: string | undefined): name is BuiltInSecti
 
 /** The sections of each kind of block. */
 export const sectionsIn: Readonly<Record<Place, readonly SectionArea[]>> = {
-  cluster: ["versions", "certificates"],
+  cluster: ["versions", "certificates", "ssh"],
   node: ["versions"],
   ensemble: ["service", "environment", "jvm", "users", "peer_users", "kerberos", "backup"],
   masters: ["service", "environment"],

@@ -4,7 +4,8 @@ import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { nameFault } from "../../../compiler/link/names/legal-name.ts";
 import { expandPattern } from "../../../compiler/link/names/patterns.ts";
-import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
+import { isJump, isSshUser } from "../../../compiler/link/nodes/ssh.ts";
+import type { CheckedCluster, Node, SshSection } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { collectorCode } from "../../../compiler/workspace/builtin-targets.ts";
 import { createNodeFiles, type FileStore } from "../../../operations/hosts/files/node-files.ts";
@@ -151,10 +152,27 @@ function hostNameIn(files: FileStore): string {
   return createNodeFiles(files).read("/etc/hostname")?.trim() ?? "";
 }
 
+/** `admin@` if all operands start with that; otherwise empty. */
+function commonUserPrefix(operands: readonly string[]): string {
+  const prefixes = new Set(operands.map((operand) => operand.slice(0, operand.lastIndexOf("@") + 1)));
+  const [prefix = ""] = prefixes.size === 1 ? prefixes : [];
+  return prefix;
+}
+
+/** The `ssh` section that connects as this import did. Omits values that only a flag accepts. */
+export function usedSsh(operands: readonly string[], settings: SshSettings): SshSection {
+  const { user = commonUserPrefix(operands).slice(0, -1), sudo, jump = "", port } = settings;
+  return {
+    user: isSshUser(user) ? user : undefined,
+    sudo: sudo || undefined,
+    jump: isJump(jump) ? jump : undefined,
+    port: Number(port) || undefined,
+  };
+}
+
 /** Shows how to include the members that `import` found in the configuration. It never connects to them by itself. */
 export function printOtherMembers(operands: readonly string[], members: readonly string[]): string {
-  const users = new Set(operands.map((operand) => operand.slice(0, operand.lastIndexOf("@") + 1)));
-  const [user = ""] = users.size === 1 ? users : [];
+  const user = commonUserPrefix(operands);
   const others = members.map((host) => user + host).filter((destination) => legalDestination.test(destination));
   if (others.length === 0) return "";
   const given = operands.map((operand) => (operand.includes("[") ? `'${operand}'` : operand));

@@ -19,7 +19,7 @@ export interface SshSettings {
   readonly sudo: boolean;
   /** The time limit for each host, in seconds. */
   readonly deadline: number;
-  /** The maximum number of simultaneous connections. */
+  /** The maximum number of hosts that run a command at once. */
   readonly parallel: number;
 }
 
@@ -36,7 +36,7 @@ export function withSshFlags(command: Command): void {
     .option("--ssh-config <file>", "use this file instead of ~/.ssh/config")
     .addOption(repeatable("--ssh-option <name=value>", "pass an option to ssh, such as ProxyJump=bastion (repeatable)"))
     .option("--deadline <seconds>", `give up on a host after this time (default: ${defaultDeadline})`)
-    .option("--parallel <hosts>", `connect to at most this many hosts at once (default: ${defaultParallel})`);
+    .option("--parallel <hosts>", `work on at most this many hosts at once (default: ${defaultParallel})`);
 }
 
 /** The flags override the cluster's `ssh` section. */

@@ -118,7 +118,6 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
   let isClosed = false;
 
   const open = async (request: Request): Promise<Session | Failure> => {
-    if (isClosed) return closed;
     const seconds = Math.min(Math.ceil(request.seconds), settings.deadline);
     const begin = (input: Writable): void => void input.write(remoteFunctions(token));
     const ssh = await logIn({ ...request, interpreter: "bash", seconds, begin }, settings, shell);
@@ -142,6 +141,7 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
     size: number,
     send: (input: Writable) => void,
   ): Promise<string | Failure> => {
+    if (isClosed) return closed;
     const reused = [...idle].find(({ destination }) => destination === request.destination);
     const session = reused ?? (await open(request));
     if ("reason" in session) return session;

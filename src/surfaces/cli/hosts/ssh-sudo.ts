@@ -22,9 +22,10 @@ interface Password {
 
 const passwordOf = memoize((_: SshSettings): Password => ({ isAccepted: false, attempts: new Slots(1) }));
 
-/** The password that a host has accepted during this command. */
+/** The password that a host has accepted during this command. Throws `UsageError` if it was rejected. */
 export async function acceptedPassword(settings: SshSettings): Promise<string | undefined> {
-  const { isAccepted, text } = passwordOf(settings);
+  const { isAccepted, text, failure } = passwordOf(settings);
+  if (failure !== undefined) throw new UsageError("sudo didn't accept the password", failure.help);
   return isAccepted ? text : undefined;
 }
 
@@ -57,8 +58,8 @@ export async function answerSudo(
 ): Promise<LoginFailure | undefined> {
   if (ssh.hasPrinted(granted)) return undefined;
   const password = passwordOf(settings);
-  const given = shell.environment[passwordVariable];
-  const help = given ? `check ${passwordVariable}` : "run the command again, and enter the SSH user's password";
+  const given = shell.environment[passwordVariable] ?? "";
+  const help = given !== "" ? `check ${passwordVariable}` : "run the command again, and enter the SSH user's password";
   const promptsAfter = async (line: string): Promise<boolean> => {
     ssh.stderr = "";
     ssh.input.write(`${line}\n`);

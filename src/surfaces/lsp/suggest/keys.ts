@@ -144,6 +144,7 @@ function keysOfSection(
     case "service":
     case "backup":
     case "certificates":
+    case "ssh":
     case "jvm": {
       const member = daemonOf(analysis, declaration, narrowing)?.member;
       const launch = member && (launchOf(member) ?? {});

@@ -12,7 +12,7 @@ import { deployedRecord } from "../../../../compiler/record/state-file.ts";
 import { serviceLines } from "../../../../compiler/record/stored.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
-import { collectHosts, printOtherMembers } from "../../hosts/collect-over-ssh.ts";
+import { collectHosts, printOtherMembers, usedSsh } from "../../hosts/collect-over-ssh.ts";
 import { optionalSshSettings, withSshFlags } from "../../hosts/ssh-flags.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { printImport, type WrittenFiles } from "./import-summary.ts";
@@ -62,7 +62,12 @@ const import_: CliCommand = {
     const name = target === undefined ? "" : clusterNameFor(file ?? "");
     const targets = await loadTargets(flags, shell);
     const sources = ssh === undefined ? nodeSources(operands, shell.folder) : await collectHosts(operands, ssh, shell);
-    const imported = await importCluster(sources, { name, targets, pem: realDisk.pem });
+    const imported = await importCluster(sources, {
+      name,
+      targets,
+      pem: realDisk.pem,
+      ssh: ssh && usedSsh(operands, ssh),
+    });
     if (imported.cluster.roles.length === 0) throw nothingFound(imported, ssh === undefined ? "files" : "ssh");
     let written: WrittenFiles | undefined;
     if (target === undefined || file === undefined) shell.results.write(imported.text);

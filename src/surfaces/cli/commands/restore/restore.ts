@@ -37,7 +37,7 @@ import {
   requireOwnState,
   type OutputDirectory,
 } from "../../output/output-directory.ts";
-import { ansibleCommand, runPlaybook } from "./run-playbook.ts";
+import { ansibleCommand, runPlaybook, withSudoPassword } from "./run-playbook.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../shell.ts";
 import { sshSettings, withSshFlags } from "../../hosts/ssh-flags.ts";
 import { writeOutput } from "../../output/write-output.ts";
@@ -120,15 +120,17 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
       return 0;
     }
 
-    const ansible = ansibleCommand(ssh, shell);
+    const ansible = ansibleCommand(ssh, cluster.ssh, shell);
     const output = await openOutputDirectory(shell, flags, file, { force: false });
     requireOwnState(output, cluster);
     if (!(await isConfirmed(plan.ensemble, flags, shell))) return 1;
+    const servers = ensemble.members.map(({ node }) => node);
+    const ansibleShell = await withSudoPassword(servers, ssh, shell);
     const archive = { path, sha256, bytes };
     if ((await writePlaybook({ analysis, cluster, plan, archive }, output, shell)) !== 0) return 2;
     const playbook = ["-i", join(output.folder, "inventory.yml"), join(output.folder, restorePlaybook)];
     const command = [...ansible, ...playbook, "-e", confirmation(archive), ...ansibleArguments];
-    const outcome = await runPlaybook(command, shell, isJson ? "messages" : "results");
+    const outcome = await runPlaybook(command, ansibleShell, isJson ? "messages" : "results");
     if (outcome === "succeeded") return 0;
     shell.messages.write(`\n${advice[outcome]}\n`);
     return 1;

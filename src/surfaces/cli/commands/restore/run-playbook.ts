@@ -5,11 +5,18 @@ import { accessSync, constants } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { stopSignals } from "../../../../compiler/emit/system.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
+import type { Node, SshSection } from "../../../../compiler/model/cluster.ts";
 import { UsageError, type Shell } from "../../shell.ts";
 import type { SshSettings } from "../../hosts/ssh-flags.ts";
+import { acceptedPassword, canAnswerSudo } from "../../hosts/ssh-sudo.ts";
+import { destinationOf, runOverSsh } from "../../hosts/ssh.ts";
 
 /** Returns the command that runs a playbook, and connects as mesosc does. Throws `UsageError` without Ansible. */
-export function ansibleCommand(ssh: SshSettings, { environment, folder }: Shell): readonly string[] {
+export function ansibleCommand(
+  ssh: SshSettings,
+  declared: SshSection | undefined,
+  { environment, folder }: Shell,
+): readonly string[] {
   const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, "ansible-playbook"));
   const program = paths.find(isExecutable);
   if (program === undefined) {
@@ -18,11 +25,36 @@ export function ansibleCommand(ssh: SshSettings, { environment, folder }: Shell)
       "install Ansible, such as with `apt install ansible-core` or `pipx install ansible-core`, and add it to the PATH",
     );
   }
+  const common = ssh.arguments.map(quoteShell).join(" ");
+  // Only extra variables override the inventory. Ansible also names its shared connections after this user and port.
+  const variables = JSON.stringify({
+    ansible_user: ssh.user,
+    ansible_port: ssh.port,
+    ansible_become: declared?.sudo === undefined ? undefined : ssh.sudo,
+    ansible_ssh_common_args: declared?.jump === undefined ? undefined : common,
+  });
   return [
     program,
-    ...(ssh.arguments.length === 0 ? [] : [`--ssh-common-args=${ssh.arguments.map(quoteShell).join(" ")}`]),
+    ...(ssh.arguments.length === 0 ? [] : [`--ssh-common-args=${common}`]),
     ...(ssh.sudo ? ["--become"] : []),
+    ...(variables === "{}" ? [] : ["-e", variables]),
   ];
+}
+
+/** Adds the sudo password to Ansible's environment. Verifies it first, because Ansible would try it on every host. */
+export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings, shell: Shell): Promise<Shell> {
+  if (!canAnswerSudo(ssh, shell)) return shell;
+  const scripts = nodes.map((node) => ({
+    name: node.name,
+    destination: destinationOf(node),
+    interpreter: "sh" as const,
+    script: "true",
+  }));
+  await runOverSsh(scripts, ssh, shell, "Checking sudo");
+  const password = await acceptedPassword(ssh);
+  return password === undefined
+    ? shell
+    : { ...shell, environment: { ...shell.environment, ANSIBLE_BECOME_PASS: password } };
 }
 
 function isExecutable(path: string): boolean {

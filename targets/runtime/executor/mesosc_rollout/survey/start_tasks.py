@@ -61,7 +61,8 @@ def departed_hosts(run: Run) -> list[dict[str, object]]:
     hosts: list[dict[str, object]] = []
     for address in _departed(run, _ownership(run)):
         groups = [each for each in run.plan.groups if state.find(address, each.service)] or run.plan.groups
-        hosts.append({"name": address, "groups": [each.inventory_group for each in groups]})
+        names = [each.inventory_group for each in groups]
+        hosts.append({"name": address, "groups": [*names, f"ssh_{run.plan.inventory}"]})
     return hosts
 
 

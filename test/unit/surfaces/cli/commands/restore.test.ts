@@ -1,5 +1,5 @@
 // `mesosc restore`, with scripts in place of `ansible-playbook` and `ssh`.
-import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -147,9 +147,22 @@ test("compiles the playbook, and passes on the SSH flags and the arguments after
   expect(readFileSync(join(folder, "arguments"), "utf8").trimEnd().split("\n")).toEqual([
     "--ssh-common-args=-o 'User=admin'",
     "--become",
+    ...["-e", '{"ansible_user":"admin"}'],
     ...["-i", "o/inventory.yml", "o/restore.yml"],
     ...["-e", expect.stringMatching(/^mesosc_confirm_restore=\w+$/), "-e", "a=b c"],
   ]);
+});
+
+test("the flags override the inventory's connection variables", async () => {
+  const { restore, folder } = project(backupArchive());
+  writeFileSync(
+    join(folder, "b.mesos"),
+    readFileSync(join(folder, "c.mesos"), "utf8").replace("}", "ssh { sudo = true  jump = a } }"),
+  );
+  await restore(["a.tar", "b.mesos", "--confirm", "main", "--no-sudo", "--ssh-option", "ProxyJump=b"]);
+  expect(readFileSync(join(folder, "arguments"), "utf8")).toContain(
+    `{"ansible_become":false,"ansible_ssh_common_args":"-o 'ProxyJump=b'`,
+  );
 });
 
 test("fetches and decompresses an archive, and deletes the copies even if the playbook fails", async () => {
