@@ -64,7 +64,7 @@ readable_by() {
 
 # Prints the arguments of process $1, one per line. Java replaces "@FILE" with the words in that file.
 arguments_of() {
-  tr '\0' '\n' <"$1/cmdline" | while IFS= read -r word; do
+  words_in "$1/cmdline" | while IFS= read -r word; do
     case $word in
       @/*) file=${word#@} ;;
       @*) file=$(readlink "$1/cwd")/${word#@} ;;
@@ -83,7 +83,7 @@ installation_of() {
     grep -E '/[^/]*(zookeeper|mesos|marathon|chronos)[^/]*\.(jar|so)$' | sort -u | sed 's/^/library /'
   {
     printf '%s\n' /usr/share/zookeeper /usr/lib/zookeeper /usr/share/marathon
-    { arguments_of "$1" && tr '\0' '\n' <"$1/environ" | sed -n 's/^CLASSPATH=//p'; } | tr ':' '\n'
+    { arguments_of "$1" && words_in "$1/environ" | sed -n 's/^CLASSPATH=//p'; } | tr ':' '\n'
     readlink "$1/cwd"
   } | awk -F / '/^\// { path = ""; for (i = 2; i <= NF && $i != ".."; i++) { path = path "/" $i; if (!seen[path]++) print path } }' |
     while IFS= read -r home; do
@@ -122,12 +122,9 @@ on_its_network() {
 
 # Sends $2 to port $1 and prints the response, but only if the current process listens on that port.
 ask() {
-  address=$(on_its_network ss -ltnp | awk -v id="$id" -v port="$1" '
-    $0 ~ "[,=]" id "," && sub(":" port "$", "", $4) { gsub(/[][]/, "", $4); print $4; exit }')
-  case $address in
-    "") return ;;
-    "*" | :: | 0.0.0.0) address=127.0.0.1 ;;
-  esac
+  sockets=$(port_owners "$1" "$id" "$id") || return
+  address=$(decode_address "${sockets##* }")
+  case $address in *[!0.:]*) ;; *) address=127.0.0.1 ;; esac
   # shellcheck disable=SC2016 # Bash expands the arguments.
   on_its_network bash -c 'exec 3<>"/dev/tcp/$1/$2" && printf %b "$3" >&3 && cat <&3' bash "$address" "$1" "$2"
 }
@@ -169,7 +166,7 @@ for process in /proc/[0-9]*; do
     *) continue ;;
   esac
   # A Mesos task belongs to its framework, and so do its secrets.
-  if tr '\0' '\n' 2>/dev/null <"$process/environ" | grep -q '^MESOS_SANDBOX='; then
+  if words_in "$process/environ" | grep -q '^MESOS_SANDBOX='; then
     echo "$id" >>tasks
     continue
   fi
@@ -179,7 +176,7 @@ for process in /proc/[0-9]*; do
   stat -c "$id %U %u" "$process" | awk '{ print $1, ($2 == "UNKNOWN" ? $3 : $2) }' >>users
   folder=$(readlink "$process/cwd")
   echo "$id $folder" >>folders
-  sed -n "s|.*/\([^/]*\)\.service$|$id \1|p" "$process/cgroup" >>services
+  if unit=$(unit_of "$id" direct); then printf '%s\n' "$id $unit" >>services; fi
   # A process in a container has its own root directory, and its paths mean nothing on the host.
   root=
   if [ "$(stat -Lc %d:%i "$process/root" 2>/dev/null || stat -c %d:%i /)" != "$(stat -c %d:%i /)" ]; then
@@ -189,7 +186,7 @@ for process in /proc/[0-9]*; do
     installation_of "$process" >"installations/$id" 2>/dev/null
     {
       arguments_of "$process"
-      tr '\0' '\n' <"$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
+      words_in "$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
     } 2>/dev/null | paths_in | readable_by "$process" >>files
   fi
   configuration=$(echo "$command" | grep -oE '[^ ]*\.(cfg|properties)' | tail -n 1)
@@ -205,7 +202,7 @@ for process in /proc/[0-9]*; do
   esac
   if [ -e "$root$configuration" ] && ! is_plain_file "$root$configuration"; then continue; fi
   # The daemon read this file in its first seconds, so record later changes. ZooKeeper itself rewrites a file that sets dynamicConfigFile.
-  ticks=$(cut -d ' ' -f 22 "$process/stat") || continue
+  ticks=$(start_time_of "$id") || continue
   started=$(($(sed -n 's/^btime //p' /proc/stat) + ticks / $(getconf CLK_TCK)))
   if ! grep -qs '^dynamicConfigFile' "$root$configuration" &&
     find -L "$root$configuration" -newermt "@$((started + 3))" 2>/dev/null | grep -q .; then
@@ -256,7 +253,7 @@ for engine in docker podman; do
 done
 
 # The daemons' units as systemd has loaded them, with the files that they consist of and the custom scripts that they run.
-if [ -d /run/systemd/system ]; then
+if has_systemd; then
   for name in $({
     cut -d ' ' -f 2 services
     timeout 10 systemctl list-units --all --full --plain --no-legend --type=service |

@@ -25,10 +25,6 @@ is_local() {
   fi
 }
 
-is_loopback() {
-  [[ $1 == 127.* || $1 == ::1 ]]
-}
-
 # Prints an IPv6 address as 32 hexadecimal digits.
 ipv6_hex() {
   local address=${1%%%*} IFS=: group
@@ -38,11 +34,14 @@ ipv6_hex() {
   for group in $address; do [ -z "$group" ] || printf %04x "0x$group"; done
 }
 
-# Prints the addresses of a name, IPv4 first as in Java. The status is 2 if it has none.
-addresses_of() {
-  local found
-  found=$(limited getent ahostsv4 "$1" || limited getent ahosts "$1" || limited getent hosts "$1") || return
-  printf '%s\n' "$found" | awk '!seen[$1]++ { print $1 }'
+# `address_of`, until soon after the deadline.
+resolve() {
+  address_of "$1" $((preflight_seconds + 1))
+}
+
+# $1 is the status of `resolve`, and $2 the detail.
+report_unresolved() {
+  if [ "$1" = 1 ]; then outcome unresolved "$2"; else outcome unknown "getent failed"; fi
 }
 
 # name NAME [PEER]: unresolved, loopback ADDRESS, local ADDRESS, remote ADDRESS
@@ -50,14 +49,9 @@ addresses_of() {
 # With PEER, the outcome is `both-loopback ADDRESS` if that name is a loopback address too, as when all nodes share a host.
 test_name() {
   local found
-  found=$(addresses_of "$1")
-  case $? in
-    0) found=${found%%$'\n'*} ;;
-    2) outcome unresolved; return ;;
-    *) outcome unknown "getent failed"; return ;;
-  esac
+  found=$(resolve "$1") || { report_unresolved $?; return; }
   if is_loopback "$found"; then
-    if [ -n "$2" ] && is_loopback "$(addresses_of "$2" | sed -n 1p)"; then outcome both-loopback "$found"; else outcome loopback "$found"; fi
+    if [ -n "$2" ] && is_loopback "$(resolve "$2")"; then outcome both-loopback "$found"; else outcome loopback "$found"; fi
     return
   fi
   is_local "$found"
@@ -71,21 +65,17 @@ test_name() {
 # host_name: unresolved NAME, loopback NAME
 test_host_name() {
   local found
-  found=$(addresses_of "$HOSTNAME")
-  case $? in
-    0) if is_loopback "${found%%$'\n'*}"; then outcome loopback "$HOSTNAME"; else outcome ok; fi ;;
-    2) outcome unresolved "$HOSTNAME" ;;
-    *) outcome unknown "getent failed" ;;
-  esac
+  found=$(resolve "$HOSTNAME") || { report_unresolved $? "$HOSTNAME"; return; }
+  if is_loopback "$found"; then outcome loopback "$HOSTNAME"; else outcome ok; fi
 }
 
 # connect HOST PORT SECONDS: refused, unresolved, unreachable REASON
 test_connect() {
-  local output address=$1
+  local output address
   # A slow name server must not look like a firewall.
-  [[ $1 =~ ^[0-9.]+$|: ]] || address=$(addresses_of "$1") || { outcome unresolved; return; }
+  address=$(resolve "$1") || { report_unresolved $?; return; }
   # shellcheck disable=SC2016 # The second bash expands it.
-  output=$(timeout "$3" bash -c 'echo connecting && exec 3<>"/dev/tcp/$0/$1"' "${address%%$'\n'*}" "$2" 2>&1)
+  output=$(timeout "$3" bash -c 'echo connecting && exec 3<>"/dev/tcp/$0/$1"' "$address" "$2" 2>&1)
   case $?:$output in
     0:*) outcome ok ;;
     124:connecting*) outcome unreachable "no response within $3 s" ;;

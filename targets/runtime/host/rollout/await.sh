@@ -8,7 +8,7 @@ await() {
     sleep 0.1
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
-    if has_health_check && ! listens "$port"; then now=unknown; else now=$(state); fi
+    if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi
     if is_healthy "$now"; then
       if { has_health_check || stays_up "$first"; } && has_identity "$1"; then reached=$now && return; fi
     elif [ "${expects-}" = runs ] && stays_up "$first"; then

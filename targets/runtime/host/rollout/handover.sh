@@ -103,7 +103,7 @@ stop_predecessor() {
   local saved pid name launcher leader members stranger is_dedicated parent started
   has_predecessor || return 0
   disable_predecessor || return
-  read -r parent started <<<"$(process_table "/proc/$pid/stat" | cut -d ' ' -f 3,21)"
+  parent=$(parent_of "$pid") started=$(start_time_of "$pid")
   if [ -n "$pid" ] && [ -n "$(imported image)" ]; then control_container update --restart=no; fi
   [ -z "$is_dedicated" ] || launcher_stop
   [ -n "$pid" ] || return 0
@@ -135,8 +135,7 @@ end_process() {
 
 # A PID can be reused, so this compares the start time too. A JVM closes its ports only when its last thread has exited.
 is_same_process() {
-  [ -n "$(process_table "/proc/$pid/task/"*/stat)" ] &&
-    [ "$(sed 's/ (.*) / /' "/proc/$pid/stat" 2>/dev/null | cut -d ' ' -f 21)" = "$started" ]
+  [ -n "$(process_table "/proc/$pid/task/"*/stat)" ] && [ "$(start_time_of "$pid")" = "$started" ]
 }
 
 stays_down() {
@@ -160,7 +159,7 @@ twin() {
 
 describe_respawn() {
   local parent
-  parent=$(process_table "/proc/$1/stat" | cut -d ' ' -f 3)
+  parent=$(parent_of "$1")
   if [ "${parent:-1}" = 1 ]; then parent=""; else parent=", a child of $(describe_process "$parent")"; fi
   echo "The imported daemon was stopped, but something has started it again as PID $1$parent."
   echo "Disable that loop, watchdog or management agent on this host, and run this playbook again."

@@ -15,6 +15,7 @@ state() {
   if [ -z "$answer" ]; then state_of_process
   elif matches "${forwarding-}"; then echo forwarding
   elif matches 'HTTP/1.[01] 40[13]|SSL alert number|^Credentials withheld'; then echo refused
+  # A leader that serves no clients still listens for its followers.
   elif matches "${starting-}" && listens "${leads_port-}"; then echo leading
   elif matches "${starting-}" || ! matches "$works"; then echo starting
   elif ! is_served; then echo unknown
@@ -42,22 +43,22 @@ is_down() {
   [[ $1 == new || $1 == stopped || $1 == paused || $1 == restarting || $1 == starting ]]
 }
 
-# Whether any process on this host listens on a port. A leader that serves no clients still listens for its followers.
-listens() {
-  [ -n "$1" ] && grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F]+:[0-9A-F]+ 0A " /proc/net/tcp /proc/net/tcp6
+# Whether it is certain that no process listens on the service's port.
+has_no_listener() {
+  listens "${port-}"
+  [ $? = 1 ]
 }
 
 # Another instance can have the same port at a different address.
 is_port_taken() {
-  listens "${port-}" && [ "$(connection "$address" "$port")" != refused ]
+  ! has_no_listener && [ "$(connection "$address" "$port")" != refused ]
 }
 
 describe_port_holder() {
-  local socket link pid
-  socket=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port="$(printf :%04X "$port")" '$4 == "0A" && $2 ~ port "$" { print $10; exit }')
-  link=$(find /proc/[0-9]*/fd -lname "socket:\\[$socket\\]" -print -quit 2>/dev/null)
-  pid=${link#/proc/} pid=${pid%%/*}
-  if [ -z "$pid" ]; then echo "port $port is held by a process"; else echo "port $port is held by PID $pid ($(cat "/proc/$pid/comm"))"; fi
+  local owners
+  if owners=$(port_owners "$port"); then echo "port $port is held by $(describe_process "${owners%% *}")"
+  else echo "port $port is held by a process"
+  fi
 }
 
 # Whether the service gets a health check. $unchecked lists the services for which a running process is enough.

@@ -60,7 +60,7 @@ launcher_members() {
   if [ "$launcher" = systemd ]; then
     grep -sHF -e "/$name.service" /proc/[0-9]*/cgroup | grep -v /user@ | cut -d / -f 3 | sort -u
   elif [ "$launcher" = sysv ] && [ -z "$leader" ] && [ -n "$pid" ] && [[ $(service=$name process) == running* ]]; then
-    session=$(process_table "/proc/$pid/stat" | cut -d ' ' -f 5)
+    session=$(session_of "$pid")
     process_table /proc/[0-9]*/stat | awk -v session="$session" '$5 == session { print $1 }'
   else
     family_of "$leader"
@@ -99,21 +99,14 @@ unit_property() {
   timeout 20 systemctl show -p "$2" "$1.service" 2>/dev/null | sed 's/^[^=]*=//'
 }
 
-# The system service that a process belongs to.
-unit_of() {
-  sed -n '/\/user@/d; s|.*/\([^/]*\)\.service\(/.*\)\{0,1\}$|\1|p' "/proc/$1/cgroup" 2>/dev/null | head -n 1
-}
-
 # Prints the unit that would end together with the process. That isn't the case for cron or sshd.
 unit_that_depends_on() {
   local unit main
-  has_systemd || return
-  unit=$(unit_of "$1")
-  [ -n "$unit" ] && ! is_shared_name "$unit" || return
+  unit=$(unit_of "$1") && ! is_shared_name "$unit" || return
   main=$(unit_property "$unit" MainPID)
   [ "${main:-0}" != 0 ] || return
   if [ "$main" != "$1" ]; then
-    is_wrapper "$main" && is_among "$1" "$(family_of "$main")" || return
+    is_wrapper "$main" && descends_from "$1" "$main" || return
   fi
   echo "$unit"
 }

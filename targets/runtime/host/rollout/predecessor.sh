@@ -84,17 +84,14 @@ is_own() {
   if has_systemd; then [ "$(unit_of "$1")" = "$service" ]; return; fi
   own=$(process)
   case $own in
-    "running "?*) is_among "$1" "$(family_of "${own#* }")" ;;
+    "running "?*) descends_from "$1" "${own#* }" ;;
     *) [ "$own" != stopped ] ;;
   esac
 }
 
 # After an interrupted change, the predecessor may have started with the new files, so the new port and data count too.
 holds_port() {
-  local sockets ports
-  ports=$(printf ':%04X$|:%04X$' "$(imported port)" "${port:-0}")
-  sockets=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v ports="$ports" '$4 == "0A" && $2 ~ ports { print "socket:[" $10 "]" }')
-  [ -n "$sockets" ] && find "/proc/$1/fd" -lname 'socket:*' -printf '%l\n' 2>/dev/null | grep -qxF -e "$sockets"
+  { port_owners "$(imported port)" "$1" || port_owners "${port-}" "$1"; } >/dev/null
 }
 
 # Prints how the configuration of a process differs from the imported one.
@@ -173,7 +170,7 @@ describe_obstacle() {
     echo "supervisorctl doesn't list $name. $advice"
   elif [ -n "$(imported image)" ]; then
     describe_container_obstacle "$advice"
-  elif [ -z "$is_dedicated" ] && is_among "$pid" "$(family_of "$leader")"; then
+  elif [ -z "$is_dedicated" ] && descends_from "$pid" "$leader"; then
     echo "$title also runs ${stranger:+$(describe_process "$stranger") and perhaps }other programs, so it can't be stopped. $advice"
   elif ! is_among "$pid" "$members" && other=$(unit_that_depends_on "$pid"); then
     echo "$(describe_process "$pid") now belongs to the service $other, which the plan doesn't cover. Import the host again."
@@ -212,7 +209,7 @@ describe_name_clash() {
   local main
   [ -n "$pid" ] && [ ! -e "$records/$service.change" ] || return
   main=$(process | sed -n 's/^running //p')
-  [ -n "$main" ] && [ "$main" != "$leader" ] && ! is_among "$pid" "$(family_of "$main")" || return
+  [ -n "$main" ] && [ "$main" != "$leader" ] && ! descends_from "$pid" "$main" || return
   echo "a service with that name already runs $(describe_process "$main"), which is not the imported daemon." \
     "If you need that service, import it too. Otherwise, stop it, and run the playbook again."
 }
@@ -227,10 +224,6 @@ list_obstacles() {
   done <<<"${imported-}"
 }
 
-words_in() {
-  tr '\0' '\n' 2>/dev/null <"$1"
-}
-
 is_among() {
   [ -n "$1" ] && [[ $'\n'$2$'\n' == *$'\n'"$1"$'\n'* ]]
 }
@@ -238,10 +231,6 @@ is_among() {
 executable_of() {
   local file
   file=$(readlink "/proc/$1/exe") && printf '%s\n' "${file% (deleted)}"
-}
-
-describe_process() {
-  echo "PID $1 ($(cat "/proc/$1/comm" 2>/dev/null))"
 }
 
 # Prints the fields of /proc/PID/stat without the name: the PID, the state, the parent, the group, the session and so on.

@@ -4,7 +4,7 @@
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
 probe() {
-  service=$1
+  local service=$1
   if is_busy 5; then report_fact status busy && report_host; else report awaited_state; fi
 }
 
@@ -139,14 +139,4 @@ has_expired() {
 
 uses_peer_tls() {
   [ -n "${peer_tls-}" ]
-}
-
-address_of() {
-  local found
-  if [[ $1 =~ ^[0-9.]+$|: ]]; then echo "$1"; return; fi
-  found=$(timeout 20 getent ahostsv4 "$1" || timeout 20 getent ahosts "$1") && echo "${found%% *}"
-}
-
-is_loopback() {
-  [[ $1 == 127.* || $1 == ::1 ]]
 }

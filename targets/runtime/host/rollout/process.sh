@@ -3,10 +3,6 @@
 # `su` keeps the PATH of an ordinary user.
 PATH=$PATH:/usr/sbin:/sbin
 
-has_systemd() {
-  [ -d /run/systemd/system ]
-}
-
 # `service` doesn't support upstart jobs on every system.
 has_job() {
   [ -e "/etc/init/$service.conf" ] && initctl version >/dev/null 2>&1
