@@ -8,7 +8,7 @@
     # Skips interpreter discovery, which could also find a slow wrapper such as a pyenv shim.
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     root: "{{ output }}/{{ inventory_hostname }}"
-    guard_sources: "{{ playbook_dir }}/../../targets/runtime/host/guard"
+    host_scripts: "{{ playbook_dir }}/../../targets/runtime/host"
     services: "{{ query('vars', *(group_names | map('regex_replace', '$', '_service'))) }}"
     common_parents: [etc/default, etc/mesosc, etc/systemd/system/multi-user.target.wants]
   tasks:

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { collectorCode } from "../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../src/compiler/workspace/builtin-targets.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { runAsync } from "../helpers/installed.ts";
 import { bootedHosts, lacks } from "../helpers/needs.ts";
@@ -86,7 +86,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
     expect(await nodes.m1.run("sh", "-c", edit, "/etc/zookeeper/conf_example/zoo.cfg")).toMatchObject({ status: 0 });
     for (const node of Object.values(nodes)) {
       const [program = "", ...words] = [...node.enter(), "sh", "-c", "TMPDIR=/tmp sh -s | base64"];
-      const { stdout, stderr } = await runAsync(program, words, collectorCode());
+      const { stdout, stderr } = await runAsync(program, words, hostScript("collector"));
       expect(stderr).toBe("");
       writeFileSync(join(lab.folder, "nodes", `${node.name}.tar`), Buffer.from(stdout, "base64"));
     }

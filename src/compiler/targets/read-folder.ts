@@ -4,6 +4,7 @@ import type { Disk } from "../../support/disk.ts";
 import { withUnixLines } from "../text/decode.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { Source } from "../text/source.ts";
+import { assembleHostScript, type HostScriptName } from "./host-scripts.ts";
 import type { RawTarget, RawTargets } from "./target-files.ts";
 import type { Template } from "./target.ts";
 
@@ -14,15 +15,6 @@ export interface DataFormat {
 }
 
 export const jsonFormat: DataFormat = { extension: ".json", toJson: (text) => text };
-
-/** The backup script checks mounts as the start guard does, and sends requests as the playbook does. */
-const sharedBackupParts = ["guard/mounts", "rollout/requests"];
-
-/** The parts that select the files of each daemon. */
-const backupParts = {
-  zookeeper: ["backup/zookeeper-files", "backup/zookeeper"],
-  "mesos-master": ["backup/mesos-master"],
-};
 
 /**
  * Reads the files of all targets in a directory, which can also be a single target with its own manifest.
@@ -64,6 +56,8 @@ export function readTargetFolder(
       return withUnixLines(cachedText(parent + name));
     },
   });
+  const script = (name: HostScriptName): string =>
+    assembleHostScript(name, (part) => template("runtime/host/", part).text);
   const sources = (parent: string): readonly Source[] =>
     namesIn(parent).flatMap((name) => (name.endsWith(extension) ? [source(parent + name)] : []));
   const targetIn = (parent: string): readonly RawTarget[] => {
@@ -87,7 +81,7 @@ export function readTargetFolder(
     guard: {
       values: template("runtime/host/guard/", "service.hbs"),
       get code() {
-        return ["mounts.sh", "guard.sh"].map((name) => template("runtime/host/guard/", name).text).join("\n");
+        return script("guard");
       },
     },
     firewall: {
@@ -104,12 +98,7 @@ export function readTargetFolder(
       timer: template("runtime/host/backup/", "timer.hbs"),
       cron: template("runtime/host/backup/", "cron.hbs"),
       get code() {
-        const scripts = Object.entries(backupParts).map(([daemon, own]) => {
-          const parts = ["backup/archive", ...own, "backup/take", "backup/catalog", "backup/commands"];
-          const texts = [...sharedBackupParts, ...parts].map((part) => template("runtime/host/", `${part}.sh`).text);
-          return [daemon, texts.join("\n")] as const;
-        });
-        return Object.fromEntries(scripts);
+        return { zookeeper: script("zookeeperBackup"), "mesos-master": script("masterBackup") };
       },
     },
   };

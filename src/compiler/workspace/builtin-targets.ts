@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Disk } from "../../support/disk.ts";
+import { assembleHostScript, type HostScriptName } from "../targets/host-scripts.ts";
 import type { RawTargets } from "../targets/target-files.ts";
 import { builtinFormat } from "./builtin-format.ts";
 import { realDisk } from "./real-disk.ts";
@@ -31,10 +32,8 @@ export function ansibleFiles(): ReadonlyMap<string, string> {
   return new Map([
     ...runtimeFiles("adapters/ansible", ""),
     ...runtimeFiles("executor", "action_plugins/"),
-    ...runtimeFiles("host/rollout", "tasks/"),
-    ["tasks/preflight.sh", preflightCode()],
-    // The playbook checks mounts as the start guard does.
-    ["tasks/mounts.sh", shellCode("guard/mounts")],
+    ["tasks/preflight.sh", hostScript("preflight")],
+    ["tasks/host.sh", hostScript("rollout")],
   ]);
 }
 
@@ -42,27 +41,12 @@ export function ansibleFiles(): ReadonlyMap<string, string> {
 function runtimeFiles(directory: string, prefix: string): readonly (readonly [path: string, text: string])[] {
   const parent = join(folder, "runtime", directory);
   return readdirSync(parent, { recursive: true, encoding: "utf8" })
-    .filter((name) => /\.(py|sh|yml|hbs)$/.test(name))
+    .filter((name) => /\.(py|yml|hbs)$/.test(name))
     .sort()
     .map((name) => [prefix + name.replaceAll("\\", "/"), readFileSync(join(parent, name), "utf8")]);
 }
 
-/** The script that collects a host's files for `import` and `status`. */
-export function collectorCode(): string {
-  return shellCode("collect");
-}
-
-/** The part of the preflight script that is the same for all nodes. It only defines functions. */
-export function preflightCode(): string {
-  const tests = ["files", "software", "ports", "network", "system", "keystores"].map((name) => `preflight/${name}`);
-  return ["preflight/run", ...tests, "guard/mounts", "rollout/process"].map(shellCode).join("\n");
-}
-
-/** The functions that print the results of the preflight script for a person. */
-export function preflightReportCode(): string {
-  return shellCode("preflight/by-hand");
-}
-
-function shellCode(name: string): string {
-  return readFileSync(join(folder, "runtime/host", `${name}.sh`), "utf8");
+/** The code of a script that runs on hosts, without the values of any cluster. */
+export function hostScript(name: HostScriptName): string {
+  return assembleHostScript(name, (part) => readFileSync(join(folder, "runtime/host", part), "utf8"));
 }

@@ -38,42 +38,6 @@ export interface PreviousState {
   readonly plan: Plan;
 }
 
-/** The parts of each service's script, from `ansibleFiles`. The last part runs a command. */
-const scriptNames = [
-  "mounts",
-  "process",
-  "init",
-  "predecessor",
-  "launchers",
-  "handover",
-  "logs",
-  "requests",
-  "health",
-  "masters",
-  "lock",
-  "probe",
-  "gather",
-  "files",
-  "data",
-  "move",
-  "compare",
-  "await",
-  "retire",
-  "backup",
-  "change",
-  "rollback",
-  "bundles",
-  "firewall",
-  "restore-epoch",
-  "restore-stage",
-  "restore",
-  "commands",
-];
-
-export function hostScript(files: ReadonlyMap<string, string>): string {
-  return scriptNames.map((name) => files.get(`tasks/${name}.sh`) ?? "").join("\n");
-}
-
 /** `files` are keyed by path: static files that all clusters share, and templates. */
 export function ansibleProject(
   cluster: CheckedCluster,
@@ -105,17 +69,15 @@ export function ansibleProject(
     left: removedHosts(known, nodes),
     ...plan,
   };
-  const scripts = hostScript(files);
-  const copied = [...files].filter(([name]) => !scriptNames.some((script) => name === `tasks/${script}.sh`));
+  const scripts = files.get("tasks/host.sh") ?? "";
   const byName = new Map(cluster.nodes.map((node) => [node.name, node]));
   return {
     playbook: [
-      ...copied.map(([name, text]) =>
+      ...Array.from(files, ([name, text]) =>
         name.endsWith(".hbs")
           ? outputFile(name.replace(/\.hbs$/, ""), render(templateOf(name)(text), values))
           : outputFile(name, text),
       ),
-      outputFile("tasks/host.sh", scripts),
       outputFile("plan.json", `${JSON.stringify(facts, undefined, 1)}\n`),
     ],
     scripts: serviceScripts(cluster, scripts),

@@ -5,7 +5,7 @@ import { joinTexts, mapText, type Text } from "../../support/secret.ts";
 import { locationOf } from "./requirement-json.ts";
 import type { Requirement } from "./requirement.ts";
 
-/** A script for bash's standard input. `code` is `preflightCode()`. The result is a secret if it contains a password. */
+/** A script for bash's standard input. `code` is `hostScript("preflight")`. The result is a secret if it contains a password. */
 export function preflightScript(requirements: readonly Requirement[], code: string): Text {
   return joinTexts([code, requirementsFunction(requirements), "preflight\n"], "\n");
 }
@@ -22,7 +22,7 @@ export function requirementsFunction(requirements: readonly Requirement[]): Text
   return joinTexts(["requirements() {", ...(lines.length === 0 ? ["  :"] : lines), "}"], "\n");
 }
 
-/** A script that prints its findings for a person, and contains no passwords. `code` also has `preflightReportCode()`. */
+/** A script that prints its findings for a person, and contains no passwords. `code` is `hostScript("standalonePreflight")`. */
 export function standaloneScript(node: string, requirements: readonly Requirement[], code: string): string {
   const withoutSecrets = requirements.map((each) => ({
     ...each,

@@ -5,7 +5,7 @@ import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { withPrivateMounts } from "../private-mounts.ts";
 
-const script = join(import.meta.dirname, "../../../targets/runtime/host/guard/mounts.sh");
+const script = join(import.meta.dirname, "../../../targets/runtime/host/lib/mounts.sh");
 
 const fstab = (...lines: readonly string[]): string => `cat >/etc/fstab <<'END'\n${lines.join("\n")}\nEND\n`;
 const data = fstab("/dev/sdb /srv/data ext4 nofail 0 2");

@@ -1,6 +1,6 @@
 // Runs the tests of the preflight script against the kernel, Java and OpenSSL, in private namespaces.
 import { describe, expect, test } from "vitest";
-import { preflightCode, preflightReportCode } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
 import { trialOptions } from "../../../src/operations/preflight/java.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
@@ -17,7 +17,7 @@ const patience = "preflight_seconds=100";
 /** `setup` runs first, in a network of its own. `shell` runs the script, and `after` prints what else the test expects. */
 function expectOutcomes(setup: string, cases: Cases, { shell = "bash", after = "", before = patience } = {}): string {
   const lines = Object.keys(cases).map((line, id) => `require ${id} ${line}`);
-  const script = `${before}\n${preflightCode()}\nrequirements() {\n${lines.join("\n")}\n}\npreflight\n`;
+  const script = `${before}\n${hostScript("preflight")}\nrequirements() {\n${lines.join("\n")}\n}\npreflight\n`;
   const commands = `set -e; ip link set lo up; cd /srv\n${setup}\nprintf %s ${quoted(script)} | ${shell} -s\n${after}`;
   const { stdout, stderr, status } = withPrivateMounts(`exec unshare --net --uts bash -c ${quoted(commands)}`, "bash");
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
@@ -38,11 +38,11 @@ const asNobody = "chroot --userspec=nobody:nogroup / bash";
 test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   // Functions are called by name, and `preflight` sets the environment of all of them.
   const flags = ["--shell=bash", "--severity=info", "--exclude=SC2030,SC2031,SC2317,SC2329", "-"];
-  expect(run("shellcheck", flags, preflightCode() + preflightReportCode()).stdout).toBe("");
+  expect(run("shellcheck", flags, hostScript("standalonePreflight")).stdout).toBe("");
 });
 
 test("no file of the script redefines a function, or needs a temporary file", () => {
-  const code = preflightCode() + preflightReportCode();
+  const code = hostScript("standalonePreflight");
   const names = Array.from(code.matchAll(/^(\w+)\(\)/gm), ([, name]) => name);
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
   // Before version 5.1, bash writes here-documents to /tmp.

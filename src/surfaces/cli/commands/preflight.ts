@@ -7,7 +7,7 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { STATE_SUFFIX } from "../../../compiler/emit/output.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../../compiler/model/cluster.ts";
-import { preflightCode, preflightReportCode } from "../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../compiler/workspace/builtin-targets.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { unusedAllows } from "../../../operations/preflight/allows.ts";
 import { preflightJson } from "../../../operations/preflight/preflight-json.ts";
@@ -59,7 +59,7 @@ export const preflight: CliCommand = {
     const context = { deployed: deployedState(shell, output, cluster.name), policy: analysis };
     if (scriptNode !== undefined) {
       const requirements = requirementsOf(cluster, nodeNamed(scriptNode, cluster), context);
-      shell.results.write(standaloneScript(scriptNode, requirements, `${preflightCode()}\n${preflightReportCode()}`));
+      shell.results.write(standaloneScript(scriptNode, requirements, hostScript("standalonePreflight")));
       return 0;
     }
     const hosts = nodesToCheck(cluster, analysis, flags).map((node) => ({
@@ -110,7 +110,7 @@ interface Host {
 
 async function runOnHosts(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<readonly HostRun[]> {
   // A test that hangs must not cost the results of the others.
-  const code = `preflight_seconds=${Math.ceil(settings.deadline / 2)}\n${preflightCode()}`;
+  const code = `preflight_seconds=${Math.ceil(settings.deadline / 2)}\n${hostScript("preflight")}`;
   const scripts = hosts.map(({ node, requirements }) => ({
     name: node.name,
     destination: destinationOf(node),

@@ -6,7 +6,7 @@ import { nameFault } from "../../../compiler/link/names/legal-name.ts";
 import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
-import { collectorCode } from "../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../compiler/workspace/builtin-targets.ts";
 import { createNodeFiles, type FileStore } from "../../../operations/hosts/files/node-files.ts";
 import { isAddress, isReachable, shortName } from "../../../operations/import/nodes/host-names.ts";
 import type { NodeSource } from "../../../operations/import/nodes/imported-node.ts";
@@ -32,7 +32,7 @@ interface Collection {
 }
 
 async function collect(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<Collection> {
-  const script = collectorCode();
+  const script = hostScript("collector");
   const scripts = hosts.map((host) => ({ ...host, interpreter: "sh" as const, script: (host.prelude ?? "") + script }));
   const sources: NodeSource[] = [];
   const failures: RemoteFailure[] = [];

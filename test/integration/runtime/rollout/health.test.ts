@@ -107,7 +107,7 @@ describe.skipIf(lacks("openssl", "linux"))("a service", () => {
     await serve(createHttps({ key, cert, ca: cert, requestCert: true, rejectUnauthorized: true }, pages(leads)), 5050);
     const script = `cd "$1"; echo s3cret >password; openssl pkey -in key.pem -aes128 -passout file:password | cat - cert.pem >store.pem
 . "$2"; address=${address} port=5050 tls=yes key_store=store.pem password_file=password; ask /metrics/snapshot | head -n 1`;
-    const requests = join(import.meta.dirname, "../../../../targets/runtime/host/rollout/requests.sh");
+    const requests = join(import.meta.dirname, "../../../../targets/runtime/host/lib/requests.sh");
     expect((await runAsync("bash", ["-c", script, "bash", folder, requests])).stdout).toBe("HTTP/1.1 200 OK\n");
   });
 

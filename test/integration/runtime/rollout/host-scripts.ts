@@ -2,12 +2,11 @@
 // arguments.
 import { join } from "node:path";
 import { expect } from "vitest";
-import { ansibleFiles } from "../../../../src/compiler/workspace/builtin-targets.ts";
-import { hostScript } from "../../../../src/operations/deploy/ansible-project.ts";
+import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runOverRoot } from "../../../helpers/overlay.ts";
 
-export const joinedScripts = hostScript(ansibleFiles());
+export const joinedScripts = hostScript("rollout");
 
 /**
  * `roll SERVICE FILE…` rolls out a service with these files below /etc/t, `pack` only builds its script,

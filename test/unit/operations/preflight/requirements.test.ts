@@ -5,7 +5,7 @@ import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord, ServiceRecord } from "../../../../src/compiler/record/record.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { preflightCode } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
 import { requirementJson } from "../../../../src/operations/preflight/requirement-json.ts";
 import type { Requirement } from "../../../../src/operations/preflight/requirement.ts";
 import { requirementsOf } from "../../../../src/operations/preflight/requirements.ts";
@@ -282,7 +282,7 @@ test("the heaps of a node's services add up", () => {
 });
 
 test("every requirement has a test in the script, outcomes that it documents, and a known code", () => {
-  const script = preflightCode();
+  const script = hostScript("preflight");
   const source = mesos('agents on a*\nframework marathon on m[1..2] { jvm { heap = 1GB  options = ["-server"] } }');
   const requirements = [source, source.replace("10.0.0.[1..3]", "m[1..3].test")].flatMap((each) =>
     ["m1", "a1"].flatMap((node) => derive(each, { node })),

@@ -1,7 +1,7 @@
 // `mesosc import`: writes a cluster file for an existing cluster, from the files of its hosts.
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { collectorCode } from "../../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../compiler/workspace/builtin-targets.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../../compiler/diagnostics/wording.ts";
 import { updateState, readState } from "../../../../compiler/emit/state-file.ts";
@@ -46,7 +46,7 @@ const import_: CliCommand = {
   },
   async run(shell, { operands, flags }) {
     if (flags["collector"] === true) {
-      shell.results.write(collectorCode());
+      shell.results.write(hostScript("collector"));
       return 0;
     }
     const ssh = optionalSshSettings(flags, shell);
