@@ -52,7 +52,7 @@ is_small_text() {
 }
 
 # Filters paths: prints the files that process $1 can read itself. Any user can start a process that names /etc/shadow.
-readable_by() {
+readable_by() (
   owner=$(awk '/^Uid:/ { printf "%s:", $3 } /^Gid:/ { print $3 }' "$1/status")
   groups=$(awk '/^Groups:/ { for (i = 2; i <= NF; i++) printf "%s,", $i }' "$1/status")${owner#*:}
   if [ "$(id -u)" != 0 ] || [ "${owner%:*}" = 0 ]; then cat && return; fi
@@ -60,10 +60,10 @@ readable_by() {
   timeout 30 chroot --userspec="$owner" --groups="$groups" / env -i /bin/sh -c \
     'while IFS= read -r path; do if [ -r "$path" ]; then printf "%s\n" "$path"; fi; done' ||
     echo "processes it couldn't check which files process ${1##*/} can read" >>gaps
-}
+)
 
 # Prints the arguments of process $1, one per line. Java replaces "@FILE" with the words in that file.
-arguments_of() {
+arguments_of() (
   words_in "$1/cmdline" | while IFS= read -r word; do
     case $word in
       @/*) file=${word#@} ;;
@@ -73,10 +73,10 @@ arguments_of() {
     printf '%s\n' "$file"
     if is_small_text "$file" && echo "$file" | readable_by "$1" | grep -q .; then xargs printf '%s\n' <"$file"; fi
   done
-}
+)
 
 # Prints what process $1 runs: its executable, the libraries that it has open, and the start scripts in the same installation.
-installation_of() {
+installation_of() (
   readlink "$1/exe" | sed '/ (deleted)$/d; s/^/executable /'
   readlink -f "$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin command -v java)" | sed 's/^/default-java /'
   { readlink "$1"/fd/*; grep -o '/.*/libmesos[^/]*$' "$1/maps"; } | sed 's/ (deleted)$//' |
@@ -91,7 +91,7 @@ installation_of() {
         if [ -x "$home/bin/$name" ]; then echo "script $home/bin/$name"; fi
       done
     done
-}
+)
 
 # Prints the value of setting $1 in the properties file $2.
 setting() {
@@ -99,7 +99,7 @@ setting() {
 }
 
 # Copies file $1 from the container of the current process. Links are skipped, because they would resolve on the host.
-copy_from_container() {
+copy_from_container() (
   inside=$(echo "$1" | sed -e ':again' -e 's|/[^/]*/\.\./|/|' -e 't again')
   case $inside in */../* | [!/]* | "") return ;; esac
   path=$inside
@@ -109,7 +109,7 @@ copy_from_container() {
   done
   is_small_text "$process/root$inside" && mkdir -p "roots/$id${inside%/*}" && cat "$process/root$inside" >"roots/$id$inside"
   echo "roots/$id$inside"
-}
+)
 
 # Runs a command on the network of the current process.
 on_its_network() {
@@ -121,16 +121,16 @@ on_its_network() {
 }
 
 # Sends $2 to port $1 and prints the response, but only if the current process listens on that port.
-ask() {
+ask() (
   sockets=$(port_owners "$1" "$id" "$id") || return
   address=$(decode_address "${sockets##* }")
   case $address in *[!0.:]*) ;; *) address=127.0.0.1 ;; esac
   # shellcheck disable=SC2016 # Bash expands the arguments.
   on_its_network bash -c 'exec 3<>"/dev/tcp/$1/$2" && printf %b "$3" >&3 && cat <&3' bash "$address" "$1" "$2"
-}
+)
 
 # Asks a ZooKeeper server for its version and its effective configuration. $1 is its configuration file, and $2 the dynamic one.
-ask_zookeeper() {
+ask_zookeeper() (
   for port in $({
     setting clientPort "$1"
     for file in "$1" "$2"; do is_plain_file "$file" && sed -n 's/^server\..*;\(.*:\)*\([0-9][0-9]*\).*/\2/p' "$file"; done
@@ -142,7 +142,7 @@ ask_zookeeper() {
   # By default, "conf" is disabled and the admin server is enabled.
   port=$(setting admin.serverPort "$1")
   ask "${port:-8080}" 'GET /commands/configuration HTTP/1.0\r\n\r\n' | sed -n '/^{/,$p' >"answers/$id"
-}
+)
 
 # Running daemons, however they were started. Records each one's command line, environment, limits, user, working directory and
 # service, and the files that it references.
@@ -351,18 +351,18 @@ for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc
   [ -h lib ] || set -- "$@" "lib/systemd/system/$name"*
 done
 # Prints the real path of $1, and every symbolic link on the way to it.
-with_links() {
+with_links() (
   readlink -f "$1"
   path=$1
   while [ -n "$path" ]; do
     if [ -h "$path" ]; then
       parent=$(readlink -f "${path%/*}/")
       echo "${parent%/}/${path##*/}"
-      (with_links "$(readlink "$path" | awk -v parent="$parent" '{ print (/^\// ? "" : parent "/") $0 }')" | sed 1d)
+      with_links "$(readlink "$path" | awk -v parent="$parent" '{ print (/^\// ? "" : parent "/") $0 }')" | sed 1d
     fi
     path=${path%/*}
   done
-}
+)
 find "$@" \( -type f -o -type l \) 2>/dev/null >"$work/found"
 # Add the files that daemons reference, and the targets of links. Only small text files can be configuration.
 find "$@" -type l 2>/dev/null | grep -vE '\.wants/|/rc[0-9]\.d/' | sed 's|^|/|' | cat - "$work/mesosc/files" | grep '^/' | sort -u |

@@ -107,7 +107,7 @@ can_verify_password() {
 
 # A JKS file has plain certificates, and ends with a digest of the password and the content.
 jks_certificate() {
-  local hex
+  local bytes hex
   hex=$(od -An -v -tx1 -- "$1" | tr -d ' \n')
   if can_verify_password; then
     [ "$({ printf %s "$password" | sed 's/./\x00&/g'; printf 'Mighty Aphrodite'; head -c -20 -- "$1"; } | sha1sum)" = "${hex: -40}  -" ] || return 2

@@ -8,7 +8,7 @@
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
 
 back_up() {
-  local problem backup_script work=$service.change
+  local backup_script work=$service.change
   read_backup_script
   open_records
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }

@@ -5,7 +5,7 @@
 
 # Compares the bundles on the host with $planned_bundles, which has a line `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each.
 list_bundles() {
-  local file facts owner
+  local service file facts owner
   for file in bundle@*.owner; do
     [ -e "$file" ] || continue
     service=${file%.owner} facts=${file%.owner}.facts

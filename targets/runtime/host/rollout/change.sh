@@ -46,6 +46,7 @@ change() {
 
 # Takes the file lock, so that only one process at a time changes the services of a host.
 open_records() {
+  local problem
   umask 022
   if ! problem=$({ mkdir -p "$records/new" "$records/replaced" && chmod 700 "$records" && : >>"$records/lock"; } 2>&1); then
     explain "Nothing was changed on this host, because $records can't be written:" "$problem"

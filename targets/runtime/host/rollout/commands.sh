@@ -1,6 +1,6 @@
 # The commands that the playbook runs on a host.
 #
-# tasks/host.sh in the project has the scripts in this directory, and these commands:
+# tasks/host.sh in the project has the library, the scripts in this directory, and these commands:
 #
 #   gather …                       takes the lock, and gathers facts (gather.sh)
 #   preflight                      runs the preflight script on standard input (gather.sh)
@@ -101,7 +101,7 @@ intend() {
 }
 
 release() {
-  local result=0
+  local undo saved result=0
   [ "$(lock_holder)" = "$holder" ] || return 0
   cd "$records" || exit
   if [ $# -gt 0 ]; then record_hosts "$@" || result=4; fi
@@ -163,7 +163,7 @@ take_over() {
 
 # A service that now belongs to another cluster keeps running.
 stop() {
-  local problem work owner cluster=$1 result=0
+  local service work owner resumed="" cluster=$1 result=0
   trap '' HUP PIPE
   open_records
   for service in "${@:2}"; do
@@ -175,7 +175,7 @@ stop() {
 }
 
 end_service() {
-  local was_running=
+  local problem was_running=
   retire || return
   ! is_daemon_running || was_running=yes
   if ! problem=$(stop_and_wait 2>&1 && remove_files 2>&1); then

@@ -87,6 +87,7 @@ directory_near() {
 }
 
 unpack() {
+  local path
   for path in "${new_paths[@]}"; do
     case $path in */) continue ;; esac
     mkdir -p "${near[$path]}/new" && tar -C "${near[$path]}/new" -xpf "$1" "$path" || return
@@ -96,6 +97,7 @@ unpack() {
 }
 
 swap() {
+  local path
   for path in "${old_paths[@]}" "${new_paths[@]}"; do keep "$path" || return; done
   for path in "${old_paths[@]}"; do
     case $path in
@@ -124,7 +126,7 @@ make_directory() {
 }
 
 undo_swap() {
-  local result=0
+  local path result=0
   # The newest path comes first, so each directory is empty by the time it is removed.
   for path in "${made[@]}"; do
     case $path in */) rmdir "$path" ;; *) rm -f "$path" ;; esac || result=1

@@ -11,7 +11,7 @@ list_temporary_rules() {
 
 # Reads the temporary rules from standard input. With an owner, it also delivers the bundle.
 open_ports() {
-  local problem service=$1 owner=${2-} work=$1.change
+  local problem service=$1 owner=${2-} work=$1.change resumed=""
   open_bundle
   if ! problem=$(store_temporary_rules 2>&1); then
     rm -f "new/$service.nft"

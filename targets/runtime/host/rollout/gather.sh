@@ -110,7 +110,7 @@ compare_with_project() {
 }
 
 list_services() {
-  local file owner
+  local service file owner
   for file in *.program; do
     [ -e "$file" ] || continue
     service=${file%.program} owner=

@@ -98,10 +98,10 @@ report_data() {
 
 # $peers has a line for each other voter: its node, host and port. $peer_host is the address that they use for this voter.
 report_blockers() {
-  local node host port
+  local node host peer_port
   report_own_blocker
-  while read -r node host port; do
-    [ -z "$node" ] || report_peer_blocker "$node" "$host" "$port" </dev/null &
+  while read -r node host peer_port; do
+    [ -z "$node" ] || report_peer_blocker "$node" "$host" "$peer_port" </dev/null &
   done <<<"${peers-}"
   wait
 }

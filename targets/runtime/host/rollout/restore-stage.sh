@@ -1,6 +1,7 @@
 # Unpacks and verifies a backup next to the data directories, while the server still runs.
 
 restore_stage() {
+  local problem
   open_restore "$1" "$2"
   case $phase in
     started | finished) end_restore_command ;;

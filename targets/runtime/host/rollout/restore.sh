@@ -109,6 +109,7 @@ flush() {
 }
 
 record_phase() {
+  local problem
   problem=$(store_durably "$restoring/progress" echo "$backup $epoch $1" 2>&1) || fail_restore "$records can't be written:" "$problem"
   phase=$1
 }
@@ -125,7 +126,7 @@ end_restore_command() {
 }
 
 restore_stop() {
-  local highest
+  local problem highest
   open_restore "$1" "$2"
   require_phase staged stopped swapping swapped started finished
   [ "$phase" = staged ] || end_restore_command
@@ -143,7 +144,7 @@ restore_stop() {
 
 # A package that was installed since the last command may have started the service again, or one under another name.
 stop_for_restore() {
-  local before="" stopped=""
+  local problem before="" stopped=""
   [ -e "$service.files" ] || before=new
   problem=$(stop_and_wait 2>&1) || fail_restore "$service could not be stopped:" "$problem"
   stop_others
@@ -152,7 +153,7 @@ stop_for_restore() {
 }
 
 restore_swap() {
-  local owner=$3 began before who joined resumed=""
+  local problem owner=$3 began before who joined resumed=""
   open_restore "$1" "$2"
   require_phase stopped swapping swapped started finished
   [[ $phase == stopped || $phase == swapping ]] || end_restore_command
@@ -194,7 +195,7 @@ list_previous_data() {
 
 # Like `change`, but there is no rollback: the previous files may belong to a version or a membership that the data doesn't fit.
 deploy_planned_files() {
-  local path
+  local problem path
   [ ! -e "$work/former.tar" ] || resumed=yes
   problem=$(probed=paused begin 2>&1 && save 2>&1 && place "new/$service.tar" 2>&1) ||
     fail_restore "The new files of $service could not be put in place:" "$problem"
@@ -235,7 +236,7 @@ print_previous_data() {
 }
 
 restore_start() {
-  local since outcome="" reached down_since=$SECONDS
+  local problem since outcome="" reached down_since=$SECONDS
   open_restore "$1" "$2"
   require_phase swapped started finished
   if [ "$phase" = swapped ]; then

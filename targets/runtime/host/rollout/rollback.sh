@@ -14,7 +14,7 @@ fail_and_roll_back() {
 
 # Undoes a change that has succeeded on this host, because the step has failed elsewhere.
 revert() {
-  local problem kind work=$service.change began before who joined former stopped="" since="" outcome=""
+  local problem kind work=$service.change began before who joined former stopped="" resumed="" outcome="" reached down_since=$SECONDS
   trap '' HUP PIPE
   open_records
   # From here on, this looks like an interrupted change to the next run.
@@ -30,7 +30,7 @@ revert() {
 
 # Fails unless the service is as it was before the change.
 roll_back() {
-  local other result=0 deadline=0 silent_deadline=0
+  local problem other result=0 deadline=0 silent_deadline=0
   stop_now
   [ "$before" != paused ] || : >"$service.paused"
   if ! problem=$(restore_files 2>&1); then
@@ -60,6 +60,7 @@ restore_files() {
 }
 
 await_previous() {
+  local since outcome
   since=$(log_position)
   if outcome=$(identifies='' as_deployed start_previous); then
     echo "Rolled back; the service is healthy."
