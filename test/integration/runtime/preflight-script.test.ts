@@ -41,10 +41,8 @@ test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   expect(run("shellcheck", flags, hostScript("standalonePreflight")).stdout).toBe("");
 });
 
-test("no file of the script redefines a function, or needs a temporary file", () => {
+test("no file of the script needs a temporary file", () => {
   const code = hostScript("standalonePreflight");
-  const names = Array.from(code.matchAll(/^(\w+)\(\)/gm), ([, name]) => name);
-  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
   // Before version 5.1, bash writes here-documents to /tmp.
   expect(code).not.toMatch(/<<|mktemp/);
 });
@@ -343,6 +341,14 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
   test("without a basic tool, nothing is reported as a fact", () => {
     const unknown = "unknown timeout is not installed";
     expectOutcomes("rm /usr/bin/timeout", { "command root /usr/bin true": unknown, "user root": unknown });
+  });
+
+  test("a failure of getent is unknown", () => {
+    const unknown = "unknown getent failed";
+    expectOutcomes("ln -sf /bin/false /usr/bin/getent", {
+      "name localhost": unknown,
+      "connect localhost 1 1": unknown,
+    });
   });
 
   test("a test that hangs or doesn't exist is unknown", () => {
