@@ -6,6 +6,7 @@
 # The script changes nothing on the host, apart from a temporary directory that it removes on exit.
 # It writes a tar archive to standard output. Keep the archive private: it can contain passwords, including those in the
 # environment of running daemons. Private keys, keystores and keytabs are omitted.
+#: reads tls_endpoints
 set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin

@@ -21,11 +21,6 @@ test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   expect(stdout).toBe("");
 });
 
-test("no script redefines a function of another script", () => {
-  const names = [...joinedScripts.matchAll(/^(\w+)\(\)/gm)].map(([, name]) => name);
-  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
-});
-
 // The two plugins have the same module name.
 test.skipIf(lacks("mypy"))("mypy has no errors", () => {
   const options = [

@@ -1,4 +1,6 @@
 # Writes and verifies archives. The script writes the tar format itself, because tar can't store only the beginning of a file.
+#: reads began names sizes sources to unchanged work
+#: sets descriptors held names sizes sources
 
 # The members of the next archive: a name, the path to read, and the number of bytes to store.
 names=() sources=() sizes=()

@@ -1,4 +1,8 @@
 # Finds, lists and prunes this node's archives. Other nodes and clusters may use the same directory.
+#: environment MESOSC_BACKUP_KEEP
+#: reads archive cluster ensemble every keep node prefix reason schedule_file stopped to
+#: sets archive step_backups
+#: internal older
 
 # How many backups from before each kind of risky step are kept. Five cover an upgrade through every version from 3.4 to 3.9.
 step_backups=5

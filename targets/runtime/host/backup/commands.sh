@@ -1,4 +1,8 @@
 # The commands of the backup script, its locks, and the record of the last scheduled run.
+#: environment MESOSC_BACKUP_DIRECTORIES MESOSC_BACKUP_PATIENCE MESOSC_BACKUP_VERSION
+#: reads after archive every records schedule_file scratch service step_backups version work
+#: sets allows_stale command directories is_only_voter last_mount patience version work
+#: internal failure run_began
 
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 unset TAR_OPTIONS GZIP

@@ -1,4 +1,6 @@
 # Selects the files of a master's replicated log. It is a LevelDB database, which can only be copied while the master is stopped.
+#: reads address directories port service
+#: internal database database_stamps
 
 select_files() {
   local file

@@ -1,4 +1,7 @@
 # Takes a backup. The daemon's part defines `select_files`, which adds the members, and `check_unchanged`.
+#: reads archive cluster daemon directories ensemble last_mount names node prefix service sizes sources stale stopped to
+#: reads version work zxid
+#: sets archive began names reason sizes sources stopped unchanged work
 
 # take REASON [ID]: sets `archive`, and prunes the older ones.
 take() {

@@ -3,6 +3,10 @@
 # The order matters. The snapshot is chosen first, then a request passes through the quorum, and then the server reports its zxid.
 # So that zxid is later than every write acknowledged before the backup began, and than every write in the fuzzy snapshot. It is also
 # committed, so the logs up to it never change, whatever the server appends or truncates during the copy.
+#: reads address allows_stale command descriptors directories followers held is_only_voter key_store names patience port
+#: reads service settle_seconds sizes sources tls version
+#: sets address names port sizes sources stale stopped version zxid
+#: internal answer position problem snapshot snapshot_stamp snapshot_zxid target
 
 # A session, a `multi` that only checks that / exists, and the end of the session. Unlike `sync`, a `multi` needs a quorum, so a
 # leader that has been replaced can't answer it. See zookeeper.jute.

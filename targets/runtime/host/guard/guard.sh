@@ -1,6 +1,9 @@
 # Checks the mounts, then the data. A service's guard consists of service.hbs, mounts.sh and this file.
 #
 # The marker lists the data directories with which the service has been started. Without a marker, this is a first start.
+#: reads service start_command user
+#: internal action answer configured copy directory file former is_verified path patterns problem rest seen setting suffix
+#: internal value
 
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 umask 022

@@ -1,4 +1,5 @@
 # Finds file systems that are configured but not mounted. POSIX sh; this file only defines functions.
+#: internal file unit
 
 # missing_mount DIRECTORY
 #

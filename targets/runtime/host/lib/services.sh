@@ -1,4 +1,5 @@
 # Asks systemd, upstart or a SysV script whether $service runs. Preflight uses this file too, so it must change nothing.
+#: reads service
 
 # `su` keeps the PATH of an ordinary user.
 PATH=$PATH:/usr/sbin:/sbin

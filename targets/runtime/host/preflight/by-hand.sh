@@ -1,4 +1,5 @@
 # Prints the outcomes for a person. The function `describe ID OUTCOME` calls `finding` if the outcome is one.
+#: internal errors unknown without_root
 
 finding() {
   local message=$2 remedy=$3

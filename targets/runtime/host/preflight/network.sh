@@ -1,4 +1,5 @@
 # Tests of addresses, names and connections.
+#: environment preflight_seconds
 
 # address ADDRESS: missing
 test_address() {

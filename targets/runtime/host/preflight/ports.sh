@@ -1,4 +1,5 @@
 # Finds the process that listens on a port, and the service that it belongs to.
+#: sets service
 
 # port PORT ADDRESS OWNER...: held PROCESS, elsewhere PROCESS, managed PROCESS
 #

@@ -13,6 +13,8 @@
 #
 # One host can't test `clock SECONDS`, so it always reports `ok`. The caller compares the clocks of all hosts, and adds the outcome
 # `skewed` (src/operations/preflight/clocks.ts).
+#: environment preflight_seconds
+#: internal switch
 
 # The deadline of the tests, which all run at the same time.
 preflight_seconds=${preflight_seconds:-20}

@@ -6,6 +6,10 @@
 #   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/steps/backups.py
 #
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
+#: environment allows_stale backup_id backup_origin backup_reason backup_version
+#: reads address key_store password password_file port records service tls work
+#: sets work
+#: internal backup_script
 
 back_up() {
   local backup_script work=$service.change

@@ -2,6 +2,8 @@
 #
 # A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Its facts have three lines of shell code,
 # which may be empty: $activate, $deactivate and $verify. While it changes, its .change directory is as in change.sh.
+#: reads activate deactivate digest owner planned_bundles records service verify work
+#: sets began resumed service work
 
 # Compares the bundles on the host with $planned_bundles, which has a line `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each.
 list_bundles() {

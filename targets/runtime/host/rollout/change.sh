@@ -12,6 +12,11 @@
 #   emptied         a new member's earlier data was moved aside, so any data there now is its own
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
+#: environment backup_id drain_seconds fresh imported probed resync undrained
+#: reads before began data directories identity_file owner probed program reached records rewritten service services stopped
+#: reads switched_off user work
+#: sets before began down_since former outcome problem resumed retired service since stopped who work
+#: internal joined
 
 change() {
   local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since

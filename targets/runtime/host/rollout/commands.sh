@@ -85,6 +85,9 @@
 # For each service, /var/lib/mesosc has the deployed archive (.tar), the list of its files (.files), the name of its daemon
 # (.program), its cluster (.owner), and its health check and configuration (.facts). A removed service has only .ended.
 # Unmanaged files that mesosc had to replace are archived in `replaced`.
+#: environment holder
+#: reads directories records service work
+#: sets resumed service work
 
 # A service's script starts with its facts, and ends with its archive.
 facts() {

@@ -1,4 +1,5 @@
 # Compares the new files of a service with those on the host.
+#: reads records secret_digests service
 
 # Lists the files for which services of other clusters on this host require different contents.
 clashes() {

@@ -2,6 +2,9 @@
 #
 # `directories` has one line per directory setting. `data` has a matching line with the subdirectory that holds the data, and
 # patterns for its file names. Two settings can name the same directory.
+#: environment data_id
+#: reads began data directories records service user work
+#: sets found stamp
 
 # The service's start guard creates this file in each part of the data. The first one has the ID that all members share.
 stamp=mesosc.id

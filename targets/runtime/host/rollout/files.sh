@@ -2,6 +2,8 @@
 #
 # The new files are first unpacked next to their destinations, so the swap only renames files, and needs no disk space. Hard links
 # to the old files remain until the swap is complete. Both sets are in hidden directories, which no daemon reads as options.
+#: reads record resumed service work
+#: internal gone made
 
 # Writes the output of a command to a file atomically.
 store() {

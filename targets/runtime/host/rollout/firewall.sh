@@ -1,5 +1,7 @@
 # Manages the temporary rules that a firewall has during a rollout. Its bundle loads them with its own rules, also at boot.
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
+#: reads service
+#: sets owner resumed service work
 
 temporary_rules() {
   echo "/etc/mesosc/${service#bundle@}.rollout.nft"

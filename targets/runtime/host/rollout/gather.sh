@@ -1,4 +1,8 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
+#: environment holder with_preflight
+#: reads record records rewritten service winning
+#: sets planned_bundles service
+#: internal same
 
 with_facts() (
   if [ -e "$1" ]; then

@@ -9,6 +9,10 @@
 #   container   its engine and ID; `policy` has its restart policy
 #   launched    it ran under its launcher
 #   notes       messages for the operator
+#: environment tries
+#: reads data directories is_dedicated launcher leader members pid records service stranger
+#: sets advice launcher name outcome
+#: internal saved
 
 # How long to watch for a new process, if the daemon's parent may start one.
 respawn_seconds=10

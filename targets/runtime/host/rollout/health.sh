@@ -1,4 +1,7 @@
 # Checks the health of a service, as a client would. The facts define the requests, and the meaning of the responses.
+#: environment unchecked
+#: reads address answer client_gets client_sends empty forwarding identity identity_pages leads leads_port port records
+#: reads request service sole sole_page starting works
 
 # Prints one of these:
 #   working, leading       it is healthy; it may be the leader

@@ -1,4 +1,5 @@
 # Starts and stops a service with systemd, upstart or SysV scripts.
+#: reads data service
 
 stop_now() {
   if has_systemd; then systemctl stop "$service"

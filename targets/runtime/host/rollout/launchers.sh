@@ -2,6 +2,8 @@
 #
 # $launcher is the result of `launcher_type`, and $name the service or program. To disable it, only files are changed, so that
 # `keep_original` (handover.sh) can undo that for every launcher.
+#: reads is_dedicated launcher leader members name pid records service
+#: sets service
 
 # Prints nothing for a process or a container without a launcher.
 launcher_type() {

@@ -1,4 +1,6 @@
 # The lock that prevents concurrent rollouts. /var/lib/mesosc/rollout has its holder and start time. Each gate renews it.
+#: environment holder permit replaces
+#: sets records
 
 records=/var/lib/mesosc
 

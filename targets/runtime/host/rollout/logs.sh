@@ -1,4 +1,5 @@
 # Finds the messages that explain why a service didn't start.
+#: reads log_noise secrets service
 
 log_files() {
   echo "/var/log/upstart/$service.log" "/var/log/$service.log"

@@ -1,4 +1,6 @@
 # Queries the leading Mesos master. This runs on a host with a master.
+#: reads address leads members_frameworks members_leader members_pages port refusals request works
+#: sets address answer port
 
 # Prints the leader's view of the cluster for mesosc_rollout/mesos/roster.py, with the lists that the arguments name: `agents`, `frameworks`.
 #

@@ -2,6 +2,7 @@
 #
 # The data is complete in both places while the files are replaced, so the service finds it whenever the power fails. It may then
 # boot and accept writes in either place, so SERVICE.change/switch lists both copies, and the next run detects which one was used.
+#: reads found service work
 
 # Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
 place_and_move() {

@@ -11,6 +11,9 @@
 #   setting                 `dataDir=/srv/zk`: an option that names its data
 #   has_tasks               other processes that the daemon has started must keep running
 #   boot_file, mention      a file that the operator has to edit, and a word with which it would start the daemon
+#: environment imported
+#: reads directories port records service user
+#: sets directories is_dedicated launcher leader members name pid port service stranger user
 
 # Whether the service runs as it was imported. An interrupted handover has stored the lines, so it needs no state file.
 is_imported() {

@@ -7,6 +7,9 @@
 #
 # The follower keeps its old logs, though. If it becomes the leader, it can send the discarded writes from them to a second server
 # that missed the restore. test/scenarios/restore-epoch.scenario.ts shows all of this on real servers.
+#: reads data epoch highest record
+#: sets highest
+#: internal found
 
 # Whether the service's data has epochs.
 has_epochs() {

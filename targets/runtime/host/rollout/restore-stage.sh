@@ -1,4 +1,7 @@
 # Unpacks and verifies a backup next to the data directories, while the server still runs.
+#: environment log_bytes snapshot_bytes
+#: reads backup epoch highest logs phase records restored_mark restoring snapshots staged
+#: sets highest
 
 restore_stage() {
   local problem

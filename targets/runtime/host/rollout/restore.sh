@@ -7,6 +7,10 @@
 #   aside      the suffix of the directories with the previous data, and then the paths that they came from
 #
 # From `stopped` until `started`, SERVICE.paused contains `restore`. The start guard blocks the service, and `change` refuses it.
+#: environment data_id
+#: reads directories outcome reached records rewritten service since stamp user
+#: sets backup before down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged stopped
+#: sets work
 
 # The suffix of the directories with the unpacked backup.
 staged=.mesosc-restore

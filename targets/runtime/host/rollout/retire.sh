@@ -1,4 +1,6 @@
 # Shuts an agent down permanently. Just stopping its service would leave its tasks running.
+#: environment drain_seconds drained former_identity_file
+#: reads identity_file service
 
 # The link that is named after the ID of the deployed agent; empty for other services.
 deployed_identity_file() {

@@ -1,0 +1,137 @@
+// Each host script declares the variables that it shares, and each input has a source. See "Variables" in docs/playbook.md.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { generateNode } from "../../../src/compiler/generate/generate.ts";
+import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
+import { hostScriptParts, type HostScriptName } from "../../../src/compiler/targets/host-scripts.ts";
+import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
+import { collectorRequest } from "../../../src/operations/status/presented-certificates.ts";
+import { analysisOf } from "../../helpers/analyze.ts";
+import { scopesOf } from "./shell-scopes.ts";
+import { requiredDeclarations, writtenDeclarations, type Declaration } from "./shell-variables.ts";
+
+function sourcesIn(directory: string, extension: string): ReadonlyMap<string, string> {
+  const parent = join(import.meta.dirname, "../../../targets/runtime", directory);
+  const names = readdirSync(parent, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(extension));
+  return new Map(names.map((name) => [name.replaceAll("\\", "/"), readFileSync(join(parent, name), "utf8")]));
+}
+
+/** The code that the compiler adds to each script. */
+function generatedCode(): Readonly<Record<HostScriptName, string>> {
+  const cluster = analysisOf(`cluster c { versions { mesos = 1.8.0 } }
+    node m at 10.0.0.1
+    ensemble main on m { backup { to = "/backup" } }
+    masters on m`).checked as CheckedCluster;
+  const files = cluster.nodes.flatMap((node) => generateNode(cluster, node).files);
+  const valuesIn = (name: string, script: HostScriptName): string =>
+    String(files.find(({ path }) => path === `/etc/mesosc/${name}.sh`)?.content).replace(hostScript(script), "");
+  const facts = serviceScripts(cluster, "")("m", () => "");
+  const requirements = "requirements() { require; }\n";
+  return {
+    rollout: Array.from(facts.values(), ({ text }) => String(text)).join("\n"),
+    preflight: requirements,
+    standalonePreflight: `${requirements}describe() { finding; }`,
+    collector: cluster.nodes.map((node) => collectorRequest(cluster, node)).join(""),
+    guard: valuesIn("zookeeper-guard", "guard"),
+    zookeeperBackup: valuesIn("zookeeper-backup", "zookeeperBackup"),
+    masterBackup: valuesIn("mesos-master-backup", "masterBackup"),
+  };
+}
+
+function lines(declarations: readonly Declaration[]): readonly string[] {
+  return [...new Set(declarations.map(({ file, keyword, name }) => `${file}: ${keyword} ${name}`))].sort();
+}
+
+const sources = sourcesIn("host", ".sh");
+const scopes = new Map(Array.from(sources, ([file, source]) => [file, scopesOf(file, source)]));
+const scripts = Object.keys(hostScriptParts) as HostScriptName[];
+const generated = generatedCode();
+const required = requiredDeclarations(
+  scripts.map((script) => [
+    ...scopesOf("generated", generated[script]),
+    ...hostScriptParts[script].flatMap((part) => scopes.get(part) ?? []),
+  ]),
+).filter(({ file }) => sources.has(file));
+
+test("every shell file is part of a script", () => {
+  expect(new Set(sources.keys())).toEqual(new Set(Object.values(hostScriptParts).flat()));
+});
+
+test("the declarations match the code", () => {
+  const written = lines([...sources].flatMap(([file, source]) => writtenDeclarations(file, source)));
+  const needed = lines(required);
+  const undeclared = needed.filter((line) => !written.includes(line));
+  const stale = written.filter((line) => !needed.includes(line));
+  const advice = "Correct the `#:` lines. An unexpected `sets` or `internal` is a missing `local`";
+  expect({ undeclared, stale }, advice).toEqual({ undeclared: [], stale: [] });
+});
+
+test("a caller supplies each variable from the environment", () => {
+  const executor = [...sourcesIn("executor", ".py").values()].filter((text) => /\bCommand\b|\.probe\(/.test(text));
+  const isSupplied = ({ file, name }: Declaration): boolean => {
+    const callers = file.startsWith("backup/") ? [sources.get("rollout/backup.sh") ?? ""] : executor;
+    return callers.some((text) => new RegExp(`"${name}"(:|\\] =) |\\b${name}=`).test(text));
+  };
+  expect(lines(required.filter((each) => each.keyword === "environment" && !isSupplied(each)))).toEqual([
+    // Only tests shorten this timeout.
+    "backup/commands.sh: environment MESOSC_BACKUP_PATIENCE",
+    // These are optional, and only for HTTP services. The backup script sends requests only to ZooKeeper.
+    "lib/requests.sh: environment certificate",
+    "lib/requests.sh: environment login",
+  ]);
+});
+
+test.each(scripts)("the %s script has no declarations, and defines each function once", (script) => {
+  const code = hostScript(script);
+  const names = Array.from(code.matchAll(/^(\w+)\(\)/gm), ([, name]) => name);
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+  expect(code).not.toMatch(/^#:/m);
+});
+
+test("the collector opens with its description", () => {
+  expect(hostScript("collector")).toMatch(/^#!\/bin\/sh\n# Collects /);
+});
+
+describe("the analysis", () => {
+  const declarationsOf = (a: string, b = ""): string =>
+    lines(requiredDeclarations([[...scopesOf("a", a), ...scopesOf("b", b)]])).join(", ");
+
+  test.each([
+    'echo "$x"',
+    "echo $(echo ${x-})",
+    "((x > 1))",
+    "echo ${1:x}",
+    "cat <<E\n$x\nE",
+    "local x=$x",
+    "x=${x:-1}",
+  ])("finds the input in %j", (code) => {
+    expect(declarationsOf(`f() { ${code}\n}`)).toBe("a: environment x");
+  });
+
+  test.each([
+    "x=1",
+    "x[0]=1",
+    "for x; do :; done",
+    "read -r _ x",
+    "mapfile -t x",
+    "printf -v x a",
+    "((x++))",
+    ": ${x:=1}",
+    "exec {x}<a",
+  ])("finds the leak in %j, unless the variable is local", (code) => {
+    expect(declarationsOf(`f() { ${code}; }`)).toBe("a: internal x");
+    expect(declarationsOf(`f() { local x; ${code}; }; g() (x=0; ${code})`)).toBe("");
+  });
+
+  test.each([
+    ["a caller's local variable", "f() { local x=1; g; }", "a: sets x, b: reads x"],
+    ["a prefix", "f() { x=1 g; }", "a: sets x, b: reads x"],
+    ["a callback", 'run() { x=1 "$@"; }; pass() { run "$@"; }; f() { pass g; }', "a: sets x, b: reads x"],
+    ["a caller that omits the input", "f() { x=1 g; }; h() { g; }", "a: sets x, b: environment x, b: reads x"],
+    ["an unrelated variable of the same name", "f() { local x=1; echo g; }", "b: environment x"],
+  ])("recognizes %s", (_, code, expected) => {
+    expect(declarationsOf(code, "g() { echo $x; }")).toBe(expected);
+  });
+});
