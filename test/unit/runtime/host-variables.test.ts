@@ -90,6 +90,20 @@ test.each(scripts)("the %s script has no declarations, and defines each function
   expect(code).not.toMatch(/^#:/m);
 });
 
+test("the rollout sends requests only through credentials.sh", () => {
+  const senders = hostScriptParts.rollout
+    .flatMap((part) => scopes.get(part) ?? [])
+    .filter(({ events }) =>
+      events.some(
+        (event) =>
+          event.kind === "call" &&
+          event.words[0] !== "with_credentials" &&
+          event.words.some((word) => /^(ask|post)$/.test(word)),
+      ),
+    );
+  expect(senders.map(({ name }) => name)).toEqual(["query"]);
+});
+
 test("the collector opens with its description", () => {
   expect(hostScript("collector")).toMatch(/^#!\/bin\/sh\n# Collects /);
 });

@@ -1,8 +1,7 @@
 # Sends requests to a service at $address and $port, with TLS if $tls is set. The backup script uses this file too.
-# If the service is configured with TLS, even in addition to plaintext, $login is sent only to $tls_endpoint (ADDRESS:PORT).
-
-# Where a service may already accept TLS, although its deployed facts have none. `with_facts` doesn't replace this.
-possible_tls_endpoint=${tls_endpoint-}
+#: environment certificate login
+#: reads address certificate key_store login password_file port tls
+#: sets password probe_seconds scratch
 
 # Long enough for a name server that doesn't answer, or a pause of the JVM.
 probe_seconds=10
@@ -25,39 +24,15 @@ send_bytes() {
 # Sends a command or an HTTP GET request. Prints nothing if there is no response.
 ask() {
   case $1 in
-    /*) send_http print_get "$1" ;;
-    *) send_text printf '%b' "$1" ;;
-  esac
+    /*) printf 'GET %s HTTP/1.1\r\n%s\n\r\n' "$1" "$(headers)" ;;
+    *) printf '%b' "$1" ;;
+  esac 2>/dev/null | exchange | tr -cd '[:print:]\n'
 }
 
 # Posts the JSON in $2 to the endpoint $1.
 post() {
-  send_http print_post "$@"
-}
-
-# Sends the HTTP request that a command prints. Plaintext is anonymous at first, because the port may expect TLS by now.
-send_http() {
-  local response secure=${tls_endpoint:-$possible_tls_endpoint}
-  if [ -n "${tls-}" ] || [ -z "${login-}" ]; then send_text "$@"; return; fi
-  response=$(login='' send_text "$@")
-  if [[ $response != HTTP/1.[01]\ 40[13]* ]]; then printf %s "$response"; return; fi
-  response=$([ -z "$secure" ] || tls=yes address=${secure%:*} port=${secure##*:} send_text "$@")
-  if [ -n "$response" ]; then printf %s "$response"
-  elif [ -n "${tls_endpoint-}" ]; then echo "Credentials withheld"
-  else send_text "$@"
-  fi
-}
-
-send_text() {
-  "$@" 2>/dev/null | exchange | tr -cd '[:print:]\n'
-}
-
-print_get() {
-  printf 'GET %s HTTP/1.1\r\n%s\n\r\n' "$1" "$(headers)"
-}
-
-print_post() {
-  printf 'POST %s HTTP/1.1\r\n%s\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' "$1" "$(headers)" "${#2}" "$2"
+  printf 'POST %s HTTP/1.1\r\n%s\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s' "$1" "$(headers)" "${#2}" "$2" 2>/dev/null |
+    exchange | tr -cd '[:print:]\n'
 }
 
 headers() {

@@ -1,6 +1,6 @@
 # Waits for a service that has just started. If a function fails, $outcome has the reason.
 #: environment deadline expects identifies silent_deadline tries
-#: reads deadline down_since identifies record release_field release_pages silent_deadline
+#: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
 #: sets advice answer outcome reached
 
 # Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its state.
@@ -67,7 +67,7 @@ runs_planned_version() {
   local answer page release
   release=$(print_version)
   for page in ${release_pages-}; do
-    answer=$(ask "$page")
+    answer=$(query "$page")
     if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then outcome="It doesn't report its version."; return 1; fi
     matches "$release_field\"?: *\"?[0-9]" || continue
     ! matches "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
@@ -86,7 +86,7 @@ describe() {
   case $1 in
     starting) echo "it was running but not ready." ;;
     refused)
-      if [ "$(ask "${request-}")" = "Credentials withheld" ]; then echo "it required credentials, but openssl got no TLS response from $tls_endpoint."
+      if [ "$(query "${request-}")" = "Credentials withheld" ]; then echo "it required credentials, but openssl got no TLS response from $tls_endpoint."
       else echo "it rejected the credentials or the certificate of the health check."
       fi
       ;;

@@ -1,7 +1,7 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
 #: environment holder with_preflight
-#: reads record records rewritten service winning
-#: sets planned_bundles service
+#: reads address certificate key_store login port record records rewritten service tls tls_endpoint winning
+#: sets certificate key_store planned_bundles service tls_endpoint
 #: internal same
 
 with_facts() (

@@ -14,7 +14,7 @@
 #   unknown                it doesn't answer. It may be healthy, with a full connection limit for example.
 state() {
   local answer=""
-  ! has_health_check || answer=$(ask "$request")
+  ! has_health_check || answer=$(query "$request")
   if [ -z "$answer" ]; then state_of_process
   elif matches "${forwarding-}"; then echo forwarding
   elif matches 'HTTP/1.[01] 40[13]|SSL alert number|^Credentials withheld'; then echo refused
@@ -88,18 +88,18 @@ matches() {
 # Whether it has no data that clients wrote.
 is_empty() {
   local answer
-  answer=$(ask "$request")
+  answer=$(query "$request")
   matches "${empty-}"
 }
 
 is_sole() {
-  [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(ask "${sole_page:-$request}")"
+  [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(query "${sole_page:-$request}")"
 }
 
 # The ID of a running agent.
 identity() {
   local page found
-  found=$(for page in ${identity_pages-}; do ask "$page" | grep -oE -e "${identity-}"; done | sed -n 1p)
+  found=$(for page in ${identity_pages-}; do query "$page" | grep -oE -e "${identity-}"; done | sed -n 1p)
   if [ -n "$found" ]; then bare_identity "$found"; elif [ -n "${identity_pages-}" ] && is_daemon_running; then stored_identity; fi
 }
 

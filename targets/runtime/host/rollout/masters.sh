@@ -1,6 +1,6 @@
 # Queries the leading Mesos master. This runs on a host with a master.
-#: reads address leads members_frameworks members_leader members_pages port refusals request works
-#: sets address answer port
+#: reads address leads members_frameworks members_leader members_pages port refusals request tls_endpoint works
+#: sets address answer port possible_tls_endpoint tls_endpoint
 
 # Prints the leader's view of the cluster for mesosc_rollout/mesos/roster.py, with the lists that the arguments name: `agents`, `frameworks`.
 #
@@ -48,7 +48,7 @@ find_leader() {
 
 ask_master() {
   local reason
-  answer=$(ask "$1")
+  answer=$(query "$1")
   ! report_withheld || return
   ! reason=$(refusal "$1") || { echo "refused $reason"; return 1; }
 }
@@ -63,7 +63,7 @@ report_withheld() {
 print_list() {
   local page status reason="The master at $address:$port doesn't list its $1."
   for page in $2; do
-    answer=$(ask "$page")
+    answer=$(query "$page")
     ! report_withheld || return
     read -r _ status _ <<<"$answer"
     case $status in
@@ -86,7 +86,7 @@ request_drains() {
   local answer id status
   find_leader || return 0
   for id; do
-    answer=$(post /api/v1 "{\"type\":\"DRAIN_AGENT\",\"drain_agent\":{\"agent_id\":{\"value\":\"$id\"}}}")
+    answer=$(with_credentials post /api/v1 "{\"type\":\"DRAIN_AGENT\",\"drain_agent\":{\"agent_id\":{\"value\":\"$id\"}}}")
     ! report_withheld || return 0
     read -r _ status _ <<<"$answer"
     echo "drain $id ${status:-0} $(sed '1,/^$/d' <<<"$answer" | head -n 1)"

@@ -86,7 +86,7 @@ report_identity() {
 report_contents() {
   local answer line
   has_health_check && [ -n "${position-}${empty-}" ] || return 0
-  answer=$(ask "$request")
+  answer=$(query "$request")
   ! matches "${empty-}" || report_fact empty
   if [ -n "${position-}" ] && line=$(grep -E -m 1 -e "$position" <<<"$answer"); then report_fact position "${line##* }"; fi
 }
