@@ -31,7 +31,11 @@ function expectResults(shell: string, setup: string, cases: Readonly<Record<stri
   const calls = Object.keys(cases).map((command) => `output=$(${command}); echo $? $output`);
   const script = ["set -u; . ./processes.sh; . ./sockets.sh", ...calls].join("\n");
   const commands = `${prelude}\n${setup}\n${shell} -c ${quoteShell(script)}`;
-  const { stdout, stderr } = withPrivateMounts(`exec unshare --net bash -ec ${quoteShell(commands)}`, "bash");
+  // If its input is a socket, bash can mistake itself for a remote shell, and read ~/.bashrc.
+  const { stdout, stderr } = withPrivateMounts(
+    `exec unshare --net bash -ec ${quoteShell(commands)} </dev/null`,
+    "bash",
+  );
   const results = stdout.split("\n");
   expect(stderr).toBe("");
   expect(Object.fromEntries(Object.keys(cases).map((command, index) => [command, results[index]]))).toEqual(cases);
