@@ -6,6 +6,7 @@
 # The script changes nothing on the host, apart from a temporary directory that it removes on exit.
 # It writes a tar archive to standard output. Keep the archive private: it can contain passwords, including those in the
 # environment of running daemons. Private keys, keystores and keytabs are omitted.
+#: reads tls_endpoints
 set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
@@ -52,7 +53,7 @@ is_small_text() {
 }
 
 # Filters paths: prints the files that process $1 can read itself. Any user can start a process that names /etc/shadow.
-readable_by() {
+readable_by() (
   owner=$(awk '/^Uid:/ { printf "%s:", $3 } /^Gid:/ { print $3 }' "$1/status")
   groups=$(awk '/^Groups:/ { for (i = 2; i <= NF; i++) printf "%s,", $i }' "$1/status")${owner#*:}
   if [ "$(id -u)" != 0 ] || [ "${owner%:*}" = 0 ]; then cat && return; fi
@@ -60,11 +61,11 @@ readable_by() {
   timeout 30 chroot --userspec="$owner" --groups="$groups" / env -i /bin/sh -c \
     'while IFS= read -r path; do if [ -r "$path" ]; then printf "%s\n" "$path"; fi; done' ||
     echo "processes it couldn't check which files process ${1##*/} can read" >>gaps
-}
+)
 
 # Prints the arguments of process $1, one per line. Java replaces "@FILE" with the words in that file.
-arguments_of() {
-  tr '\0' '\n' <"$1/cmdline" | while IFS= read -r word; do
+arguments_of() (
+  words_in "$1/cmdline" | while IFS= read -r word; do
     case $word in
       @/*) file=${word#@} ;;
       @*) file=$(readlink "$1/cwd")/${word#@} ;;
@@ -73,17 +74,17 @@ arguments_of() {
     printf '%s\n' "$file"
     if is_small_text "$file" && echo "$file" | readable_by "$1" | grep -q .; then xargs printf '%s\n' <"$file"; fi
   done
-}
+)
 
 # Prints what process $1 runs: its executable, the libraries that it has open, and the start scripts in the same installation.
-installation_of() {
+installation_of() (
   readlink "$1/exe" | sed '/ (deleted)$/d; s/^/executable /'
   readlink -f "$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin command -v java)" | sed 's/^/default-java /'
   { readlink "$1"/fd/*; grep -o '/.*/libmesos[^/]*$' "$1/maps"; } | sed 's/ (deleted)$//' |
     grep -E '/[^/]*(zookeeper|mesos|marathon|chronos)[^/]*\.(jar|so)$' | sort -u | sed 's/^/library /'
   {
     printf '%s\n' /usr/share/zookeeper /usr/lib/zookeeper /usr/share/marathon
-    { arguments_of "$1" && tr '\0' '\n' <"$1/environ" | sed -n 's/^CLASSPATH=//p'; } | tr ':' '\n'
+    { arguments_of "$1" && words_in "$1/environ" | sed -n 's/^CLASSPATH=//p'; } | tr ':' '\n'
     readlink "$1/cwd"
   } | awk -F / '/^\// { path = ""; for (i = 2; i <= NF && $i != ".."; i++) { path = path "/" $i; if (!seen[path]++) print path } }' |
     while IFS= read -r home; do
@@ -91,7 +92,7 @@ installation_of() {
         if [ -x "$home/bin/$name" ]; then echo "script $home/bin/$name"; fi
       done
     done
-}
+)
 
 # Prints the value of setting $1 in the properties file $2.
 setting() {
@@ -99,7 +100,7 @@ setting() {
 }
 
 # Copies file $1 from the container of the current process. Links are skipped, because they would resolve on the host.
-copy_from_container() {
+copy_from_container() (
   inside=$(echo "$1" | sed -e ':again' -e 's|/[^/]*/\.\./|/|' -e 't again')
   case $inside in */../* | [!/]* | "") return ;; esac
   path=$inside
@@ -109,7 +110,7 @@ copy_from_container() {
   done
   is_small_text "$process/root$inside" && mkdir -p "roots/$id${inside%/*}" && cat "$process/root$inside" >"roots/$id$inside"
   echo "roots/$id$inside"
-}
+)
 
 # Runs a command on the network of the current process.
 on_its_network() {
@@ -121,19 +122,16 @@ on_its_network() {
 }
 
 # Sends $2 to port $1 and prints the response, but only if the current process listens on that port.
-ask() {
-  address=$(on_its_network ss -ltnp | awk -v id="$id" -v port="$1" '
-    $0 ~ "[,=]" id "," && sub(":" port "$", "", $4) { gsub(/[][]/, "", $4); print $4; exit }')
-  case $address in
-    "") return ;;
-    "*" | :: | 0.0.0.0) address=127.0.0.1 ;;
-  esac
+ask() (
+  sockets=$(port_owners "$1" "$id" "$id") || return
+  address=$(decode_address "${sockets##* }")
+  case $address in *[!0.:]*) ;; *) address=127.0.0.1 ;; esac
   # shellcheck disable=SC2016 # Bash expands the arguments.
   on_its_network bash -c 'exec 3<>"/dev/tcp/$1/$2" && printf %b "$3" >&3 && cat <&3' bash "$address" "$1" "$2"
-}
+)
 
 # Asks a ZooKeeper server for its version and its effective configuration. $1 is its configuration file, and $2 the dynamic one.
-ask_zookeeper() {
+ask_zookeeper() (
   for port in $({
     setting clientPort "$1"
     for file in "$1" "$2"; do is_plain_file "$file" && sed -n 's/^server\..*;\(.*:\)*\([0-9][0-9]*\).*/\2/p' "$file"; done
@@ -145,7 +143,7 @@ ask_zookeeper() {
   # By default, "conf" is disabled and the admin server is enabled.
   port=$(setting admin.serverPort "$1")
   ask "${port:-8080}" 'GET /commands/configuration HTTP/1.0\r\n\r\n' | sed -n '/^{/,$p' >"answers/$id"
-}
+)
 
 # Running daemons, however they were started. Records each one's command line, environment, limits, user, working directory and
 # service, and the files that it references.
@@ -169,7 +167,7 @@ for process in /proc/[0-9]*; do
     *) continue ;;
   esac
   # A Mesos task belongs to its framework, and so do its secrets.
-  if tr '\0' '\n' 2>/dev/null <"$process/environ" | grep -q '^MESOS_SANDBOX='; then
+  if words_in "$process/environ" | grep -q '^MESOS_SANDBOX='; then
     echo "$id" >>tasks
     continue
   fi
@@ -179,7 +177,7 @@ for process in /proc/[0-9]*; do
   stat -c "$id %U %u" "$process" | awk '{ print $1, ($2 == "UNKNOWN" ? $3 : $2) }' >>users
   folder=$(readlink "$process/cwd")
   echo "$id $folder" >>folders
-  sed -n "s|.*/\([^/]*\)\.service$|$id \1|p" "$process/cgroup" >>services
+  if unit=$(unit_of "$id" direct); then printf '%s\n' "$id $unit" >>services; fi
   # A process in a container has its own root directory, and its paths mean nothing on the host.
   root=
   if [ "$(stat -Lc %d:%i "$process/root" 2>/dev/null || stat -c %d:%i /)" != "$(stat -c %d:%i /)" ]; then
@@ -189,7 +187,7 @@ for process in /proc/[0-9]*; do
     installation_of "$process" >"installations/$id" 2>/dev/null
     {
       arguments_of "$process"
-      tr '\0' '\n' <"$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
+      words_in "$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
     } 2>/dev/null | paths_in | readable_by "$process" >>files
   fi
   configuration=$(echo "$command" | grep -oE '[^ ]*\.(cfg|properties)' | tail -n 1)
@@ -205,7 +203,7 @@ for process in /proc/[0-9]*; do
   esac
   if [ -e "$root$configuration" ] && ! is_plain_file "$root$configuration"; then continue; fi
   # The daemon read this file in its first seconds, so record later changes. ZooKeeper itself rewrites a file that sets dynamicConfigFile.
-  ticks=$(cut -d ' ' -f 22 "$process/stat") || continue
+  ticks=$(start_time_of "$id") || continue
   started=$(($(sed -n 's/^btime //p' /proc/stat) + ticks / $(getconf CLK_TCK)))
   if ! grep -qs '^dynamicConfigFile' "$root$configuration" &&
     find -L "$root$configuration" -newermt "@$((started + 3))" 2>/dev/null | grep -q .; then
@@ -256,7 +254,7 @@ for engine in docker podman; do
 done
 
 # The daemons' units as systemd has loaded them, with the files that they consist of and the custom scripts that they run.
-if [ -d /run/systemd/system ]; then
+if has_systemd; then
   for name in $({
     cut -d ' ' -f 2 services
     timeout 10 systemctl list-units --all --full --plain --no-legend --type=service |
@@ -354,18 +352,18 @@ for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc
   [ -h lib ] || set -- "$@" "lib/systemd/system/$name"*
 done
 # Prints the real path of $1, and every symbolic link on the way to it.
-with_links() {
+with_links() (
   readlink -f "$1"
   path=$1
   while [ -n "$path" ]; do
     if [ -h "$path" ]; then
       parent=$(readlink -f "${path%/*}/")
       echo "${parent%/}/${path##*/}"
-      (with_links "$(readlink "$path" | awk -v parent="$parent" '{ print (/^\// ? "" : parent "/") $0 }')" | sed 1d)
+      with_links "$(readlink "$path" | awk -v parent="$parent" '{ print (/^\// ? "" : parent "/") $0 }')" | sed 1d
     fi
     path=${path%/*}
   done
-}
+)
 find "$@" \( -type f -o -type l \) 2>/dev/null >"$work/found"
 # Add the files that daemons reference, and the targets of links. Only small text files can be configuration.
 find "$@" -type l 2>/dev/null | grep -vE '\.wants/|/rc[0-9]\.d/' | sed 's|^|/|' | cat - "$work/mesosc/files" | grep '^/' | sort -u |

@@ -6,9 +6,13 @@
 #   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/steps/backups.py
 #
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
+#: environment allows_stale backup_id backup_origin backup_reason backup_version
+#: reads address key_store password password_file port records service tls work
+#: sets work
+#: internal backup_script
 
 back_up() {
-  local problem backup_script work=$service.change
+  local backup_script work=$service.change
   read_backup_script
   open_records
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }

@@ -12,6 +12,11 @@
 #   emptied         a new member's earlier data was moved aside, so any data there now is its own
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
+#: environment backup_id drain_seconds fresh imported probed resync undrained
+#: reads before began data directories identity_file owner probed program reached records rewritten service services stopped
+#: reads switched_off user work
+#: sets before began down_since former outcome problem resumed retired service since stopped who work
+#: internal joined
 
 change() {
   local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
@@ -46,6 +51,7 @@ change() {
 
 # Takes the file lock, so that only one process at a time changes the services of a host.
 open_records() {
+  local problem
   umask 022
   if ! problem=$({ mkdir -p "$records/new" "$records/replaced" && chmod 700 "$records" && : >>"$records/lock"; } 2>&1); then
     explain "Nothing was changed on this host, because $records can't be written:" "$problem"

@@ -1,5 +1,7 @@
 # Manages the temporary rules that a firewall has during a rollout. Its bundle loads them with its own rules, also at boot.
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
+#: reads service
+#: sets owner resumed service work
 
 temporary_rules() {
   echo "/etc/mesosc/${service#bundle@}.rollout.nft"
@@ -11,7 +13,7 @@ list_temporary_rules() {
 
 # Reads the temporary rules from standard input. With an owner, it also delivers the bundle.
 open_ports() {
-  local problem service=$1 owner=${2-} work=$1.change
+  local problem service=$1 owner=${2-} work=$1.change resumed=""
   open_bundle
   if ! problem=$(store_temporary_rules 2>&1); then
     rm -f "new/$service.nft"

@@ -1,4 +1,8 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
+#: environment holder with_preflight
+#: reads address certificate key_store login port record records rewritten service tls tls_endpoint winning
+#: sets certificate key_store planned_bundles service tls_endpoint
+#: internal same
 
 with_facts() (
   if [ -e "$1" ]; then
@@ -110,7 +114,7 @@ compare_with_project() {
 }
 
 list_services() {
-  local file owner
+  local service file owner
   for file in *.program; do
     [ -e "$file" ] || continue
     service=${file%.program} owner=

@@ -3,8 +3,12 @@
 #   patience=30   wait this many seconds until it is healthy
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
+#: environment patience proves rejoin
+#: reads address data empty identity_pages peer_host peer_tls peers port position probe_seconds records request service
+#: reads sole_page switched_off verified_tls
+#: sets answer service work
 probe() {
-  service=$1
+  local service=$1
   if is_busy 5; then report_fact status busy && report_host; else report awaited_state; fi
 }
 
@@ -82,7 +86,7 @@ report_identity() {
 report_contents() {
   local answer line
   has_health_check && [ -n "${position-}${empty-}" ] || return 0
-  answer=$(ask "$request")
+  answer=$(query "$request")
   ! matches "${empty-}" || report_fact empty
   if [ -n "${position-}" ] && line=$(grep -E -m 1 -e "$position" <<<"$answer"); then report_fact position "${line##* }"; fi
 }
@@ -98,10 +102,10 @@ report_data() {
 
 # $peers has a line for each other voter: its node, host and port. $peer_host is the address that they use for this voter.
 report_blockers() {
-  local node host port
+  local node host peer_port
   report_own_blocker
-  while read -r node host port; do
-    [ -z "$node" ] || report_peer_blocker "$node" "$host" "$port" </dev/null &
+  while read -r node host peer_port; do
+    [ -z "$node" ] || report_peer_blocker "$node" "$host" "$peer_port" </dev/null &
   done <<<"${peers-}"
   wait
 }
@@ -139,14 +143,4 @@ has_expired() {
 
 uses_peer_tls() {
   [ -n "${peer_tls-}" ]
-}
-
-address_of() {
-  local found
-  if [[ $1 =~ ^[0-9.]+$|: ]]; then echo "$1"; return; fi
-  found=$(timeout 20 getent ahostsv4 "$1" || timeout 20 getent ahosts "$1") && echo "${found%% *}"
-}
-
-is_loopback() {
-  [[ $1 == 127.* || $1 == ::1 ]]
 }

@@ -1,11 +1,8 @@
 # Asks systemd, upstart or a SysV script whether $service runs. Preflight uses this file too, so it must change nothing.
+#: reads service
 
 # `su` keeps the PATH of an ordinary user.
 PATH=$PATH:/usr/sbin:/sbin
-
-has_systemd() {
-  [ -d /run/systemd/system ]
-}
 
 # `service` doesn't support upstart jobs on every system.
 has_job() {
