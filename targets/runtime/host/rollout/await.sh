@@ -72,7 +72,7 @@ runs_planned_version() {
     matches "$release_field\"?: *\"?[0-9]" || continue
     ! matches "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
     outcome="It still runs the previous version, because $release isn't installed on this host."
-    advice="Install it, or put a command for that in mesosc_install. Then run this playbook again."
+    advice="Install it, or give a command for that with [[variable install]]. Then [[again]]."
     return 1
   done
 }

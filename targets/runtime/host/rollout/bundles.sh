@@ -56,7 +56,7 @@ replace_bundle() {
   fi
   if problem=$({ deactivate_other "$service.facts" && place "new/$service.tar" && run_hook "$activate"; } 2>&1); then
     commit_bundle && return
-    echo "${service#bundle@} has its new files, but $records could not be updated. Run this playbook again."
+    echo "${service#bundle@} has its new files, but $records could not be updated. [[Again]]."
     exit 4
   fi
   explain "The new files of ${service#bundle@} could not be put into effect:" "$problem"

@@ -88,7 +88,7 @@ refuse() {
   if [[ $(process) =~ ^(stopped|restarting)$ ]] || as_deployed is_empty; then return; fi
   echo "$service already runs here, and would lose its data as a new member of this cluster. It was not changed here."
   echo "To keep the data, import this service into the cluster file first: \`mesosc import\` does that."
-  echo "If you don't need the data, stop $service on this host, and run this playbook again."
+  echo "If you don't need the data, stop $service on this host, and [[again]]."
   [ -e "$work/former.tar" ] || rm -rf "$work"
   exit 2
 }
@@ -97,7 +97,7 @@ refuse() {
 refuse_resync() {
   case $(as_deployed state) in new | stopped | paused | restarting | starting | sole) return ;; esac
   echo "$service is running here and may be healthy, so its data was not discarded. Nothing was changed here."
-  echo "To resync it, stop $service on this host, and run this playbook again. Otherwise, remove this host from mesosc_resync."
+  echo "To resync it, stop $service on this host, and [[again]]. Otherwise, remove this host from [[variable resync]]."
   [ -e "$work/former.tar" ] || rm -rf "$work"
   exit 2
 }

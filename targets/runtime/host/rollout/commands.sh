@@ -138,7 +138,7 @@ remember() {
 pause() {
   open_records
   if ! touch "$service.paused"; then
-    echo "$service was not stopped, because the playbook could not record in $records that it has to start it again."
+    echo "$service was not stopped, because the rollout could not record in $records that it has to start it again."
     exit 4
   fi
   stop_and_wait
@@ -185,7 +185,7 @@ end_service() {
     enable_predecessor
     [ -z "$was_running" ] || start_as_before
     explain "$service is still on this host, because its files could not be removed:" "$problem"
-    echo "Fix the problem on this host, and run this playbook again."
+    echo "Fix the problem on this host, and [[again]]."
     return 1
   fi
   describe_handover

@@ -166,7 +166,7 @@ describe_respawn() {
   parent=$(parent_of "$1")
   if [ "${parent:-1}" = 1 ]; then parent=""; else parent=", a child of $(describe_process "$parent")"; fi
   echo "The imported daemon was stopped, but something has started it again as PID $1$parent."
-  echo "Disable that loop, watchdog or management agent on this host, and run this playbook again."
+  echo "Disable that loop, watchdog or management agent on this host, and [[again]]."
 }
 
 # Fails if the predecessor is back, because it would answer the health check in place of the service.

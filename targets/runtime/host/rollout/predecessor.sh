@@ -163,7 +163,7 @@ is_wrapper() {
 # Prints why the handover isn't safe, and what to do. Call inspect_predecessor first.
 describe_obstacle() {
   local title other
-  local advice="To continue, stop only the daemon, make sure that nothing starts it again, and run the playbook with --limit for this host."
+  local advice="To continue, stop only the daemon, make sure that nothing starts it again, and [[again]] with [[limit]] for this host."
   title=$(imported title)
   if [[ $pid == *$'\n'* ]]; then
     echo "several processes match the import (PIDs ${pid//$'\n'/, }). $advice"
@@ -184,13 +184,13 @@ describe_obstacle() {
 
 # A predecessor that is down is no obstacle, unless something else is in its place.
 describe_absence() {
-  local other advice="If it has replaced that daemon, import the host again. Otherwise, stop it, and run the playbook again."
+  local other advice="If it has replaced that daemon, import the host again. Otherwise, stop it, and [[again]]."
   for other in $(daemons); do
     if holds_port "$other"; then
       echo "$(describe_process "$other") has the port, but is not the imported daemon: $(mismatch "$other"). $advice"
       return
     elif [ "$other" = "$stranger" ]; then
-      echo "$(imported title) is running, but doesn't have the port. If it is starting, run the playbook again."
+      echo "$(imported title) is running, but doesn't have the port. If it is starting, [[again]]."
       return
     fi
   done
@@ -214,7 +214,7 @@ describe_name_clash() {
   main=$(process | sed -n 's/^running //p')
   [ -n "$main" ] && [ "$main" != "$leader" ] && ! descends_from "$pid" "$main" || return
   echo "a service with that name already runs $(describe_process "$main"), which is not the imported daemon." \
-    "If you need that service, import it too. Otherwise, stop it, and run the playbook again."
+    "If you need that service, import it too. Otherwise, stop it, and [[again]]."
 }
 
 # For `gather`, so that a run stops before it has changed any host.

@@ -29,7 +29,7 @@ retire() {
     "running "?*)
       kill -USR1 "${running#* }"
       while is_alive "$running"; do
-        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $drain_seconds s (mesosc_drain_timeout). Run this playbook again."; return 1; }
+        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $drain_seconds s ([[variable drain_timeout]]). [[Again]]."; return 1; }
         sleep 0.1
       done
       ;;

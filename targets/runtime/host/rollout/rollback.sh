@@ -3,7 +3,7 @@
 #: reads advice before directories former outcome problem records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
-advice="Correct the cluster file or the host, compile, and run this playbook again."
+advice="Correct the cluster file or the host. Then [[recompile]]."
 
 # Rolls back a service that isn't healthy with its new files, and exits.
 fail_and_roll_back() {
@@ -96,11 +96,11 @@ give_up() {
   esac
   if [ "${1-}" = 99 ]; then
     echo "Some of its previous files could not be put back. They are in $records/$work/former.tar"
-    echo "Fix the problem on this host, and run this playbook again."
+    echo "Fix the problem on this host, and [[again]]."
     exit 3
   fi
   if [ -n "$retired" ]; then now="The agent was drained, and has its previous files with a new ID."; else now="Nothing was changed.$now"; fi
-  echo "$now Fix the problem on this host, and run this playbook again."
+  echo "$now Fix the problem on this host, and [[again]]."
   [ -n "$resumed" ] || forget_attempt
   exit 4
 }

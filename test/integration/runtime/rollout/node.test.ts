@@ -90,7 +90,7 @@ echo '{"version":"1.1.0"}' >/web/version; roll a quorum port; now; cat /changed;
       "./quorum
       a is not healthy with its new files. It still runs the previous version, because 1.1.0 isn't installed on this host.
       Rolled back; the service is healthy.
-      Install it, or put a command for that in mesosc_install. Then run this playbook again.
+      Install it, or give a command for that with [[variable install]]. Then [[again]].
       ./port ./quorum"
     `);
   });
