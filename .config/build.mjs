@@ -112,6 +112,7 @@ function copySchemas() {
     "compiler/diagnostics/diagnostics",
     "operations/backup/backups",
     "operations/certs/certs",
+    "operations/deploy/apply",
     "operations/plan/plan",
     "operations/ports/ports",
     "operations/preflight/preflight",

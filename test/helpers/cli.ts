@@ -7,6 +7,7 @@ export interface RunOptions {
   readonly folder?: string;
   readonly environment?: Shell["environment"];
   readonly input?: string;
+  readonly ask?: Shell["ask"];
 }
 
 export interface Outcome {
@@ -17,10 +18,10 @@ export interface Outcome {
 
 export async function mesosc(
   words: readonly string[],
-  { folder = "/", environment = {}, input = "" }: RunOptions = {},
+  { folder = "/", environment = {}, input = "", ask }: RunOptions = {},
 ): Promise<Outcome> {
   const [results, messages] = [capturedStream(), capturedStream()];
-  const exitCode = await main(words, { results, messages, folder, environment, readStandardInput: () => input });
+  const exitCode = await main(words, { results, messages, folder, environment, readStandardInput: () => input, ask });
   return { exitCode, results: results.text(), messages: messages.text() };
 }
 

@@ -383,7 +383,7 @@ export const wayUnsafe = declare<{ readonly problem: string; readonly first: str
   title: "change without a safe rollout",
   why: `During a rolling restart, services with the old and the new configuration run side by side. Where possible, a rollout bridges the difference with interim settings, such as \`portUnification\` while ZooKeeper servers switch to TLS. This change has no such settings: the cluster is healthy before and after the rollout, but not during it.
 
-\`mesosc apply\` refuses to start such a change. Split it into several rollouts, or permit the interruption with an allow comment in the cluster file or with \`--allow downtime\`.`,
+\`mesosc apply\` refuses to start such a change. Split it into several rollouts, or permit the interruption with an allow comment in the cluster file or with \`--set unsafe=true\`.`,
   bad: `cluster c { versions { mesos = 1.4.1 } }
 agents on a*
 `,

@@ -12,6 +12,9 @@ import { readTargetFolder } from "../targets/read-folder.ts";
 const isBundled = basename(import.meta.dirname) !== "workspace";
 const folder = join(import.meta.dirname, isBundled ? ".." : "../../..", "targets");
 
+/** The directory that Python runs for `apply` and `restore`. */
+export const sshAdapter = join(folder, "runtime/adapters/ssh");
+
 /** The package's own files need none of the checks for encoding, size and file type. */
 const packageDisk: Pick<Disk, "entries" | "text"> = {
   entries: (path) => realDisk.entries(path),

@@ -57,6 +57,17 @@ export async function analyzeFile(shell: Shell, file: string, flags: Flags, more
   return analysis;
 }
 
+/** Reads each file once, so that an edit during a command doesn't affect its later analyses. */
+export function unchangingDisk(): Disk {
+  const texts = new Map<string, string>();
+  const cached = (method: "text" | "textOfAny") => (path: string) => {
+    const text = texts.get(`${method} ${path}`) ?? realDisk[method](path);
+    texts.set(`${method} ${path}`, text);
+    return text;
+  };
+  return { ...realDisk, text: cached("text"), textOfAny: cached("textOfAny") };
+}
+
 /** Without a PEM reader, the checks skip certificate files. */
 export function diskWithoutPem(): Disk {
   const { pem: _, ...disk } = realDisk;

@@ -2,6 +2,7 @@
 import type { CliCommand } from "./command.ts";
 
 export const commands: ReadonlyMap<string, () => Promise<CliCommand>> = new Map([
+  ["apply", async () => (await import("./commands/apply.ts")).apply],
   ["backups", async () => (await import("./commands/backups.ts")).backups],
   ["certs", async () => (await import("./commands/certs/certs.ts")).certs],
   ["check", async () => (await import("./commands/check.ts")).check],

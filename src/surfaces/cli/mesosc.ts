@@ -46,6 +46,8 @@ function writeAll(descriptor: number, text: string): "written" | "closed" {
     } catch (error) {
       const code = error instanceof Error && "code" in error ? error.code : undefined;
       if (code === "EPIPE" || code === "EBADF") return "closed";
+      // The terminal has hung up. A rollout still has to release its lock.
+      if (code === "EIO" && fstatSync(descriptor).isCharacterDevice()) return "closed";
       if (code !== "EAGAIN") throw error;
       // Another process made the pipe non-blocking, and it is full. Wait briefly for the reader.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
@@ -86,6 +88,7 @@ function readInput(): Buffer {
 async function ask(question: string): Promise<string> {
   const { createInterface } = nodeModule("node:readline") as typeof Readline;
   writeAll(2, question);
+  if (process.stdin.readableEnded) return "";
   const lines = createInterface({ input: process.stdin, terminal: false });
   const answer = await new Promise<string>((resolve) => lines.once("line", resolve).once("close", () => resolve("")));
   lines.close();

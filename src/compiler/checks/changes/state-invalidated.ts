@@ -43,7 +43,7 @@ const check = declareChangeCheck({
 
 Marathon validates all stored apps at each deployment. If they have the previous \`mesos_role\`, or one of them uses a feature that is removed from \`enable_features\`, every deployment fails with HTTP 422. The masters keep a framework's user and checkpoint flag from its first registration; Marathon 1.9 and newer exits if \`mesos_user\` or \`checkpoint\` differs. mesos-compose and M3s find their state in Redis by their name.
 
-mesosc doesn't read or change this state, so you must perform the manual step in the help text. \`mesosc plan\` lists it, and \`mesosc apply\` stops until you confirm the change with \`--allow downtime\` or an allow comment.`,
+mesosc doesn't read or change this state, so you must perform the manual step in the help text. \`mesosc plan\` lists it, and \`mesosc apply\` stops until you confirm the change with \`--set unsafe=true\` or an allow comment.`,
   bad: {
     before: "framework marathon on m[1..2] { mesos_role = apps }",
     "cluster.mesos": `

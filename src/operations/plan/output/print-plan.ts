@@ -67,12 +67,12 @@ function sharedChanges(clients: Plan["clients"]): readonly { names: readonly str
   }));
 }
 
-function rowsOf({ changes, bundles }: Plan): readonly Row[] {
+export function rowsOf({ changes, bundles }: Plan): readonly Row[] {
   return [...changeTable(changes), ...bundleRows(bundles, changes)];
 }
 
 /** The effect is in the first line of a row. */
-function textTable(rows: readonly Row[]): Lines {
+export function textTable(rows: readonly Row[]): Lines {
   const widthOf = (cell: (row: Row) => string): number => Math.max(...rows.map((row) => cell(row).length));
   const nodesWidth = widthOf(({ nodes }) => nodes);
   const serviceWidth = widthOf(({ service }) => service);
@@ -126,12 +126,12 @@ function markdownTable(rows: readonly Row[]): Lines {
 }
 
 /** Empty if there is no content. */
-function section(heading: Lines, content: Lines): Lines {
+export function section(heading: Lines, content: Lines): Lines {
   return content.length === 0 ? [] : [...heading, ...content];
 }
 
 /** Joins paragraphs with blank lines. */
-function paragraphs(all: readonly Lines[]): string {
+export function paragraphs(all: readonly Lines[]): string {
   const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
   return texts.join("\n");
 }

@@ -1,15 +1,7 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
 import { Option } from "commander";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
-import type { ClusterOutput } from "../../../compiler/emit/output.ts";
-import { tarOutput } from "../../../compiler/emit/tar.ts";
-import { treeOutput } from "../../../compiler/emit/tree.ts";
-import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
-import type { ClusterTrees } from "../../../compiler/generate/tree.ts";
-import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
-import type { Policy } from "../../../operations/preflight/allows.ts";
-import { ansibleProject, type PreviousState } from "../../../operations/deploy/ansible-project.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
 import { printUnknownVersions } from "../output/installed-versions.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -18,7 +10,7 @@ import { compareOutput, writeOutput, type OutputRequest } from "../output/write-
 import {
   ensureStateFile,
   openOutputDirectory,
-  playbookOutput,
+  outputIn,
   previousState,
   rejectOutputOfBase,
   requireOwnState,
@@ -99,16 +91,4 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     );
   }
   return exitCode;
-}
-
-function outputIn(
-  format: string | undefined,
-  trees: ClusterTrees,
-  cluster: CheckedCluster,
-  previous: PreviousState | undefined,
-  policy: Policy,
-): ClusterOutput {
-  if (format === "tar") return tarOutput(trees);
-  if (format !== "ansible") return treeOutput(trees);
-  return playbookOutput(trees, ansibleProject(cluster, ansibleFiles(), previous, policy));
 }

@@ -8,13 +8,17 @@ import { otherCluster } from "../../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem } from "../../../compiler/emit/problem.ts";
 import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
 import { readState, requireCluster, updateState } from "../../../compiler/emit/state-file.ts";
+import { tarOutput } from "../../../compiler/emit/tar.ts";
+import { treeOutput } from "../../../compiler/emit/tree.ts";
 import type { ClusterTrees } from "../../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { deployedRecord, type StateLine } from "../../../compiler/record/state-file.ts";
 import { serviceLines } from "../../../compiler/record/stored.ts";
 import { defaultOutputDirectory, linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
-import type { PreviousState } from "../../../operations/deploy/ansible-project.ts";
+import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
+import type { Policy } from "../../../operations/preflight/allows.ts";
+import { ansibleProject, type PreviousState } from "../../../operations/deploy/ansible-project.ts";
 import { planChange } from "../../../operations/plan/plan.ts";
 import { openOutput, readDeployedCluster, type OpenedOutput } from "../../../operations/hosts/stores/deployed-state.ts";
 import { single, type Flags } from "../flags.ts";
@@ -67,6 +71,16 @@ export function requireOwnState({ compiled, state }: OutputDirectory, { name }: 
   if ((compiled.manifest?.cluster ?? name) === name) requireCluster(state, compiled.shown, name);
 }
 
+/** For commands that change the hosts before they write the directory. */
+export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {
+  requireCluster(state, compiled.shown, cluster);
+  const found = compiled.manifest?.cluster ?? cluster;
+  if (found === cluster) return;
+  const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster });
+  const help = "give each cluster its own output directory with -o; after a rename, run `mesosc compile --force`";
+  throw new OutputError({ ...problem, help });
+}
+
 /** Throws if staging is compiled to production's directory, before its differences are reported as unsafe changes. */
 export function rejectOutputOfBase({ compiled, baseline }: OutputDirectory, { cluster, bases }: Analysis): void {
   const found = bases.find((base) => base.cluster?.name === baseline?.cluster)?.cluster?.name;
@@ -77,20 +91,35 @@ export function rejectOutputOfBase({ compiled, baseline }: OutputDirectory, { cl
 
 /** Undefined without a deployed state, because every compile would then produce a different plan for the same files. */
 export function previousState(
-  { compiled, state, baseline }: OutputDirectory,
+  output: OutputDirectory,
   cluster: CheckedCluster,
   analysis: Analysis,
 ): PreviousState | undefined {
-  // Playbooks with manifest format 1 wrote no state file, so the files in the output directory count as deployed.
-  const isDeployed = state.length > 0 || compiled.manifest?.format === 1;
-  if (baseline === undefined || !isDeployed) return undefined;
-  return { record: baseline, plan: planChange(baseline, cluster, analysis, fileDigestsOf) };
+  const record = deployedBaseline(output);
+  return record && { record, plan: planChange(record, cluster, analysis, fileDigestsOf) };
+}
+
+/** Playbooks with manifest format 1 wrote no state file, so the files in the output directory count as deployed. */
+export function deployedBaseline({ compiled, state, baseline }: OutputDirectory): ClusterRecord | undefined {
+  return state.length > 0 || compiled.manifest?.format === 1 ? baseline : undefined;
 }
 
 /** Saves a deployed state that came from the output directory's previous files, which a write replaces. */
 export function ensureStateFile({ compiled }: OutputDirectory, previous: PreviousState | undefined): void {
   if (previous !== undefined && !existsSync(compiled.root + STATE_SUFFIX))
     updateState(compiled, (_, digestOf) => serviceLines(previous.record, digestOf));
+}
+
+export function outputIn(
+  format: string | undefined,
+  trees: ClusterTrees,
+  cluster: CheckedCluster,
+  previous: PreviousState | undefined,
+  policy: Policy,
+): ClusterOutput {
+  if (format === "tar") return tarOutput(trees);
+  if (format !== "ansible") return treeOutput(trees);
+  return playbookOutput(trees, ansibleProject(cluster, ansibleFiles(), previous, policy));
 }
 
 export function playbookOutput(trees: ClusterTrees, project: AnsibleParts): ClusterOutput {

@@ -36,7 +36,6 @@ APPLY = {
     "variable": "--set {argument}",
     "variable install": "--set install.SERVICE=COMMAND",
     "set": "--set {argument}={value}",
-    "set unsafe": "--allow downtime",
     "set revert": "--allow revert",
 }
 RESTORE = {**APPLY, **dict.fromkeys(("again", "recompile", "replan"), "run the same `mesosc restore` command again")}

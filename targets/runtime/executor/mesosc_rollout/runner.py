@@ -185,7 +185,8 @@ class Action:
         """By default, the action is done if its task has changed the host."""
         if result.get("changed") if is_done is None else is_done:
             is_own = self.phase == "verify" or result.get("changed")
-            event = self.event(host, (result.get("msg") if is_own else None) or ["done"])
+            default = "passed" if self.phase == "verify" else "done"
+            event = self.event(host, (result.get("msg") if is_own else None) or [default])
             event["state"] = "done"
         else:
             # Without a message of its own, the task was halted by the failure of another one.

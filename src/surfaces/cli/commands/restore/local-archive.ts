@@ -1,16 +1,16 @@
-// Provides the archive on the command line as an uncompressed local file, which is what the restore playbook copies.
-import { createReadStream, createWriteStream, existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+// Provides the archive on the command line as an uncompressed local file, which is what the executor copies.
+import { createReadStream, createWriteStream, existsSync, statSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { errnoOf, stopSignals } from "../../../../compiler/emit/system.ts";
+import { errnoOf } from "../../../../compiler/emit/system.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
 import type { Cluster } from "../../../../compiler/model/cluster.ts";
 import { damaged } from "../../../../operations/backup/archive-codes.ts";
 import { refusal } from "../../../../operations/backup/verify.ts";
+import { withTemporaryDirectory } from "../../deploy/temporary-directory.ts";
 import { unknownName, UsageError, type Shell } from "../../shell.ts";
 import type { SshSettings } from "../../hosts/ssh-flags.ts";
 import { destinationOf, lastLine, rootHelp, runOverSsh } from "../../hosts/ssh.ts";
@@ -49,33 +49,6 @@ export async function withLocalArchive<Result>(
     }
     return use(path);
   });
-}
-
-/** Only this user can read the directory. It is also removed if a signal ends the process. */
-async function withTemporaryDirectory<Result>(
-  { environment, folder }: Shell,
-  use: (directory: string) => Promise<Result>,
-): Promise<Result> {
-  // Many systems keep /tmp in memory.
-  const { TMPDIR: chosen = "" } = environment;
-  const parent = chosen !== "" ? chosen : existsSync("/var/tmp") ? "/var/tmp" : tmpdir();
-  const directory = mkdtempSync(resolve(folder, parent, "mesosc-restore-"));
-  const remove = (): void => {
-    for (const signal of stopSignals) process.off(signal, onSignal);
-    rmSync(directory, { recursive: true, force: true });
-  };
-  const onSignal = (signal: NodeJS.Signals): void => {
-    // Another listener keeps the process running, as while the playbook runs.
-    if (process.listenerCount(signal) > 1) return;
-    remove();
-    process.kill(process.pid, signal);
-  };
-  for (const signal of stopSignals) process.on(signal, onSignal);
-  try {
-    return await use(directory);
-  } finally {
-    remove();
-  }
 }
 
 function requireFile(operand: string, path: string): void {

@@ -26,7 +26,11 @@ import { restoreJson } from "../../../../operations/backup/restore/restore-json.
 import { readBackup } from "../../../../operations/backup/read-backup.ts";
 import { analyzeFile, printDiagnostics } from "../../analyze-files.ts";
 import { withExamples, type Call, type CliCommand } from "../../command.ts";
-import { single, withClusterFlags, type Flags } from "../../flags.ts";
+import { deploy, type DeployRequest, type Refusal } from "../../deploy/deploy.ts";
+import { TextDisplay } from "../../deploy/display.ts";
+import { findPrerequisites, findProgram } from "../../deploy/executor.ts";
+import { variablesOf, type Variables } from "../../deploy/variables.ts";
+import { repeatable, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withLocalArchive } from "./local-archive.ts";
 import {
@@ -34,12 +38,12 @@ import {
   openOutputDirectory,
   playbookOutput,
   previousState,
-  requireOwnState,
+  requireOwnOutput,
   type OutputDirectory,
 } from "../../output/output-directory.ts";
-import { ansibleCommand, runPlaybook, withSudoPassword } from "./run-playbook.ts";
+import { ansibleCommand, ansibleSetting, runPlaybook, withSudoPassword } from "./run-playbook.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../shell.ts";
-import { sshSettings, withSshFlags } from "../../hosts/ssh-flags.ts";
+import { sshSettings, withSshFlags, type SshSettings } from "../../hosts/ssh-flags.ts";
 import { writeOutput } from "../../output/write-output.ts";
 
 export const restore: CliCommand = {
@@ -55,6 +59,7 @@ export const restore: CliCommand = {
       .option("--confirm <ensemble>", "don't ask for the ensemble's name; required without a terminal")
       .option("--clone", "accept a backup of a different cluster or ensemble")
       .option("--ensemble <name>", "restore into this ensemble (default: the one that the backup was taken from)")
+      .addOption(repeatable("--set <name=value>", "set a rollout variable, such as tries=600"))
       .option("-o, --output <dir>", "the cluster's output directory (default: out/ next to the cluster file)")
       .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
     withSshFlags(command);
@@ -64,7 +69,7 @@ export const restore: CliCommand = {
       "mesosc restore backup.tar --dry-run": "verify a backup, and show the steps",
       "mesosc restore zk1:/backup/NAME.tar --sudo": "restore an archive that is on a host",
       "mesosc restore backup.tar staging.mesos --clone": "copy the data into another cluster",
-      "mesosc restore backup.tar -- -e mesosc_down=zk3": "pass arguments to ansible-playbook",
+      "mesosc restore backup.tar --set down=zk3": "restore without a server that is powered off",
     });
   },
   run,
@@ -78,7 +83,7 @@ function withPlaybookFlagHelp(command: Command): void {
       inherited.outputError?.(text, write);
       if (text.includes("unknown option '--become'")) write("  use --sudo\n");
       else if (/unknown option '(-e|--extra-vars|--check)/.test(text))
-        write("  put the arguments for ansible-playbook last, after `--`\n");
+        write("  use --set NAME=VALUE, or put the arguments for ansible-playbook last, after `--`\n");
     },
   });
 }
@@ -88,6 +93,10 @@ interface Restore {
   readonly cluster: CheckedCluster;
   readonly plan: RestorePlan;
   readonly archive: RestoreArchive;
+  readonly ensemble: Ensemble;
+  readonly output: OutputDirectory;
+  readonly ssh: SshSettings;
+  readonly flags: Flags;
 }
 
 async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
@@ -101,6 +110,9 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
     return 2;
   }
   const ssh = sshSettings(flags, shell, cluster);
+  const variables = variablesOf(flags, cluster);
+  if ("set" in flags && ansibleArguments.length > 0)
+    throw new UsageError("--set doesn't apply to ansible-playbook", "after `--`, use -e mesosc_NAME=VALUE");
   const candidates = candidateEnsembles(cluster, flags);
   return withLocalArchive(operand, { cluster, ssh, shell }, async (path) => {
     const contents = await readBackup(path, textMembers);
@@ -120,21 +132,62 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
       return 0;
     }
 
-    const ansible = ansibleCommand(ssh, cluster.ssh, shell);
     const output = await openOutputDirectory(shell, flags, file, { force: false });
-    requireOwnState(output, cluster);
-    if (!(await isConfirmed(plan.ensemble, flags, shell))) return 1;
-    const servers = ensemble.members.map(({ node }) => node);
-    const ansibleShell = await withSudoPassword(servers, ssh, shell);
-    const archive = { path, sha256, bytes };
-    if ((await writePlaybook({ analysis, cluster, plan, archive }, output, shell)) !== 0) return 2;
-    const playbook = ["-i", join(output.folder, "inventory.yml"), join(output.folder, restorePlaybook)];
-    const command = [...ansible, ...playbook, "-e", confirmation(archive), ...ansibleArguments];
-    const outcome = await runPlaybook(command, ansibleShell, isJson ? "messages" : "results");
-    if (outcome === "succeeded") return 0;
-    shell.messages.write(`\n${advice[outcome]}\n`);
-    return 1;
+    requireOwnOutput(output, cluster);
+    const request = { analysis, cluster, ensemble, plan, archive: { path, sha256, bytes }, output, ssh, flags };
+    if (ansibleArguments.length > 0 || dependsOnAnsible(request, shell))
+      return restoreWithAnsible(request, ansibleArguments, shell);
+    return restoreOverSsh(request, variables, shell);
   });
+}
+
+async function restoreOverSsh(
+  { analysis, cluster, plan, archive, output, ssh, flags }: Restore,
+  variables: Variables,
+  shell: Shell,
+): Promise<ExitCode> {
+  const ask = single(flags, "confirm") === undefined ? shell.ask : undefined;
+  // A prompt follows the review, which can add steps.
+  if (ask === undefined && !(await isConfirmed(plan.ensemble, flags, shell))) return 1;
+  const stream = single(flags, "format") === "json" ? shell.messages : shell.results;
+  const printedSteps = plan.steps.map(({ text }) => text);
+  const request: DeployRequest = {
+    command: "restore",
+    start: { operation: "restore", variables },
+    cluster,
+    output,
+    ssh,
+    display: new TextDisplay(stream, shell.environment["TERM"], printedSteps),
+    isDryRun: false,
+    ask,
+    analyze: () => Promise.resolve(analysis),
+    extend: (parts) => withRestore(parts, plan, archive),
+    confirm: () => askForName(plan.ensemble, flags, shell),
+  };
+  return deploy(request, shell);
+}
+
+/** An `ssh` section or `--set` shows that the command line is meant for mesosc's own connection. */
+function dependsOnAnsible({ cluster, output, flags }: Restore, shell: Shell): boolean {
+  if (cluster.ssh !== undefined || "set" in flags || findProgram("ansible-playbook", shell) === undefined) return false;
+  const setting = ansibleSetting(output.compiled, shell);
+  if (setting !== undefined) shell.messages.write(`using ansible-playbook because of ${visible(setting)}\n`);
+  return setting !== undefined || findPrerequisites(shell) instanceof UsageError;
+}
+
+async function restoreWithAnsible(request: Restore, words: readonly string[], shell: Shell): Promise<ExitCode> {
+  const { cluster, ensemble, archive, output, ssh, flags } = request;
+  const ansible = ansibleCommand(ssh, cluster.ssh, shell);
+  if (!(await isConfirmed(ensemble.name, flags, shell))) return 1;
+  const servers = ensemble.members.map(({ node }) => node);
+  const ansibleShell = await withSudoPassword(servers, ssh, shell);
+  if ((await writePlaybook(request, shell)) !== 0) return 2;
+  const playbook = ["-i", join(output.folder, "inventory.yml"), join(output.folder, restorePlaybook)];
+  const command = [...ansible, ...playbook, "-e", confirmation(archive), ...words];
+  const outcome = await runPlaybook(command, ansibleShell, single(flags, "format") === "json" ? "messages" : "results");
+  if (outcome === "succeeded") return 0;
+  shell.messages.write(`\n${advice[outcome]}\n`);
+  return 1;
 }
 
 const advice = {
@@ -180,24 +233,25 @@ function candidateEnsembles({ name: cluster, ensembles }: CheckedCluster, flags:
   );
 }
 
-async function isConfirmed(ensemble: string, flags: Flags, { ask, messages }: Shell): Promise<boolean> {
+async function isConfirmed(ensemble: string, flags: Flags, shell: Shell): Promise<boolean> {
+  const refusal = await askForName(ensemble, flags, shell);
+  if (refusal !== undefined) shell.messages.write(`Nothing was changed: ${refusal.reason}.\n`);
+  return refusal === undefined;
+}
+
+async function askForName(ensemble: string, flags: Flags, { ask }: Shell): Promise<Refusal | undefined> {
   const answer =
     single(flags, "confirm") ?? (await ask?.(`To replace the data of ensemble ${ensemble}, type its name: `))?.trim();
   if (answer === undefined) {
     const help = `to confirm without a terminal, add --confirm ${ensemble}`;
     throw new UsageError("a restore requires confirmation, so nothing was changed", help);
   }
-  if (answer === ensemble) return true;
-  messages.write(`Nothing was changed: the ensemble's name is ${ensemble}, not "${visible(answer)}".\n`);
-  return false;
+  if (answer === ensemble) return undefined;
+  return { reason: `the ensemble's name is ${ensemble}, not "${visible(answer)}"`, exitCode: 1 };
 }
 
 /** Compiles as `mesosc compile --format ansible` does, and adds the playbook of the restore. */
-async function writePlaybook(
-  { analysis, cluster, plan, archive }: Restore,
-  output: OutputDirectory,
-  shell: Shell,
-): Promise<ExitCode> {
+async function writePlaybook({ analysis, cluster, plan, archive, output }: Restore, shell: Shell): Promise<ExitCode> {
   const previous = previousState(output, cluster, analysis);
   const project = withRestore(ansibleProject(cluster, ansibleFiles(), previous, analysis), plan, archive);
   const request = {

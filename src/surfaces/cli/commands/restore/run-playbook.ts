@@ -1,24 +1,22 @@
-// Runs `ansible-playbook` in the foreground.
+// Runs `ansible-playbook` in the foreground, for a restore that depends on Ansible's arguments or settings.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { accessSync, constants } from "node:fs";
-import { delimiter, resolve } from "node:path";
-import { stopSignals } from "../../../../compiler/emit/system.ts";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import type { OutputLocation } from "../../../../compiler/emit/state-file.ts";
+import { attempt, stopSignals } from "../../../../compiler/emit/system.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
 import type { Node, SshSection } from "../../../../compiler/model/cluster.ts";
+import { findProgram } from "../../deploy/executor.ts";
+import { inventoryVariables } from "../../deploy/variables.ts";
 import { UsageError, type Shell } from "../../shell.ts";
 import type { SshSettings } from "../../hosts/ssh-flags.ts";
 import { acceptedPassword, canAnswerSudo } from "../../hosts/ssh-sudo.ts";
 import { destinationOf, runOverSsh } from "../../hosts/ssh.ts";
 
 /** Returns the command that runs a playbook, and connects as mesosc does. Throws `UsageError` without Ansible. */
-export function ansibleCommand(
-  ssh: SshSettings,
-  declared: SshSection | undefined,
-  { environment, folder }: Shell,
-): readonly string[] {
-  const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, "ansible-playbook"));
-  const program = paths.find(isExecutable);
+export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefined, shell: Shell): readonly string[] {
+  const program = findProgram("ansible-playbook", shell);
   if (program === undefined) {
     throw new UsageError(
       "cannot find `ansible-playbook`, so nothing was changed",
@@ -57,13 +55,22 @@ export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings,
     : { ...shell, environment: { ...shell.environment, ANSIBLE_BECOME_PASS: password } };
 }
 
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
+/** Matches the names of the settings that determine how Ansible logs in, or where it writes on a host. */
+const connectionSetting = /^(remote_|private_key|become|ask_|ssh_|host_key|transport|connection_|vault_)/im;
+
+/** Names a setting that only the playbook applies, and without which the restore may not reach the hosts. */
+export function ansibleSetting(output: OutputLocation, { environment, folder }: Shell): string | undefined {
+  const { ANSIBLE_CONFIG: given, HOME: home = "" } = environment;
+  const defaults = ["ansible.cfg", `${home}/.ansible.cfg`, "/etc/ansible/ansible.cfg"];
+  const configuresConnection = (file: string): boolean => {
+    const text = attempt(() => readFileSync(resolve(folder, file), "utf8"), "ENOENT", "ENOTDIR", "EISDIR", "EACCES");
+    return typeof text === "string" && connectionSetting.test(text);
+  };
+  return (
+    inventoryVariables(output).ignored[0]?.what ??
+    Object.keys(environment).find((name) => connectionSetting.test(/^ANSIBLE_(.*)/.exec(name)?.[1] ?? "")) ??
+    (given ? [given, `${given}/ansible.cfg`] : defaults).find(configuresConnection)
+  );
 }
 
 export type PlaybookOutcome = "succeeded" | "failed" | "interrupted";

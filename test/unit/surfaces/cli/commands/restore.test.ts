@@ -21,7 +21,7 @@ ensemble main on m* { packaging = tarball  ${settings} }
     "tmp/.keep": "",
   });
   for (const name of ["ansible-playbook", "ssh"]) chmodSync(join(folder, "bin", name), 0o755);
-  const environment = { PATH: `${folder}/bin:${process.env["PATH"]}`, TMPDIR: "tmp" };
+  const environment = { PATH: `${folder}/bin:${process.env["PATH"]}`, TMPDIR: "tmp", ANSIBLE_REMOTE_USER: "root" };
   return {
     folder,
     restore: (words: readonly string[], more = {}) =>
@@ -159,7 +159,7 @@ test("the flags override the inventory's connection variables", async () => {
     join(folder, "b.mesos"),
     readFileSync(join(folder, "c.mesos"), "utf8").replace("}", "ssh { sudo = true  jump = a } }"),
   );
-  await restore(["a.tar", "b.mesos", "--confirm", "main", "--no-sudo", "--ssh-option", "ProxyJump=b"]);
+  await restore(["a.tar", "b.mesos", "--confirm", "main", "--no-sudo", "--ssh-option", "ProxyJump=b", "--", "-v"]);
   expect(readFileSync(join(folder, "arguments"), "utf8")).toContain(
     `{"ansible_become":false,"ansible_ssh_common_args":"-o 'ProxyJump=b'`,
   );
@@ -193,7 +193,7 @@ test("reports an archive that the host doesn't have", async () => {
 
 test("reports a missing Ansible before it changes anything", async () => {
   const { restore, hasRun } = project(backupArchive());
-  const { messages } = await restore(["a.tar", "--confirm", "main"], { PATH: "/nonexistent" });
+  const { messages } = await restore(["a.tar", "--confirm", "main", "--", "-v"], { PATH: "/nonexistent" });
   expect(messages).toContain("cannot find `ansible-playbook`");
   expect(hasRun()).toBe(false);
 });

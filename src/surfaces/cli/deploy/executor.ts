@@ -1,0 +1,136 @@
+// Runs the Python executor, and carries its commands to the hosts.
+import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
+import { accessSync, constants } from "node:fs";
+import { delimiter, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { sshAdapter } from "../../../compiler/workspace/builtin-targets.ts";
+import type {
+  ActionEvent,
+  EndEvent,
+  FromExecutor,
+  ReviewEvent,
+  RunRequest,
+  StartMessage,
+  ToExecutor,
+  UploadRequest,
+} from "../../../operations/deploy/protocol.ts";
+import type { Sessions } from "../hosts/ssh-sessions.ts";
+import { UsageError, type Shell } from "../shell.ts";
+
+export function findProgram(name: string, { environment, folder }: Shell): string | undefined {
+  const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, name));
+  return paths.find((path) => {
+    try {
+      accessSync(path, constants.X_OK);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
+
+const oldestMinor = 9;
+/** On RHEL 8 and SLES 15, `python3` stays at 3.6 when a later version is installed. */
+const pythonNames = ["python3", ...[14, 13, 12, 11, 10, 9].map((minor) => `python3.${minor}`)];
+
+/** Returns the path of Python, or the error about a missing program. */
+export function findPrerequisites(shell: Shell): string | UsageError {
+  if (findProgram("ssh", shell) === undefined)
+    return new UsageError("cannot find `ssh`", "install the OpenSSH client, and add it to the PATH");
+  let found = "";
+  for (const path of pythonNames.flatMap((name) => findProgram(name, shell) ?? [])) {
+    const { stdout } = spawnSync(path, ["-V"], { cwd: shell.folder, env: shell.environment, encoding: "utf8" });
+    const [version, minor] = /^Python 3\.(\d+)/.exec(stdout) ?? [];
+    if (Number(minor) >= oldestMinor) return path;
+    found ||= `: ${visible(path)} ${version === undefined ? "doesn't run" : `is ${version}`}`;
+  }
+  const help = "install it on this host, and add `python3` to the PATH; the cluster's hosts don't need it";
+  return new UsageError(`cannot find Python 3.${oldestMinor} or later${found}`, help);
+}
+
+export interface RunResult {
+  readonly review: ReviewEvent | undefined;
+  readonly end: EndEvent;
+  /** By host: why its last command didn't get through. */
+  readonly failures: ReadonlyMap<string, string>;
+}
+
+export class Executor {
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #lines: AsyncIterator<string, undefined>;
+  readonly #closed: Promise<unknown>;
+  readonly #sessions: Sessions;
+  #stderr = "";
+
+  /** Python has no terminal, so Ctrl-C doesn't reach it. It exits when its input closes. */
+  constructor(python: string, sessions: Sessions, { folder, environment }: Shell) {
+    const child = spawn(python, ["-I", "-B", sshAdapter], { cwd: folder, env: environment, detached: true });
+    this.#child = child;
+    this.#sessions = sessions;
+    this.#lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+    this.#closed = new Promise((done) => child.on("close", done));
+    child.on("error", ({ message }) => (this.#stderr += message));
+    child.stdin.on("error", () => undefined);
+    child.stderr.setEncoding("utf8").on("data", (text: string) => (this.#stderr += text));
+  }
+
+  async run(start: StartMessage, onAction: (event: ActionEvent) => void): Promise<RunResult> {
+    const failures = new Map<string, string>();
+    let review: ReviewEvent | undefined;
+    this.#send(start);
+    for (;;) {
+      const { value: line } = await this.#lines.next();
+      if (line === undefined) return { review, end: await this.#unexpectedEnd(), failures };
+      const message = JSON.parse(line) as FromExecutor;
+      if (message.type === "end") return { review, end: message, failures };
+      if (message.type === "review") review = message;
+      else if (message.type === "action") onAction(message);
+      else void this.#serve(message, failures);
+    }
+  }
+
+  interrupt(): void {
+    this.#send({ type: "interrupt" });
+  }
+
+  async close(): Promise<void> {
+    this.#child.kill();
+    this.#child.stdin.end();
+    await Promise.all([this.#closed, this.#sessions.close()]);
+  }
+
+  #send(message: ToExecutor): void {
+    this.#child.stdin.write(`${JSON.stringify(message)}\n`);
+  }
+
+  /** Every request gets a reply, even after a local error, so that the executor can release the lock. */
+  async #serve(request: RunRequest | UploadRequest, failures: Map<string, string>): Promise<void> {
+    const { id, host: name, address: destination, seconds } = request;
+    const pending =
+      request.type === "run"
+        ? this.#sessions.run({ name, destination, seconds, input: Buffer.from(request.input, "base64") })
+        : this.#sessions.upload({ name, destination, seconds, file: request.file });
+    const result = await pending.catch((error: unknown) => {
+      const { message, help } = error as UsageError;
+      return { kind: "failure", reason: message, help } as const;
+    });
+    failures.delete(name);
+    if (result.kind === "failure") {
+      failures.set(name, result.help === undefined ? result.reason : `${result.reason}; ${result.help}`);
+      return this.#send({ type: "reply", id, failure: result.reason });
+    }
+    const { status, stdout, stderr } =
+      result.kind === "output" ? result : { status: 0, stdout: result.path, stderr: "" };
+    this.#send({ type: "reply", id, status, stdout: stdout.toString(), stderr });
+  }
+
+  async #unexpectedEnd(): Promise<EndEvent> {
+    await this.#closed;
+    const { killed, signalCode, exitCode } = this.#child;
+    const lock = "A host may still be finishing its action. The next run from this controller takes over the lock.";
+    const crash = `The executor has ended unexpectedly (${signalCode ?? `exit code ${exitCode}`}).`;
+    const summary = killed ? ["Aborted.", lock] : [crash, ...this.#stderr.split("\n").filter(Boolean).slice(-10), lock];
+    return { type: "end", outcome: killed ? "interrupted" : "failed", summary, decisions: [] };
+  }
+}

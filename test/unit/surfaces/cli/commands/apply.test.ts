@@ -1,0 +1,247 @@
+// `mesosc apply`, with a script in place of Python that replays the executor's events. Nothing is contacted.
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Ajv } from "ajv";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { plain } from "../../../../../src/compiler/diagnostics/palette.ts";
+import schema from "../../../../../src/operations/deploy/apply.schema.generated.json" with { type: "json" };
+import type {
+  ActionEvent,
+  ExecutorEvent,
+  ReviewEvent,
+  StartMessage,
+} from "../../../../../src/operations/deploy/protocol.ts";
+import { endEvent } from "../../../../../src/surfaces/cli/deploy/deploy.ts";
+import { TextDisplay } from "../../../../../src/surfaces/cli/deploy/display.ts";
+import { backupArchive } from "../../../../helpers/backup-archive.ts";
+import { mesosc } from "../../../../helpers/cli.ts";
+import { temporaryFolder } from "../../../../helpers/folder.ts";
+
+const source = (settings = ""): string => `cluster c { os = debian12 }
+node z[1..3] at 127.9.9.[1..3]
+ensemble main on z* { ${settings} }`;
+
+/** The Nth run prints runN. A review copies the hosts' records to the state file, and an approved run the new ones. */
+const python = `#!/bin/sh
+[ "$1" = -V ] && echo Python 3.9.2 && exit
+count=0
+while read -r start; do
+  printf '%s\\n' "$start" >>starts
+  project=$(echo tmp/*/out)
+  case $start in *approval*) cat "$project"/z?/.services/records >hosts ;; esac
+  [ -e hosts ] && cat hosts >"$project.deployed"
+  cat "run$count" || exit 3
+  count=$((count + 1))
+done`;
+
+const step = {
+  number: 1,
+  action: "restart",
+  subject: "zookeeper",
+  hosts: ["z1"],
+  text: "zookeeper: restart z1",
+  details: [],
+};
+const finished = endEvent("finished", "Finished.");
+const review = (more: Partial<ReviewEvent> = {}): ExecutorEvent[] => [
+  {
+    type: "review",
+    hosts: 3,
+    health: ["zookeeper: 3 of 3 healthy"],
+    lastChange: "",
+    steps: [step],
+    ...{ unreachable: [], drift: [], clients: [], warnings: [], consents: [] },
+    approval: "a1",
+    ...more,
+  },
+  finished,
+];
+const action = (state: ActionEvent["state"], text: string, host = "z1"): ActionEvent => ({
+  ...{ type: "action", phase: "step", step: 1, subject: "zookeeper", details: [] },
+  ...{ state, text, host },
+});
+const rollout = [action("started", "restart"), action("done", "follower"), finished];
+
+function project(files: Readonly<Record<string, string | Uint8Array>> = {}) {
+  const programs = { "bin/python3": python, "bin/ssh": "#!/bin/sh\nexit 255", "bin/ansible-playbook": "#!/bin/sh" };
+  const folder = temporaryFolder({ "c.mesos": source(), ...programs, "tmp/.keep": "", ...files });
+  for (const name of Object.keys(programs)) chmodSync(join(folder, name), 0o755);
+  const environment = { PATH: `${folder}/bin:${process.env["PATH"]}`, TMPDIR: "tmp", ANSIBLE_CONFIG: "ansible.cfg" };
+  const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+  const read = (name: string): string => readFileSync(join(folder, name), "utf8");
+
+  async function run(line: string, runs: readonly ExecutorEvent[][] = [review(), rollout], answers?: string[]) {
+    write("starts", "");
+    for (const [index, events] of runs.entries())
+      write(`run${index}`, events.map((event) => `${JSON.stringify(event)}\n`).join(""));
+    const questions: string[] = [];
+    const ask = answers && ((question: string) => Promise.resolve(answers[questions.push(question) - 1] ?? ""));
+    const outcome = await mesosc(line.split(" "), { folder, environment, ask });
+    expect(readdirSync(join(folder, "tmp"))).toEqual([".keep"]);
+    const starts = (read("starts").match(/.+/g) ?? []).map((each) => JSON.parse(each) as StartMessage);
+    return { ...outcome, questions, starts, isApproved: starts.some(({ approval }) => approval === "a1") };
+  }
+  return { folder, run, read, write };
+}
+
+test.each<[string, string[] | undefined, number, boolean]>([
+  ["apply", undefined, 2, false],
+  ["apply --allow downtime,data-loss", undefined, 2, false],
+  ["apply --yes", ["y", "y"], 1, false],
+  ["apply --yes --allow downtime", undefined, 1, false],
+  ["apply --yes --set unsafe=true", undefined, 1, false],
+  ["apply --yes --allow downtime --allow data-loss", undefined, 0, true],
+  ["apply --yes --allow downtime,data-loss --dry-run", undefined, 0, false],
+  ["apply", ["y", "n", "y"], 1, false],
+  ["apply", ["y", "y", ""], 1, false],
+  ["apply", ["y", "Y", "yes"], 0, true],
+])(
+  "with downtime and data loss: `%s`, answered with %j, exits with %d",
+  async (line, answers, exitCode, isApproved) => {
+    const { run, folder } = project();
+    const consents = (["downtime", "data-loss"] as const).map((kind) => ({ kind, reason: kind }));
+    expect(await run(line, [review({ consents }), rollout], answers)).toMatchObject({ exitCode, isApproved });
+    expect(["out", "out.deployed"].map((name) => existsSync(join(folder, name)))).toEqual([isApproved, isApproved]);
+  },
+);
+
+test("doesn't override blockers because of a consent to downtime", async () => {
+  const { starts } = await project().run("apply --yes --allow downtime --node z[1..2] --set pause=1 --set pause=2");
+  expect([starts[1]?.variables, starts[1]?.nodes]).toEqual([{ pause: "2" }, ["z1", "z2"]]);
+});
+
+test("asks for a decision, and reviews again; never with --yes", async () => {
+  const refused = { ...endEvent("refused"), decisions: [{ question: "Down?", variable: "down", value: "z4" }] };
+  const runs = [[refused], review(), rollout];
+  const { questions, starts } = await project().run("apply", runs, ["y", "y"]);
+  expect(questions).toEqual(["Down? [y/N] ", "Apply to cluster c? [y/N] "]);
+  expect(starts.map(({ variables }) => variables)).toEqual([{}, { down: "z4" }, { down: "z4" }]);
+  expect(await project().run("apply --yes", runs, ["y"])).toMatchObject({ exitCode: 1, questions: [] });
+});
+
+test("plans from the hosts' records in a fresh clone", async () => {
+  const { run, write, folder } = project();
+  await run("apply --yes");
+  for (const name of ["out", "out.deployed"]) rmSync(join(folder, name), { recursive: true });
+  write("c.mesos", source("maxClientCnxns = 200"));
+  const drift = [{ hosts: ["z1"], subject: "zookeeper", file: "/zoo.cfg", change: "snapCount 5 → unset" }];
+  const { results } = await run("apply --yes", [[endEvent("refused", "Plan again.")], review({ drift }), rollout]);
+  expect(results).toMatchInlineSnapshot(`
+    "Read 3 hosts.
+    zookeeper: 3 of 3 healthy
+
+    z[1..3]  zookeeper  maxClientCnxns 60 → 200                restart
+    z1       zookeeper  drift: snapCount 5 → unset (/zoo.cfg)  overwrite
+
+    Steps
+       1  zookeeper: restart z1
+
+    started 1  zookeeper  z1  restart
+    done    1  zookeeper  z1  follower
+
+    Finished.
+    "
+  `);
+});
+
+test("checks a change against the hosts, whatever the state file says", async () => {
+  const { run, read, write } = project();
+  await run("apply --yes");
+  const deployed = read("hosts");
+  const other = deployed.replace('"id":1', '"id":7');
+  write("out.deployed", other);
+  expect((await run("plan")).messages).toContain("error[");
+  expect(await run("apply --yes", [review(), review(), rollout])).toMatchObject({ exitCode: 0, isApproved: true });
+  write("hosts", other);
+  expect(await run("apply --yes", [review(), review(), rollout])).toMatchObject({ exitCode: 1, isApproved: false });
+  expect(read("out.deployed")).toBe(deployed);
+});
+
+test.each(["tree", "tar", "ansible"])("leaves the output directory up to date in the format %s", async (format) => {
+  const { run, write } = project();
+  await run(`compile --format ${format}`);
+  write("c.mesos", source("maxClientCnxns = 200"));
+  await run("apply --yes");
+  expect(await run(`compile --format ${format} --check`)).toMatchObject({ exitCode: 0 });
+});
+
+test("ends a failure with the state after it, and prints the hosts' text as text", async () => {
+  const text = "a\u001b[2J\rb";
+  const drift = [{ hosts: [text], subject: text, file: text, change: text }];
+  const first = review({ lastChange: text, health: [text], warnings: [text], drift, steps: [{ ...step, text }] });
+  const runs = [first, [action("failed", text, text), endEvent("failed", text)], review({ health: ["2 of 3"] })];
+  const { results, exitCode } = await project().run("apply --yes", runs);
+  expect(results).not.toMatch(/(?!\n)\p{Cc}/u);
+  expect(results).toMatch(/a␛\[2J␍b\nState: 2 of 3\nNext: .*`mesosc apply`.*\n$/);
+  expect(exitCode).toBe(1);
+});
+
+test("reports a crash of the executor", async () => {
+  expect((await project().run("apply --yes", [review()])).results).toMatch(/exit code 3.*State: unknown/s);
+});
+
+test("prints events that match the schema", async () => {
+  const { results } = await project().run("apply --yes --format json");
+  const events = results.match(/.+/g)?.map((line) => JSON.parse(line) as { type: string }) ?? [];
+  expect(events.map(({ type }) => type)).toEqual(["plan", "action", "action", "end"]);
+  const validate = new Ajv().compile(schema);
+  expect([...events, { type: "end" }].map((event) => validate(event))).toEqual([true, true, true, true, false]);
+});
+
+test("uses or reports every variable in group_vars and host_vars", async () => {
+  const { messages, starts } = await project({
+    "out/group_vars/all.yml": `{ mesosc_install: { zookeeper: hunter2 }, mesosc_tries: 5, tries: 6, pause: 7, restart: true,
+      mesosc_gone: "{{ x }}", mesosc_down: [a, b], other: 1 }`,
+    "out/group_vars/zookeeper/vault": "$ANSIBLE_VAULT;1.1;AES256\n3133",
+    "out/host_vars/z1.yml": "{ ansible_password: hunter2, mesosc_pause: 9 }",
+  }).run("apply --yes --set pause=8");
+  expect(starts[0]?.variables).toEqual({ "install.zookeeper": "hunter2", tries: "5", pause: "8", down: "a,b" });
+  for (const name of ["restart in", "mesosc_gone in", "vault", "mesosc_pause in", "ansible_password in"])
+    expect(messages).toContain(name);
+  expect(messages).not.toContain("hunter2");
+});
+
+test.each([
+  ["--set restrat=zookeeper", "did you mean `restart`"],
+  ["--set install.zookeper=x", "did you mean `install.zookeeper`"],
+  ["--set mesosc_pause=1", "`pause`"],
+  ["--set unlock", "missing value"],
+  ["--allow all", "unknown consent"],
+])("rejects %s", async (flag, text) => {
+  const { exitCode, messages, starts } = await project().run(`apply --yes ${flag}`);
+  expect(messages).toContain(text);
+  expect([exitCode, starts]).toEqual([2, []]);
+});
+
+test("names a missing ssh, and a Python that is too old", async () => {
+  const { folder } = project({ "bin/python3": "#!/bin/sh\necho Python 3.8.10" });
+  const withPath = async (PATH: string) => (await mesosc(["apply"], { folder, environment: { PATH } })).messages;
+  expect(await withPath("tmp")).toContain("cannot find `ssh`");
+  expect(await withPath("bin")).toMatch(/Python 3\.9 or later: .* is Python 3\.8/);
+});
+
+test.each<[Record<string, string>, string, boolean]>([
+  [{}, "", true],
+  [{ "ansible.cfg": "[defaults]\nforks = 9\n#remote_user = a" }, "", true],
+  [{ "ansible.cfg": "[defaults]\nremote_user = a" }, "", false],
+  [{ "ansible.cfg": "[defaults]\nremote_user = a" }, " --set down=z3", true],
+  [{}, " -- -e mesosc_down=z3", false],
+])("`restore` with %j and `%s` runs without Ansible: %s", async (files, flags, isApproved) => {
+  const { run } = project({ "a.tar": backupArchive(), ...files });
+  expect(await run(`restore a.tar --confirm main${flags}`)).toMatchObject({ exitCode: 0, isApproved });
+});
+
+test("shows a batch in one live line, which the result replaces", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let output = "";
+  const display = new TextDisplay({ palette: plain, terminal: "terminal", write: (text) => (output += text) }, "xterm");
+  for (const host of ["z1", "z2", "z3"]) display.show(action("started", "restart", host));
+  display.show(action("waiting", "electing", "z3"));
+  vi.advanceTimersByTime(2000);
+  expect(output).toContain("⠋ 1  zookeeper  z[1..3]  electing (2 s)");
+  display.show(action("done", "follower"));
+  display.show(finished);
+  expect(output.split("\r\u001b[K").at(-1)).toBe("✓ 1  zookeeper  z1  follower\n\nFinished.\n");
+  expect(vi.getTimerCount()).toBe(0);
+});
