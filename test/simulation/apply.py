@@ -84,7 +84,7 @@ class Apply(Invocation):
                 session.has_ended_quorum
                 and step.action != "start"
                 and announces_downtime(step)
-                and not review["consents"]
+                and all(each["kind"] == "revert" for each in review["consents"])
             ):
                 self.world.violate("no consent", f"{session.label} took away the quorum")
 

@@ -106,6 +106,14 @@ class Shell:
             raise ExitError(2, "Another process is changing a service on this host. Nothing was changed here.")
         self.host.is_busy = self.has_flock = True
         self.check_permit()
+        self.record_deployment()
+
+    def record_deployment(self) -> None:
+        line, host = self.variables.get("deployment"), self.host
+        if line and self.holds_lock() and host.is_writable:
+            others = [each for each in host.history if each.split(" ", 3)[:3] != line.split(" ", 3)[:3]]
+            if line.split(" ", 4)[3] != "undone" or others != host.history:
+                host.history = [*others, line]
 
     def require_space(self, status: int) -> None:
         if not self.host.is_writable:
@@ -132,6 +140,7 @@ class Shell:
     def do_release(self, owner: str = "", *hosts: str) -> None:
         if self.host.lock != self.holder:
             return
+        self.record_deployment()
         for service in self.host.services.values():
             service.undo = None
             if service.predecessor and service.deployed:
@@ -219,6 +228,8 @@ class Shell:
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
                 self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
+        latest = {each.split(" ", 2)[1]: each for each in host.history if each.split(" ", 4)[3] != "undone"}
+        self.lines += [f"history {each}" for each in latest.values()]
         self.lines += [f"released {holder}" for holder in host.released]
         self.lines += [f"here {host.index} {host.boot}", "end"] if host.has_records else ["end"]
 

@@ -84,6 +84,7 @@ def loses_data(simulation: Simulation, host: Host) -> None:
 
 def is_reinstalled(simulation: Simulation, host: Host) -> None:
     loses_data(simulation, host)
+    host.history = []
     host.services, host.machines, host.intended, host.lock = {}, {}, {}, ""
     host.open_backups = []
 

@@ -30,6 +30,12 @@ interface Event {
   /** The moment at which the controller is killed. */
   readonly killedAt?: number;
   readonly isReadOnly?: boolean;
+  /** Runs in the checkout after the compile, with the functions of `GIT` in table.py. */
+  readonly shell?: string;
+  /** A replacement in the hosts' history. */
+  readonly historyEdit?: readonly [from: string, to: string];
+  /** Uses the loop of `mesosc apply` instead of the playbook. */
+  readonly isApply?: boolean;
 }
 
 interface Result {
@@ -48,6 +54,9 @@ interface Result {
   readonly admitted: Readonly<Record<string, readonly string[]>>;
   readonly locked: readonly string[];
   readonly keptState: boolean;
+  readonly review: object;
+  /** For each host with a history: the outcomes of its deployments. */
+  readonly outcomes: readonly string[];
 }
 
 const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): string =>
@@ -74,6 +83,14 @@ const matching = (pattern: RegExp): { readonly output: string } => ({
 const backup = (every = "1h"): string => `backup { to = "/backup"  every = ${every} }`;
 const backedUp: Event = { source: cluster(backup()) };
 const rescheduled: Event = { source: cluster(backup("2h")) };
+/** Bob has a checkout of the first rollout. */
+const team: readonly Event[] = [deployed, { ...bob, ...deployed }];
+const committed: readonly Event[] = [deployed, backedUp].map((each) => ({ ...each, shell: "commit" }));
+const uncommitted: readonly Event[] = [{ ...deployed, shell: "commit" }, backedUp];
+const oldClone: Event = { ...deployed, by: "bob", shell: "base_on ~1" };
+const newClone: Event = { ...rescheduled, by: "bob", shell: "base_on" };
+const stale = { ...refused("would revert the last change (alice, 1970-"), bundles: [], locked: [], keptState: true };
+const withoutHistory = { z1: { history: [] }, z2: { history: [] }, z3: { history: [] } };
 const all = ["z1", "z2", "z3"];
 const delivered = (...hosts: string[]): Partial<Result> => ({
   ...unchanged,
@@ -323,7 +340,7 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     refused("its lock expires after 120 minutes"),
   ],
   "a colleague has deployed other settings": [
-    [deployed, bob, { source: cluster("maxClientCnxns = 50") }],
+    [deployed, bob, { variables: { mesosc_revert: true }, source: cluster("maxClientCnxns = 50") }],
     refused("zookeeper on z1 has drifted from the plan: maxClientCnxns."),
   ],
   "without a state file, a change with phases requires a plan": [
@@ -558,6 +575,76 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     [deployed, resyncing("z2:zk")],
     refused("it applies to z1:zookeeper, z2:zookeeper and z3:zookeeper."),
   ],
+  "a stale checkout lacks an option": [[...team, { source: changed }, { by: "bob" }], stale],
+  "a stale checkout lacks backups, with --check": [[...team, backedUp, { by: "bob", check: true }], stale],
+  "a stale checkout lacks a client that only the records have": [
+    [...team, { source: `${cluster()}client app at 10.9.0.7 { zk = main/app }` }, { by: "bob" }],
+    stale,
+  ],
+  "a stale checkout lacks a change that was killed": [
+    [...team, { source: changed, killedAt: 20 }, { by: "bob", after: 700 }],
+    { ...refused(", unfinished): zookeeper: rolling restart"), keptState: true },
+  ],
+  "a stale checkout reverts on request": [
+    [...team, backedUp, { by: "bob", variables: { mesosc_revert: true } }],
+    removed,
+  ],
+  "a refreshed state file doesn't make a checkout current": [
+    [...team, backedUp, { by: "bob", check: true, variables: { mesosc_revert: true } }, { ...deployed, by: "bob" }],
+    stale,
+  ],
+  "a stale checkout needs consent in a review": [
+    [...team, backedUp, { by: "bob", isApply: true }],
+    {
+      review: {
+        lastChange: expect.stringMatching(/^alice, .* UTC, mesosc \d/) as string,
+        consents: [{ kind: "revert" }],
+      },
+    },
+  ],
+  "a colleague's restart or refused run leaves a checkout current": [
+    [
+      ...team,
+      { variables: { mesosc_restart: "zookeeper" } },
+      { source: changed, stopped: ["z2"], limit: ["z1"] },
+      { ...backedUp, by: "bob", check: true },
+    ],
+    { status: 0, outcomes: all.map(() => "finished finished") },
+  ],
+  "a checkout with the colleague's state file is current": [[backedUp, { ...bob, ...rescheduled }], delivered(...all)],
+  "a fresh clone of an older commit is stale": [[...committed, oldClone], stale],
+  "an older commit is stale despite a cached state file": [[...committed, { ...oldClone, stateOf: "alice" }], stale],
+  "a fresh clone of the deployed commit is current": [[...committed, newClone], delivered(...all)],
+  "a later commit is current despite an old state file": [
+    [...team, { ...backedUp, shell: "commit" }, { ...newClone, shell: "base_on; commit" }],
+    delivered(...all),
+  ],
+  "a shallow clone can't show that it is current": [
+    [...committed, { shell: "commit" }, { ...newClone, shell: "base_on '' --depth=1" }],
+    refused("git pull --unshallow"),
+  ],
+  "a clone lacks an uncommitted change": [[...uncommitted, newClone], refused("with uncommitted changes")],
+  "a clone has a change that was committed later": [[...uncommitted, { shell: "commit" }, newClone], delivered(...all)],
+  "without a state file and Git, staleness is unknown": [
+    [backedUp, { ...rescheduled, by: "bob", check: true }, { ...rescheduled, by: "bob" }],
+    { ...delivered(...all), ...saying("Warning: Neither a state file nor Git") },
+  ],
+  "hosts without a history": [[deployed, { ...bob, stateEdit: ['"seen"', '"x"'], hosts: withoutHistory }], restarted],
+  "a state file from before the history is stale": [[deployed, { ...bob, stateEdit: ['"seen"', '"x"'] }], stale],
+  "records in a newer format": [
+    [deployed, { historyEdit: ["1 c-", "2 c-"], variables: { mesosc_revert: true } }],
+    { ...refused("A newer mesosc has deployed z1"), locked: [] },
+  ],
+  "a deployment by a newer version": [
+    [deployed, { source: changed, historyEdit: ['"mesosc":"', '"mesosc":"9'] }],
+    refused("would revert the files of a newer version"),
+  ],
+  "a damaged history": [[deployed, { historyEdit: ['"commit":"', '"commit":"--x'] }], refused("is unreadable")],
+  "a stale compile": [
+    [deployed, { source: changed, shell: "echo >>cluster.mesos" }],
+    { ...refused("cluster.mesos changed since then"), locked: [], keptState: true },
+  ],
+  "a compile without its cluster file": [[deployed, { source: changed, shell: "rm cluster.mesos" }], restarted],
   "a read-only project": [
     [deployed, { source: changed, isReadOnly: true }],
     { ...restarted, ...saying("can't be written (Read-only file system)") },

@@ -114,7 +114,8 @@ def _as_imported(world: World, state: str) -> str:
         old.placed, old.deployed, old.owner, old.has_marker, old.process.is_manual = None, None, None, False, True
         if old.data:
             old.data.id = ""
-        host.machines = {}
+        host.machines, host.history = {}, []
+        line.pop("seen", None)
         predecessor = {"kind": "service", "name": "old"} if is_service else {"kind": "process"}
         del line["service"]["files"]
         lines.append(json.dumps({**line, "service": {**line["service"], "predecessor": predecessor}}) + "\n")

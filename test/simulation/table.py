@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import subprocess
 from contextlib import nullcontext
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -15,11 +16,16 @@ from mesosc_rollout.state.records import Record
 
 from . import firewall
 from .ansible import Flags, Invocation
+from .apply import Apply
 from .compiler import LoadedProject, compile_in
 from .operators import holder_for
 from .world import World
 
 BUNDLE_COMMANDS = ("deliver", "remove_bundle", "open_ports", "close_ports")
+GIT = """export GIT_CONFIG_GLOBAL=/dev/null; git init -q
+commit() { git add cluster.mesos; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m change; }
+base_on() { git fetch -q $2 "file://$PWD/../alice"; git reset -q "FETCH_HEAD$1"; }
+"""
 
 
 def read_state_file(path: str) -> int | str:
@@ -52,6 +58,12 @@ class Case:
             self.projects[name] = LoadedProject(
                 self.folder / name / "out", compile_in(self.folder / name, event["source"], state)
             )
+        if "shell" in event:
+            subprocess.run(
+                ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
+            )
+        for host in world.hosts.values():
+            host.history = [line.replace(*event.get("historyEdit", ("", ""))) for line in host.history]
         for host, attributes in event.get("hosts", {}).items():
             vars(world.host(host)).update(attributes)
         for host in event.get("stopped", ()):
@@ -64,7 +76,9 @@ class Case:
             tuple(event.get("tags", ())),
             check=event.get("check", False),
         )
-        run = Invocation(name, world, self.projects[name], holder_for(name, world), flags)
+        run = (Apply if event.get("isApply") else Invocation)(
+            name, world, self.projects[name], holder_for(name, world), flags
+        )
         if "killedAt" in event:
             world.faults[len(world.points) + event["killedAt"]] = [run.kill]
         # File permissions would not stop root.
@@ -86,6 +100,8 @@ class Case:
             ],
             "archives": [f"{host.name} {each.service} {each.reason}" for host in hosts for each in host.archives],
             "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
+            "review": next((each for each in getattr(run, "events", ()) if each["type"] == "review"), None),
+            "outcomes": [" ".join(line.split()[3] for line in host.history) for host in hosts if host.history],
             "installed": run.installed,
             "locked": [host.name for host in hosts if host.lock],
             "keptState": self.projects[name].state == run.watch.state,

@@ -51,13 +51,15 @@ export const STATE_SUFFIX = ".deployed";
 
 /** The key for digests of secrets, in the output directory. */
 export const KEY = ".mesosc.key";
+/** Lists the files that a playbook was compiled from. */
+export const SOURCES = ".mesosc.sources";
 
 /** The staging directory, in the output directory. */
 export const STAGING = ".mesosc";
 
 /** Whether a node's name can be the name of its directory. */
 export function isSafeNode(node: string): boolean {
-  return /^[^/\0]+$/.test(node) && ![".", "..", MANIFEST, KEY, STAGING].includes(node);
+  return /^[^/\0]+$/.test(node) && ![".", "..", MANIFEST, KEY, SOURCES, STAGING].includes(node);
 }
 
 /** Whether a path is absolute and normalized, so that it stays inside the node's directory. */

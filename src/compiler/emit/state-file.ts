@@ -1,7 +1,7 @@
 // Reads and writes the state file, which is next to the output directory. The playbook also writes it.
 import { mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { lineOfOtherCluster, parseState, type StateLine } from "../record/state-file.ts";
+import { lineOfOtherCluster, parseState, withSeen, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { decodeText } from "../text/decode.ts";
 import { createKey, digestWith, readKey, secretDigests } from "./digest.ts";
@@ -59,7 +59,8 @@ export function updateState(
   const known = readKey(root);
   const key = known ?? createKey();
   const digestOf = secretDigests(digestWith(key));
-  const text = change(readState(output, digestOf), digestOf);
+  const lines = readState(output, digestOf);
+  const text = withSeen(change(lines, digestOf), lines);
   mkdirSync(dirname(root), { recursive: true });
   // The next compile needs the same key to compare the secrets.
   if (known === undefined && text.includes('{"secret":')) {

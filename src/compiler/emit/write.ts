@@ -5,7 +5,7 @@ import { compareNodes, validateCluster } from "./compare-node.ts";
 import { createKey, digestWith, readKey } from "./digest.ts";
 import { exchange, type Exchange } from "./exchange.ts";
 import { commonRecord, createManifestWriter, headerText, readManifest } from "./manifest.ts";
-import { KEY, MANIFEST, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
+import { KEY, MANIFEST, SOURCES, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
 import { locateFor, type OutputFolder } from "./output-folder.ts";
 import { busy, notOurs, settings, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
@@ -222,7 +222,7 @@ async function replaceFiles(
 }
 
 function validateEmpty({ shown }: OutputFolder, names: readonly string[]): OutputProblem | undefined {
-  const others = names.filter((name) => name !== KEY).sort();
+  const others = names.filter((name) => name !== KEY && name !== SOURCES).sort();
   if (others.length === 0) return undefined;
   return outputProblem(notOurs, { directory: shown, some: others.slice(0, 3), count: others.length });
 }

@@ -105,6 +105,7 @@ export const readLineFields = fields.objectOf({
   unreached: fields.optional(fields.readDate),
   cluster: fields.optional(fields.readString),
   ended: fields.optional(fields.readDate),
+  seen: fields.optional(fields.readString),
 });
 
 export const readEndedService = fields.objectOf({

@@ -30,6 +30,8 @@ export interface LineFields {
   readonly cluster: string | undefined;
   /** @format date */
   readonly ended?: string;
+  /** Only in the first line: identifies the latest deployment that the checkout includes. */
+  readonly seen?: string;
 }
 
 /** In a line with `ended`, only the identity of the service is read. */

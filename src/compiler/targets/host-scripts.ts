@@ -18,7 +18,10 @@ const preflight = [
 export const hostScriptParts = {
   rollout: [
     ...partsIn("lib", "mounts processes sockets addresses services requests"),
-    ...partsIn("rollout", "init predecessor launchers handover logs credentials health masters lock probe gather"),
+    ...partsIn(
+      "rollout",
+      "init predecessor launchers handover logs credentials health masters lock history probe gather",
+    ),
     ...partsIn("rollout", "files data move compare await retire backup change rollback bundles firewall"),
     ...partsIn("rollout", "restore-epoch restore-stage restore commands"),
   ],

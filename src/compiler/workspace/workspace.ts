@@ -6,7 +6,7 @@ import type { Version } from "../catalog/version.ts";
 import { codes } from "../codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../link/includes.ts";
-import type { CompilerHost } from "../link/values/compiler-host.ts";
+import type { CompilerHost, FileRead } from "../link/values/compiler-host.ts";
 import { findOnDisk, findSettings, readReference, readMain, resolveReference, whyUnreadable } from "./cluster-files.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import { noSettings, type Settings } from "../settings/settings.ts";
@@ -96,9 +96,13 @@ export function linkedBuiltinTargets(): Targets {
 
 function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
   const { disk, original } = request;
-  const read = (path: string, from: Source): string | undefined => {
+  const filesRead = new Map<string, FileRead>();
+  const read = (path: string, from: Source, isSecret = false): string | undefined => {
     const own = (file: string): string | undefined => readReference(disk, file, from.name, main);
     const text = own(path);
+    const absolute = resolveReference(path, from.name, main);
+    if (text !== undefined && filesRead.get(absolute)?.isSecret !== true)
+      filesRead.set(absolute, { isSecret, hasText: (other) => other === text });
     if (text !== undefined || original === undefined) return text;
     const current = (file: string): string | undefined =>
       readReference(disk, file, from.name, { ...main, identity: original });
@@ -108,8 +112,10 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
     return committed !== undefined && committed !== current(chain) ? committed : current(path);
   };
   return {
-    secret: (kind, name, from) => (kind === "env" ? request.environment[name] : read(name, from)),
+    secret: (kind, name, from) => (kind === "env" ? request.environment[name] : read(name, from, true)),
     file: read,
+    mainPath: main.identity,
+    filesRead,
     resolvePath: (path, from) => resolveReference(path, from.name, main),
     filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
     whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),

@@ -9,6 +9,7 @@ import { withNewNames } from "../../compiler/record/compare.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { serviceLine } from "../../compiler/record/stored.ts";
 import { memoizeText } from "../../support/memoize.ts";
+import { version } from "../../support/version.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { playbookView } from "./ansible-playbook.ts";
 import { bundleNames } from "../plan/changes/bundle-changes.ts";
@@ -23,6 +24,8 @@ import { serviceScripts } from "./service-script.ts";
 
 /** plan.json. `npm run generate` derives the executor's types from this one. */
 export interface PlanFile extends PlaybookPlan {
+  /** The version that compiled the project. */
+  readonly mesosc: string;
   readonly cluster: string;
   /** The inventory group with all nodes. */
   readonly inventory: string;
@@ -66,6 +69,7 @@ export function ansibleProject(
     ...playbookView(plan, bundleNames(cluster, known)),
   };
   const facts: PlanFile = {
+    mesosc: version,
     cluster: cluster.name,
     inventory: own,
     nodes: Object.fromEntries(nodes.map(({ name, address }) => [name, address])),

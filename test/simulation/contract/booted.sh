@@ -9,6 +9,7 @@ state() {
   local file service
   for file in "$records"/{machines,intended}-*; do show "${file##*/}" "$file"; done
   [ ! -e $records/rollout ] || echo "lock $(cut -d ' ' -f 1 $records/rollout)"
+  for file in "$records"/history-*; do show history "$file"; done
   show released $records/released
   for file in /backup/*.tar; do echo "archive $(tar -xOf "$file" backup.properties | sed -n 's/^id=//p')"; done
   for service in zookeeper mesos-master mesos-slave bundle@c-firewall; do

@@ -113,6 +113,7 @@ class ModeledHost:
     def _state(self) -> Iterator[tuple[str, object]]:
         host = self.host
         yield "lock", host.lock
+        yield from (("history", line) for line in host.history)
         yield from (("released", holder) for holder in host.released)
         yield from (("archive", each.id) for each in host.archives)
         yield from ((f"{each.service} backup", each.line.split(" ", 2)[2]) for each in host.open_backups)

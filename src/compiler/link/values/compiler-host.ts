@@ -4,11 +4,21 @@ import type { PemReader } from "../../../support/pem.ts";
 import type { ValueSyntax } from "../../syntax/syntax.ts";
 import type { Source } from "../../text/source.ts";
 
+export interface FileRead {
+  readonly isSecret: boolean;
+  /** Compares with the text that was read, without exposing it. */
+  readonly hasText: (text: string) => boolean;
+}
+
 export interface CompilerHost {
   /** The value of `secret("env:NAME")` or `secret("file:PATH")`; undefined if missing. Paths are relative to `from`. */
   readonly secret: (kind: "env" | "file", name: string, from: Source) => string | undefined;
   /** The contents of `file("PATH")`. */
   readonly file: (path: string, from: Source) => string | undefined;
+  /** The absolute path of the cluster file. */
+  readonly mainPath?: string;
+  /** The results of `secret` and `file` so far, by absolute path. */
+  readonly filesRead?: ReadonlyMap<string, FileRead>;
   /** Makes a path absolute. */
   readonly resolvePath?: (path: string, from: Source) => string;
   /** The files in a directory and its subdirectories, relative to that directory. */

@@ -4,6 +4,7 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
 import { printUnknownVersions } from "../output/installed-versions.ts";
+import { forgetSources, recordSources } from "../../../operations/deploy/sources.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { compareOutput, writeOutput, type OutputRequest } from "../output/write-output.ts";
@@ -28,9 +29,10 @@ export const compile: CliCommand = {
       .option("-o, --output <dir>", "output directory (default: out/ next to the cluster file)")
       .option("--check", "print a diff instead of writing; exit with 1 if anything would change")
       .addOption(
-        new Option("--format <format>", "a directory per node, a tar archive per node, or an Ansible playbook")
-          .choices(["tree", "tar", "ansible"])
-          .default("tree"),
+        new Option(
+          "--format <format>",
+          "a directory per node (default), a tar archive per node, or an Ansible playbook (default if the output has one)",
+        ).choices(["tree", "tar", "ansible"]),
       )
       .addOption(repeatable("--node <selector>", "write only these nodes, such as 'master1,slave*' (repeatable)"))
       .option("--force", "overwrite or delete conflicting files that mesosc did not create");
@@ -48,8 +50,8 @@ export const compile: CliCommand = {
 
 async function run(shell: Shell, call: Call): Promise<ExitCode> {
   const [given] = call.operands;
-  const format = single(call.flags, "format");
-  if (format === "ansible" && repeated(call.flags, "node").length > 0) {
+  const isPartial = repeated(call.flags, "node").length > 0;
+  if (single(call.flags, "format") === "ansible" && isPartial) {
     throw new UsageError(
       "--node: the playbook requires the files of all nodes",
       "use ansible-playbook --limit instead",
@@ -58,6 +60,8 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
   const force = call.flags["force"] === true;
   const opened = await openOutputDirectory(shell, call.flags, given, { force });
   const { folder, directory, compiled, baseline } = opened;
+  const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
+  const format = single(call.flags, "format") ?? (hadPlaybook && !isPartial ? "ansible" : "tree");
   const analysis = await analyzeFile(shell, given ?? onlyClusterFile(shell.folder), call.flags, {
     previous: baseline,
     needsSecrets: true,
@@ -83,8 +87,9 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
   if (call.flags["check"] === true) return compareOutput(shell, output);
   const exitCode = await writeOutput(shell, output, force ? "force" : "careful");
   if (exitCode === 0) ensureStateFile(opened, previous);
-  const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
+  if (exitCode === 0 && format === "ansible") recordSources(compiled.root, analysis);
   if (exitCode === 0 && hadPlaybook && format !== "ansible") {
+    if (output.nodes === undefined) forgetSources(compiled.root);
     const removed = output.nodes === undefined ? "the playbook" : "the playbook's files for these nodes";
     shell.messages.write(
       `removed ${removed}; to write ${output.nodes === undefined ? "it" : "them"} again, compile with --format ansible\n`,

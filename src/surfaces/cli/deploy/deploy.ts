@@ -157,7 +157,7 @@ class Deployment {
       for (let count = 0; count < maxReviews; count++) {
         const { cluster, analysis, previous, state } = await this.#plan();
         const parts = ansibleProject(cluster, ansibleFiles(), previous, analysis);
-        await project.write(cluster, this.#request.extend?.(parts) ?? parts);
+        await project.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
         const result = await this.#start();
         const isInSync = result.end.outcome === "finished" && result.review?.steps.length === 0;
         if (isInSync || project.stateText() === state) return result;

@@ -17,6 +17,7 @@ import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { deployedRecord } from "../../../compiler/record/state-file.ts";
 import { serviceLines } from "../../../compiler/record/stored.ts";
 import type { PreviousState } from "../../../operations/deploy/ansible-project.ts";
+import { recordSources } from "../../../operations/deploy/sources.ts";
 import { deployedBaseline, outputIn, type OutputDirectory } from "../output/output-directory.ts";
 import { writeOutput } from "../output/write-output.ts";
 import type { Shell } from "../shell.ts";
@@ -63,9 +64,10 @@ export class Project {
   }
 
   /** Omits the daemons' files, because the scripts contain them, and the executor, which runs in place. */
-  async write(cluster: CheckedCluster, parts: AnsibleParts): Promise<void> {
+  async write({ cluster, analysis }: Omit<Planned, "previous">, parts: AnsibleParts): Promise<void> {
     rmSync(this.directory, { recursive: true, force: true });
     this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)));
+    recordSources(this.directory, analysis);
     const output = ansibleOutput(generate(cluster), parts);
     for (const node of cluster.nodes) {
       const { outputs } = await output.format(generateNode(cluster, node), this.#digest);
@@ -113,7 +115,10 @@ export class Project {
     const format = manifest?.common ? "ansible" : isTar ? "tar" : "tree";
     const files = outputIn(format, generate(cluster), cluster, previous, analysis);
     const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
-    if ((await writeOutput(quiet, { cluster: files, directory, nodes: undefined }, "careful")) === 0) return [];
+    if ((await writeOutput(quiet, { cluster: files, directory, nodes: undefined }, "careful")) === 0) {
+      if (format === "ansible") recordSources(root, analysis);
+      return [];
+    }
     return [`Warning: ${visible(shown)}/ couldn't be updated. Don't deploy from it until you have compiled again.`];
   }
 

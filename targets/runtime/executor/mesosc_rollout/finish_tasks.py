@@ -5,7 +5,7 @@ from __future__ import annotations
 from . import review
 from .errors import RolloutError, UnreachableError
 from .run import Run
-from .state import deployed
+from .state import deployed, history
 from .steps import backup_tasks
 from .steps.step_tasks import forget_copied_data
 from .summary import summary
@@ -95,7 +95,7 @@ def _has_succeeded(run: Run) -> bool:
 def _release(task: Task, words: list[str]) -> None:
     """A lock that remains is no reason to fail a finished rollout."""
     try:
-        reply = task.host.call("", "release", *words)
+        reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
     except UnreachableError:
         return
     task.run.released.put(reply.status == 0, task.host.name)

@@ -88,6 +88,7 @@ class _PlanFile(TypedDict, total=False):
 
 
 class PlanFile(_PlanFile):
+    mesosc: str
     cluster: str
     inventory: str
     nodes: dict[str, str]

@@ -169,6 +169,7 @@ class Plan:
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
     client_changes: tuple[PlaybookClientChange, ...] = ()
+    mesosc: str = ""
 
     def group(self, name: str) -> Group:
         """A group that was removed from the cluster file has no members."""
@@ -189,6 +190,7 @@ class Plan:
     @staticmethod
     def parse(plan: PlanFile) -> Plan:
         return Plan(
+            mesosc=plan["mesosc"],
             cluster=plan["cluster"],
             inventory=plan["inventory"],
             nodes=plan["nodes"],

@@ -11,7 +11,7 @@ from hashlib import sha256
 from .inputs_generated import Consent, ReviewEvent, ReviewStep
 from .plan import Step
 from .run import Run
-from .state import clients
+from .state import clients, history
 from .steps.bundles import BundleChange, describe_planned, grouped
 from .store import Table
 from .survey.preflight import Preflight
@@ -43,6 +43,7 @@ def is_final(run: Run) -> bool:
 def record(run: Run, steps: Sequence[Entry]) -> None:
     """Adds the node-level files to the steps for services."""
     _entries(run).put([*_bundle_entries(run, is_early=True), *steps, *_bundle_entries(run, is_early=False)])
+    history.begin(run, [_unnumbered(entry.text) for entry in entries(run) if entry.hosts])
 
 
 def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
@@ -110,12 +111,15 @@ def event(run: Run) -> ReviewEvent:
         for number, entry in enumerate(entries(run), 1)
     ]
     consents = [consent for entry in entries(run) for consent in entry.consents]
+    standing = history.standing(run)
+    if steps and standing.reverts:
+        consents.insert(0, Consent(kind="revert", reason=standing.reverts))
     return ReviewEvent(
         type="review",
         hosts=len(rollout.reached),
         unreachable=[host for host, facts in run.facts.all().items() if facts.unreachable],
         health=health_lines(run),
-        lastChange="",
+        lastChange=standing.latest.describe() if standing.latest else "",
         steps=steps,
         drift=[],
         clients=[] if run.scope.is_restore else clients.planned_lines(run),
@@ -134,7 +138,9 @@ def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]
             records = [*facts.records.values(), *facts.pending.values(), *(b.record for b in facts.bundles.values())]
             deployed.append([host, facts.files, facts.owners, sorted(each.line for each in records if each)])
     kinds = [each["kind"] for each in consents]
-    return sha256(json.dumps([steps, kinds, deployed], sort_keys=True).encode()).hexdigest()
+    return sha256(
+        json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True).encode()
+    ).hexdigest()
 
 
 def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:

@@ -16,6 +16,7 @@ from .mesos.roster import Roster
 from .options import Options
 from .plan import Plan, Step
 from .project import Project
+from .state.deployment import Deployment
 from .steps.backups import BackupOrder
 from .steps.bundles import BundleChange
 from .store import Store, Table
@@ -142,6 +143,9 @@ class Run:
         """The index of the step, and the service."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
         self.interrupted: Table[bool] = Table(store, "interrupted")
+        self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
+        """Set if `done` may be incomplete: after a lost connection, or in a restore."""
+        self.deployment: Table[Deployment] = Table(store, "deployment")
 
     @property
     def plan(self) -> Plan:

@@ -70,6 +70,7 @@ def perform(name: str, task: Task) -> Result:
     try:
         return (IN_RESTORE if is_restore else TASKS)[name](task)
     except UnreachableError as error:
+        run.may_have_changed.put(True)
         failure = RolloutError(
             f"The connection to {host} was lost ({error}). The state of its services is unknown. "
             "When it is back, [[again]]."

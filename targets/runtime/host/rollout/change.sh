@@ -61,6 +61,7 @@ open_records() {
   exec 9>lock
   flock -w 60 9 || { echo "Another process is changing a service on this host. Nothing was changed here."; exit 2; }
   check_permit
+  record_deployment
 }
 
 begin() {

@@ -31,6 +31,7 @@
 # The commands with a star are disruptive, so they require a permit from the gate. These variables are in the environment:
 #
 #   holder=…           the run, as in the lock; empty with --check
+#   deployment=…       the line for the history, which `release` and each command that changes the host record (history.sh)
 #   permit=…           a boot ID, and the uptime until which the command may begin
 #   unchecked='a b'    the services for which a running process is enough
 #   probed=working     the state of the service at the gate
@@ -91,7 +92,7 @@
 
 # A service's script starts with its facts, and ends with its archive.
 facts() {
-  sed '/^# End of the facts$/q' "$0"
+  sed '/^# End of the facts$/q' "$0" && older_playbook_guard
 }
 
 archive() {
@@ -107,6 +108,7 @@ release() {
   local undo saved result=0
   [ "$(lock_holder)" = "$holder" ] || return 0
   cd "$records" || exit
+  record_deployment
   if [ $# -gt 0 ]; then record_hosts "$@" || result=4; fi
   for undo in *.undo; do [ ! -e "$undo" ] || rm -rf "$undo"; done
   for saved in *.predecessor; do [ ! -e "${saved%.*}.files" ] || rm -rf "$saved"; done

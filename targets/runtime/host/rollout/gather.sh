@@ -60,6 +60,7 @@ as_deployed() {
 #   report SERVICE …                see probe.sh
 #   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
 #   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
+#   history …                       the latest deployment of a cluster (history.sh)
 #   here INODE BOOT                 the same at all addresses of this host, and different on all others
 #   preflight …                     with `with_preflight=True`, the output of the preflight script on standard input
 #   end                             the facts are complete
@@ -91,6 +92,7 @@ gather() {
     list_restores
     list_backups
     list_hosts
+    list_history
   fi
   [ "${with_preflight-}" != True ] || cat <&7
   echo end

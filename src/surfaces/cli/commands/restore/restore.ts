@@ -10,6 +10,7 @@ import { ansibleFiles } from "../../../../compiler/workspace/builtin-targets.ts"
 import { backupJson } from "../../../../operations/backup/backup-json.ts";
 import { chooseEnsemble, requireCompatible } from "../../../../operations/backup/compatibility.ts";
 import { textMembers, verifiedBackup } from "../../../../operations/backup/verify.ts";
+import { recordSources } from "../../../../operations/deploy/sources.ts";
 import { ansibleProject } from "../../../../operations/deploy/ansible-project.ts";
 import { OutputError } from "../../../../compiler/emit/problem.ts";
 import type { NodeRecord } from "../../../../compiler/record/record.ts";
@@ -262,6 +263,7 @@ async function writePlaybook({ analysis, cluster, plan, archive, output }: Resto
   // The list of files would only distract from the plan.
   const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
   const exitCode = await writeOutput(quiet, request, "careful");
+  if (exitCode === 0) recordSources(output.compiled.root, analysis);
   if (exitCode === 0) ensureStateFile(output, previous);
   else shell.messages.write("The playbook couldn't be written, so no host was changed.\n");
   return exitCode;

@@ -7,7 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..restore.restores import RestoreProgress
-from ..state.records import Record
+from ..state.deployment import Deployment
+from ..state.records import NewerFormatError, Record
 from .lock import Lock
 from .report import Report, parse_report, words_after
 
@@ -84,6 +85,8 @@ class Facts:
     missed_restore: frozenset[str] = frozenset()
     """The services whose data is from before a restore. after_restore.py infers that from all members."""
     backups: tuple[Backup, ...] = ()
+    deployments: tuple[Deployment, ...] = ()
+    """The latest one of each cluster."""
 
 
 def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
@@ -101,8 +104,13 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
     if "end" not in lines:
         return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
     try:
+        deployments = tuple(map(Deployment.parse, words_after("history", lines)))
         deployed, pending, bundles = records("deployed"), records("pending"), records("bundle-record")
         restores = {service: RestoreProgress.parse(service, fields) for service, *fields in words("restore")}
+    except NewerFormatError:
+        return Facts(
+            problem=f"A newer mesosc has deployed {host}, and this version can't read its records. Upgrade mesosc."
+        )
     except ValueError as error:
         return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
     files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}
@@ -125,6 +133,7 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         obstacles=tuple(words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
+        deployments=deployments,
         held=names("held"),
         bundles={
             name: DeployedBundle(state, " ".join(owner), bundles.get(name), temporary.get(name))

@@ -115,8 +115,9 @@ class Host:
         return reply, parse_results(requirements, reply.lines, sent, controller.now())
 
     def _common(self) -> dict[str, str]:
-        plan = self.run.plan
+        plan, deployment = self.run.plan, self.run.deployment.get()
         return {
+            "deployment": deployment.line if deployment else "",
             "imported": plan.imported.get(plan.node(self.name), ""),
             "holder": "" if self.run.is_check_mode else str(self.run.holder),
             "unchecked": " ".join(self.run.options.names("unchecked")),

@@ -56,6 +56,8 @@ def act(task: Task) -> Result:
         raise RolloutError(START_AT_THE_TOP)
     require_earlier_steps(run, restore, task.step)
     action = restore.plan.steps[task.step]["action"]
+    if action != "stage":
+        run.may_have_changed.put(True)
     lines = ACTIONS[action](task, restore)
     finished(run, action).put(lines, task.host.name)
     return {"changed": True, "msg": lines} if lines else {"changed": True}

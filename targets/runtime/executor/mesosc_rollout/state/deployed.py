@@ -10,7 +10,7 @@ from ..run import ROLLBACK, Run
 from ..steps import schedule
 from ..store import Table
 from ..survey.ownership import Ownership
-from . import clients, state_file
+from . import clients, history, state_file
 from .records import Record
 from .state_file import State
 
@@ -55,6 +55,7 @@ def reached_facts(run: Run) -> dict[str, Facts]:
 def _write(run: Run, state: State) -> None:
     """The hosts keep their own records, so a read-only checkout doesn't stop a rollout."""
     file = state_file.path_for(run.project.directory)
+    state.seen = history.seen(run)
     # The cluster may have been renamed.
     for record in [record for record in state if "cluster" in record.fields]:
         state.put(record.with_fields(cluster=run.plan.cluster))

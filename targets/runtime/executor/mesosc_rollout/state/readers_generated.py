@@ -109,6 +109,7 @@ read_line_fields = fields.object_of({
     "unreached": fields.read_date,
     "cluster": fields.read_string,
     "ended": fields.read_date,
+    "seen": fields.read_string,
 }, required=["node"])
 
 read_ended_service = fields.object_of({

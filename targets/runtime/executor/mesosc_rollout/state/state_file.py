@@ -17,6 +17,8 @@ class State:
 
     def __init__(self) -> None:
         self._records: dict[tuple[str, str], dict[tuple[object, ...], Record]] = {}
+        self.seen = ""
+        """See `Standing` in history.py. The first line stores it."""
 
     def __iter__(self) -> Iterator[Record]:
         return iter([record for instances in self._records.values() for record in instances.values()])
@@ -58,7 +60,10 @@ def read(file: Path) -> State:
             first, earlier = seen.setdefault(record.identity, (number, record))
             if first != number and _canonical(earlier) != _canonical(record):
                 raise ValueError(f"line {first} has a different record for {record.name} on {record.fields['node']}")
-            state.put(record)
+            fields = dict(record.fields)
+            goal = str(fields.pop("seen", ""))
+            state.seen = state.seen or goal
+            state.put(Record(fields, record.service, record.kind))
         except NewerFormatError as error:
             raise RolloutError(f"{file}:{number}: {error}. Update mesosc. Then [[recompile]].") from error
         except ValueError as error:
@@ -71,8 +76,11 @@ def read(file: Path) -> State:
 
 def write(file: Path, state: State) -> None:
     """Replaces the file atomically. Raises OSError."""
+    records = list(state)
+    if records and state.seen:
+        records[0] = records[0].with_fields(seen=state.seen)
     # JSON can contain an escaped surrogate without its pair, which UTF-8 can't encode.
-    content = "".join(f"{record.line}\n" for record in state).encode(errors="backslashreplace")
+    content = "".join(f"{record.line}\n" for record in records).encode(errors="backslashreplace")
     if file.is_file() and file.read_bytes() == content:
         return
     partial = file.with_name(f"{file.name}.{os.getpid()}")

@@ -14,7 +14,7 @@ from ..options import check_names
 from ..plan import Step
 from ..restore import after_restore
 from ..run import Rollout, Run
-from ..state import clients, deployed, state_file
+from ..state import clients, deployed, history, state_file
 from ..steps.backups import BackupSurvey
 from ..steps.bundles import BundleChange, bundle_changes
 from ..steps.firewall import FirewallSurvey
@@ -82,7 +82,9 @@ def survey(task: Task) -> Result:
     try:
         rollout = _survey(run)
     except RolloutError as error:
-        raise RolloutError(f"{error}\nNothing was changed.") from error
+        # A stale checkout is the likely cause, and no review follows that would report it.
+        stale = history.standing(run).reverts if run.scope.is_review else ""
+        raise RolloutError(f"{stale}\n{error}\nNothing was changed.".lstrip()) from error
     run.survey.put(rollout)
     review.record(run, review.service_entries(run))
     todo = review.lines(run, "To do")
@@ -98,13 +100,14 @@ def inspect_hosts(run: Run) -> tuple[dict[str, Facts], Ownership]:
     if not run.facts.names():
         raise RolloutError(START_AT_THE_TOP)
     _check_variables(run)
-    state_file.read(state_file.path_for(run.project.directory))
+    state = state_file.read(state_file.path_for(run.project.directory))
     after_restore.mark_late_members(run)
     plan, facts, found = run.plan, deployed.reached_facts(run), _ownership(run)
     if not any(host in facts for host in plan.nodes):
         raise RolloutError("No host can be reached.")
     for problem in [*_host_problems(facts), *conflicts(plan, facts, found)]:
         raise RolloutError(problem)
+    history.inspect(run, facts, found.owner, state)
     deployed.save_facts(run, found)
     run.health.put({(host, service): report for host in facts for service, report in facts[host].reports.items()})
     return facts, replace(found, departed=tuple(_departed(run, found)))
@@ -126,7 +129,7 @@ def rollout_of(
         # Ansible also lists the departed hosts that the play has added, whatever --limit says.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
         unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
-        warnings=tuple(warnings),
+        warnings=(*warnings, *history.standing(run).warnings),
         bundles=tuple(bundles),
     )
 
@@ -154,8 +157,8 @@ def _survey(run: Run) -> Rollout:
     if blockers and run.scope.is_review:
         refusal.insert(0, blockers)
     elif blockers:
-        warnings.insert(0, f"A rollout would stop: {blockers}")
-    return replace(rollout, refusal=tuple(refusal), warnings=tuple(warnings))
+        rollout = replace(rollout, warnings=(f"A rollout would stop: {blockers}", *rollout.warnings))
+    return replace(rollout, refusal=tuple(refusal))
 
 
 def _ownership(run: Run) -> Ownership:

@@ -114,10 +114,11 @@ test("without -o, the output is next to the cluster file, where plan reads it", 
   expect(existsSync(join(folder, "prod/out/m1"))).toBe(true);
 });
 
-test("a compile reports that it removed the playbook", async () => {
+test("only an explicit format removes the playbook", async () => {
   const folder = temporaryFolder({ "c.mesos": validCluster });
   await mesosc([...compile, "--format", "ansible"], { folder });
-  expect((await mesosc(compile, { folder })).messages).toBe(
+  expect((await mesosc(compile, { folder })).messages).toBe("");
+  expect((await mesosc([...compile, "--format", "tree"], { folder })).messages).toBe(
     "removed the playbook; to write it again, compile with --format ansible\n",
   );
   expect((await mesosc(compile, { folder })).messages).toBe("");

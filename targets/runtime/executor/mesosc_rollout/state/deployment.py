@@ -1,0 +1,71 @@
+"""A line of a host's history: who applied what. docs/records.md describes the format."""
+
+from __future__ import annotations
+
+import json
+import re
+from datetime import datetime, timezone
+from typing import NamedTuple
+
+from .records import NewerFormatError
+
+FORMAT = 1
+"""Of everything in /var/lib/mesosc. Increment it if an older mesosc must no longer change a host."""
+
+
+class Deployment(NamedTuple):
+    cluster: str = ""
+    """The name and the ID, as one word."""
+    run: str = ""
+    outcome: str = "started"
+    """Then `finished`, `paused` or `failed`; or `undone` if none of its steps remains in effect."""
+    number: int = 0
+    """Orders the deployments, because the controllers' clocks can differ."""
+    time: int = 0
+    by: str = ""
+    mesosc: str = ""
+    goal: str = ""
+    """A digest of the configuration that it deploys."""
+    steps: str = ""
+    checkout: str = ""
+    """A digest of the operator and the directory."""
+    commit: str = ""
+    uncommitted: str = ""
+    """Git's IDs for the contents of the source files that differ from the commit, separated by spaces."""
+    overrides: str = ""
+    """The names in -D and --as, separated by spaces."""
+
+    @property
+    def line(self) -> str:
+        details = json.dumps(dict(list(self._asdict().items())[3:]), separators=(",", ":"))
+        return f"{FORMAT} {self.cluster} {self.run} {self.outcome} {details}"
+
+    def describe(self) -> str:
+        """`ops@build1, 2026-12-21 14:05 UTC, commit 41c9e07, mesosc 0.6.0`"""
+        parts = [self.by, f"{datetime.fromtimestamp(self.time, timezone.utc):%Y-%m-%d %H:%M} UTC"]
+        if self.commit:
+            parts.append(f"commit {self.commit[:7]}{' with uncommitted changes' if self.uncommitted else ''}")
+        if self.overrides:
+            parts.append(f"overriding {self.overrides}")
+        parts.append(f"mesosc {self.mesosc}")
+        if self.outcome != "finished":
+            parts.append("failed" if self.outcome == "failed" else "unfinished")
+        return ", ".join(parts)
+
+    @staticmethod
+    def parse(line: str) -> Deployment:
+        """Raises ValueError. Ignores unrecognized fields."""
+        version = line.partition(" ")[0]
+        if version.isdecimal() and int(version) > FORMAT:
+            raise NewerFormatError
+        try:
+            _, cluster, run, outcome, details = line.split(" ", 4)
+            fields = {**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
+            found = Deployment._make(fields[name] for name in Deployment._fields)
+            is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
+            # The commit becomes an argument of git.
+            if is_typed and re.fullmatch("[0-9a-f]*", found.commit) and (found.describe() + found.steps).isprintable():
+                return found
+        except (ValueError, TypeError, KeyError, OverflowError, OSError):
+            pass
+        raise ValueError("the latest deployment in history-* is unreadable; delete its line")

@@ -1,0 +1,156 @@
+"""Records each deployment on the hosts, and detects a checkout that lacks the latest one. docs/state.md lists the rules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from hashlib import sha256
+from typing import NamedTuple
+
+from ..advice import offer
+from ..errors import RolloutError
+from ..hosts.facts import Facts
+from ..run import ROLLBACK, Run
+from ..steps import schedule
+from ..store import Table
+from .checkout import Checkout
+from .deployment import Deployment
+from .state_file import State
+
+UNKNOWN = "unknown"
+"""In place of a goal: the state file was rebuilt from the hosts, so it doesn't show what the cluster file is based on."""
+_KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
+
+
+class Standing(NamedTuple):
+    """How this checkout relates to the hosts' latest deployment."""
+
+    own: Deployment = Deployment()
+    latest: Deployment | None = None
+    seen: str = ""
+    """The goal of the latest deployment that the checkout is known to include."""
+    reverts: str = ""
+    """Why a change from this checkout would undo somebody's work; empty if it wouldn't."""
+    warnings: tuple[str, ...] = ()
+
+
+def standing(run: Run) -> Standing:
+    return _standings(run).get() or Standing()
+
+
+def inspect(run: Run, facts: Mapping[str, Facts], owner: str, state: State) -> None:
+    """Precedes every write of the state file, because a modified file would block the `git pull` that a refusal advises."""
+    checkout, cluster = Checkout(run.project.directory), owner.replace(" ", "-")
+    # An operator who reviews the run sees what was compiled.
+    if not run.scope.has_review:
+        checkout.require_compiled()
+    found = [each for host in facts.values() for each in host.deployments if each.cluster == cluster]
+    latest = max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
+    own = Deployment(
+        cluster=cluster,
+        run=run.holder.token,
+        number=latest.number + 1 if latest else 1,
+        time=int(run.controller.now()),
+        by=_printable(run.holder.name),
+        mesosc=run.plan.mesosc,
+        goal=_goal(run),
+        checkout=_digest(f"{run.holder.name} {checkout.directory}"),
+        commit=checkout.commit,
+        uncommitted=" ".join(checkout.uncommitted),
+        overrides=checkout.overrides,
+    )
+    result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
+    if result.reverts and run.scope.is_restore:
+        # The recovery from an outage must not depend on a colleague's checkout.
+        result = result._replace(reverts="", warnings=(result.reverts,))
+    _standings(run).put(result)
+    if result.reverts and not run.scope.has_review and not run.options.flag("revert"):
+        raise RolloutError(f"{result.reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
+
+
+def begin(run: Run, steps: Sequence[str]) -> None:
+    """From here on, each command that changes a host first records the deployment there."""
+    text = _printable("; ".join(steps)) or "updated records"
+    if not run.is_check_mode:
+        run.deployment.put(standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…"))
+
+
+def final_line(run: Run) -> str:
+    """For the release of the lock. The first host decides, because the outcome depends on the results of all hosts."""
+    lines: Table[str] = Table(run.store, "history-line")
+    if lines.get() is None and (own := run.deployment.get()):
+        is_paused = not run.scope.is_restore and (schedule.pending_groups(run) or run.remaining_bundles())
+        outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
+        lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone").line)
+    return lines.get() or ""
+
+
+def seen(run: Run) -> str:
+    own = run.deployment.get()
+    return own.goal if own and _has_effect(run) else standing(run).seen
+
+
+def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: State) -> Standing:
+    # Only a rollout records `files`. If it noted no goal, it preceded the hosts' history.
+    base = state.seen or ("" if any("files" in each.service for each in state) else UNKNOWN)
+    change = f"({latest.describe()}): {latest.steps}."
+    if _is_same_goal(own.goal, latest.goal):
+        return Standing(own, latest, base if _is_same_goal(base, latest.goal) else latest.goal)
+    if _minor_version(latest) > _minor_version(own):
+        reason = f"mesosc {own.mesosc} would revert the files of a newer version {change} Upgrade mesosc."
+        return Standing(own, latest, base, reason)
+    has_git = bool(own.commit and latest.commit)
+    is_own, has_seen = own.checkout == latest.checkout, _is_same_goal(base, latest.goal)
+    if (
+        (is_own and (has_seen or not has_git or checkout.descends_from(latest.commit)))
+        or (has_seen and not checkout.is_behind(latest.commit))
+        or checkout.contains(latest)
+    ):
+        return Standing(own, latest, latest.goal)
+    if base == UNKNOWN and not has_git:
+        warning = f"Neither a state file nor Git shows whether this checkout includes the last change {change}"
+        return Standing(own, latest, base, warnings=(warning,))
+    command = "git pull --unshallow" if checkout.is_shallow() else "git pull"
+    advice = f"Update the cluster file and the state file{f' with `{command}`' if own.commit else ''}."
+    return Standing(own, latest, base, f"This checkout is stale, and would revert the last change {change} {advice}")
+
+
+def _has_effect(run: Run) -> bool:
+    for index, step in enumerate(run.rollout.steps):
+        rolled_back = run.done(ROLLBACK).names() if index == run.failed_step() else []
+        if step.kind.done_when != "backed_up" and set(run.done(index).names()).difference(rolled_back):
+            return True
+    if run.finished_bundles() or run.may_have_changed.get():
+        return True
+    return not run.has_failed and any(each and each.outdated for each in map(run.facts.get, run.rollout.selected))
+
+
+def _goal(run: Run) -> str:
+    """`SETTINGS`, or `SETTINGS.KEY.SECRETS`: digests of secrets are only comparable if they have the same key."""
+    records = [run.project.record(host, group.service) for group in run.plan.groups for host in group.members]
+    records += [each for host in run.plan.nodes for each in run.project.bundles(host).values()]
+    text = "\n".join(sorted(each.line for each in records if each))
+    settings, secret = _digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
+    return f"{settings}.{secret[1]}.{_digest(text)}" if secret else settings
+
+
+def _is_same_goal(left: str, right: str) -> bool:
+    """With different keys, prepare.py compares the secrets on the hosts."""
+    ours, theirs = left.split("."), right.split(".")
+    return ours == theirs or (ours[0] == theirs[0] and ours[1:2] != theirs[1:2])
+
+
+def _minor_version(deployment: Deployment) -> list[int]:
+    return [int(each) for each in re.findall("[0-9]+", deployment.mesosc)[:2]]
+
+
+def _digest(text: str) -> str:
+    return sha256(text.encode(errors="backslashreplace")).hexdigest()[:16]
+
+
+def _printable(text: str) -> str:
+    return "".join(each if each.isprintable() else " " for each in text)
+
+
+def _standings(run: Run) -> Table[Standing]:
+    return Table(run.store, "standing")

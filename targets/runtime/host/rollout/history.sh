@@ -1,0 +1,36 @@
+# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/state/deployment.py reads them.
+#: environment deployment
+#: reads records
+
+# Adds $deployment, or updates its outcome. A full disk must not prevent the command that follows, such as releasing the lock.
+record_deployment() {
+  local cluster run outcome file
+  [ -n "${deployment-}" ] && holds_lock || return 0
+  read -r _ cluster run outcome _ <<<"$deployment"
+  file=$records/history-$cluster
+  # A run without effect is only recorded where it has tried to change something.
+  [ "$outcome" != undone ] || grep -qsF " $cluster $run " "$file" || return 0
+  store "$file" updated_history "$file" " $cluster $run " 2>/dev/null || rm -f "$file.part"
+}
+
+updated_history() {
+  print "$1" | grep -avF "$2" | tail -n 99 && printf '%s\n' "$deployment"
+}
+
+# The latest deployment of each cluster that had an effect.
+list_history() {
+  local file
+  for file in history-*; do
+    if [ -e "$file" ] && [[ $file != *.part ]]; then sed -n '/^1 [^ ]* [^ ]* undone /!h; ${g; s/^./history &/p;}' "$file"; fi
+  done
+}
+
+# The playbooks of 0.3 to 0.5 don't read the history, but they execute a service's stored facts before they change it. This code
+# makes them stop and release their lock. The only refusal that 0.3 and 0.4 accept from any host is about the inventory.
+older_playbook_guard() {
+  # shellcheck disable=SC2016 # It runs later.
+  echo 'declare -F list_history >/dev/null || case " ${FUNCNAME[*]-} " in
+  *" look "*) echo "inventory requires-newer-mesosc" ;;
+  *" gather "*) echo "problem a newer mesosc has deployed this host. Upgrade mesosc, and compile again." ;;
+esac'
+}
