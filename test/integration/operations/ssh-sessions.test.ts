@@ -190,6 +190,21 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("SSH sessions", () => 
     expect(await connect(flags).outcome("id -un")).toMatch(expected);
   });
 
+  it.for([
+    ["yes", /^root$/, 3],
+    ["no", /Host key verification failed/, 1],
+  ] as const)("lets a jump host prompt for one login at a time: %s", async ([answer, outcome, prompts]) => {
+    const SSH_ASKPASS = join(folder, `answer-${answer}`);
+    writeFileSync(SSH_ASKPASS, `#!/bin/sh\necho begin >>"$0.log"; sleep 0.2; echo end >>"$0.log"; echo ${answer}\n`, {
+      mode: 0o755,
+    });
+    const shell = { environment: { ...environment, SSH_ASKPASS, SSH_ASKPASS_REQUIRE: "force" } };
+    expect(await connect({ sshOption: ["ProxyJump=untrusted"] }, shell).users()).toEqual(
+      Array(3).fill(expect.stringMatching(outcome)),
+    );
+    expect(readFileSync(`${SSH_ASKPASS}.log`, "utf8")).toBe("begin\nend\n".repeat(prompts));
+  });
+
   it("doesn't reuse another user's control master", async () => {
     const master = spawn("ssh", ["-F", "ssh config", "-MNS", "socket", host], { cwd: folder, env: environment });
     onTestFinished(() => void master.kill());

@@ -58,8 +58,7 @@ export function loginFailure(stderr: string, { jump, proxy }: Pick<Route, "jump"
   const forwarding = /open failed: (?:connect failed: )?(.*)/.exec(stderr)?.[1];
   if (forwarding !== undefined) return { reason: `${via} can't reach the host: ${visible(forwarding)}`, help };
   if (!isRefused && !unreachable.test(stderr)) return { reason: `${reason} (through ${via})`, help, wasDropped: true };
-  const keyHelp =
-    "load your key into ssh-agent, or name the jump host's user, as in admin@bastion; to allow prompts, add --ssh-option BatchMode=no";
+  const keyHelp = "load your key into ssh-agent, or name the jump host's user, as in admin@bastion";
   return {
     reason: `${via}: ${reason}`,
     help: stderr.includes("Permission denied (") ? keyHelp : help.replace("the host", "the jump host"),

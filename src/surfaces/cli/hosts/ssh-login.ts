@@ -52,14 +52,29 @@ const retryDelays = [250, 500, 1000, 2000];
 
 /** Resolves once the shell has printed `startMarker`. Calls with the same `settings` share refusals and the sudo password. */
 export async function logIn(login: Login, settings: SshSettings, shell: Shell): Promise<SshProcess | LoginFailure> {
+  const route = await routeTo(login.destination, settings, withoutPassword(shell));
+  const result = await logInThrough(route, login, settings, shell);
+  if (route.withPrompts === undefined || !("reason" in result) || result.refusedBy !== "proxy") return result;
+  // The jump host may require a one-time code, or a confirmation of its key.
+  return logInThrough(route.withPrompts, login, settings, shell);
+}
+
+/** `SendEnv` and proxy commands must not get the sudo password. */
+function withoutPassword(shell: Shell): Shell {
+  return { ...shell, environment: { ...shell.environment, [passwordVariable]: undefined } };
+}
+
+async function logInThrough(
+  route: Route,
+  login: Login,
+  settings: SshSettings,
+  shell: Shell,
+): Promise<SshProcess | LoginFailure> {
   const { name, destination, interpreter, seconds, begin } = login;
   const answersSudo = canAnswerSudo(settings, shell);
   const command = answersSudo ? sudoCommand(interpreter) : `${settings.sudo ? "sudo -n " : ""}${interpreter} -s`;
-  // `SendEnv` and proxy commands must not get the password.
-  const local = { ...shell, environment: { ...shell.environment, [passwordVariable]: undefined } };
-  const route = await routeTo(destination, settings, local);
   const host = queueFor(`host ${destination}`, settings);
-  const proxy = route.proxy === undefined ? host : queueFor(`proxy ${route.proxy}`, settings);
+  const proxy = route.proxy === undefined ? host : queueFor(`proxy ${route.proxy} ${route.mayPrompt}`, settings);
   const fail = (failure: LoginFailure): LoginFailure => {
     if (failure.refusedBy !== undefined) ({ host, proxy })[failure.refusedBy].refusal = failure;
     return failure;
@@ -70,7 +85,7 @@ export async function logIn(login: Login, settings: SshSettings, shell: Shell): 
     for (let attempt = 0; ; attempt++) {
       const refusal = host.refusal ?? proxy.refusal;
       if (refusal !== undefined) return refusal;
-      const ssh = new SshProcess([...route.arguments, command], local, route.mayPrompt);
+      const ssh = new SshProcess([...route.arguments, command], withoutPassword(shell), route.mayPrompt);
       ssh.setDeadline((deadline - Date.now()) / 1000);
       if (!answersSudo) begin(ssh.input);
       if (await ssh.until(() => (answersSudo ? hasReachedSudo(ssh) : ssh.hasPrinted(startMarker)))) return ssh;

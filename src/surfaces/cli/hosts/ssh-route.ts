@@ -11,9 +11,13 @@ export interface Route {
   readonly jump: string | undefined;
   /** The same for all hosts behind one jump host or proxy command. Undefined for a direct connection. */
   readonly proxy: string | undefined;
-  /** Set by `--ssh-option BatchMode=no`. */
+  /** `ssh` needs the terminal, as with `--ssh-option BatchMode=no`. */
   readonly mayPrompt: boolean;
+  /** The same route, on which the jump host may prompt. Only set if there is a way to answer. */
+  readonly withPrompts?: Route | undefined;
 }
+
+type BatchMode = "yes" | "no";
 
 const options = (...settings: readonly string[]): string[] => settings.flatMap((setting) => ["-o", setting]);
 
@@ -46,8 +50,15 @@ export async function routeTo(destination: string, settings: SshSettings, shell:
   }
   const jump = effective.get("proxyjump");
   const mayPrompt = effective.get("batchmode") === "no";
-  if (jump !== undefined && !mayPrompt) words.unshift(...options(proxyCommand(jump.split(","), settings)));
-  return { arguments: words, jump, proxy: jump ?? effective.get("proxycommand"), mayPrompt };
+  const route = { arguments: words, jump, proxy: jump ?? effective.get("proxycommand"), mayPrompt };
+  if (jump === undefined || mayPrompt) return route;
+  const canAnswer = shell.ask !== undefined || shell.environment["SSH_ASKPASS"] !== undefined;
+  const through = (batchMode: BatchMode): Route => ({
+    ...route,
+    arguments: [...options(proxyCommand(jump.split(","), settings, batchMode)), ...words],
+    mayPrompt: batchMode === "no",
+  });
+  return { ...through("yes"), withPrompts: canAnswer ? through("no") : undefined };
 }
 
 interface EffectiveOptions {
@@ -77,13 +88,13 @@ async function effectiveOptions(
  * The command that OpenSSH derives from `ProxyJump` gets no `-o` options. It would prompt for host keys, or send empty
  * passwords. This is the same command with options.
  */
-function proxyCommand(hops: readonly string[], settings: SshSettings): string {
+function proxyCommand(hops: readonly string[], settings: SshSettings, batchMode: BatchMode): string {
   const [, host = "", port] = /^(?:ssh:\/\/)?(.*?)(?::(\d+))?$/.exec(hops.at(-1) ?? "") ?? [];
   const literal = [
     ...(settings.config === undefined ? [] : ["-F", settings.config]),
     // Only this log level reports why the jump host can't reach a host.
-    ...options("BatchMode=yes", "LogLevel=INFO", `ConnectTimeout=${Math.ceil(settings.deadline / 2)}`),
-    ...(hops.length > 1 ? options(proxyCommand(hops.slice(0, -1), settings)) : []),
+    ...options(`BatchMode=${batchMode}`, "LogLevel=INFO", `ConnectTimeout=${Math.ceil(settings.deadline / 2)}`),
+    ...(hops.length > 1 ? options(proxyCommand(hops.slice(0, -1), settings, batchMode)) : []),
     ...(port === undefined ? [] : ["-p", port]),
   ].map((word) => word.replaceAll("%", "%%"));
   const words = ["ssh", ...literal, "-W", "[%h]:%p", "--", host.replaceAll(/[[\]]/g, "")];
