@@ -32,7 +32,7 @@ export async function packageExtension() {
     version: JSON.parse(read("package.json")).version,
   };
   const targets = readdirSync(join(root, "targets"), { recursive: true })
-    .filter((path) => /\.(json|hbs)$/.test(path))
+    .filter((path) => /\.(json|hbs|sh)$/.test(path))
     .map((path) => `targets/${path.replaceAll("\\", "/")}`)
     .filter((path) => !path.startsWith("targets/schemas/yaml/"))
     .sort();
@@ -81,6 +81,7 @@ const contentTypes = `<?xml version="1.0" encoding="utf-8"?>
   <Default Extension=".cjs" ContentType="application/javascript"/>
   <Default Extension=".md" ContentType="text/markdown"/>
   <Default Extension=".hbs" ContentType="text/plain"/>
+  <Default Extension=".sh" ContentType="text/plain"/>
   <Default Extension=".txt" ContentType="text/plain"/>
 </Types>
 `;

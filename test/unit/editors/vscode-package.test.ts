@@ -88,6 +88,10 @@ describe("the package", () => {
       /^0\n[^]*\n1 informational$/,
     );
     expect(bundled("explain", "mesos-master", "quorum").join("\n")).toContain("quorum: option of Mesos master");
+    // Previews and plans require the same files as those of the command line.
+    const compile = ["compile", join(root, "docs/examples/kafka.mesos"), "-o", join(folder, "out")];
+    run(process.execPath, [join(root, "dist/mesosc.js"), ...compile]);
+    expect(bundled(...compile, "--check")).toEqual([0, ""]);
   });
 });
 
