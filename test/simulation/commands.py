@@ -243,6 +243,12 @@ class Shell:
                 outcome = "missing"
             self.lines.append(f"preflight {index} {outcome}")
 
+    def do_drift(self) -> None:
+        """The model has no contents, so all drift is a missing file."""
+        if self.files and self.service.has_drift:
+            self.lines.append(f"drift private - - = = /etc/{self.service.name}")
+        self.lines.append("end")
+
     def compare_with_project(self, service: Service, digest: str, facts_digest: str) -> bool:
         deployed = service.deployed
         is_interrupted = (service.attempt and service.attempt.is_saved) or (service.is_paused and not service.pid)
@@ -251,6 +257,8 @@ class Shell:
             self.lines.append(f"new {service.name}")
         elif is_interrupted or deployed.digest != digest or service.has_drift or not is_placed:
             self.lines.append(f"changed {service.name}")
+            if service.has_drift and not (service.attempt and service.attempt.is_saved):
+                self.lines.append(f"drifted {service.name}")
         else:
             self.lines.append(f"same {service.name}")
             if deployed.facts_digest == facts_digest:

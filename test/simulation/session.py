@@ -42,7 +42,7 @@ class Session:
 
     def send(self) -> Reply:
         world, host = self.world, self.host
-        world.point(f"before {self.label}")
+        self._point("before")
         self.run.check_killed()
         if not host.is_reachable or host.name in self.run.unreachable:
             world.clock.after(CONNECT_TIMEOUT, self.waiter)
@@ -65,6 +65,11 @@ class Session:
         self.is_dropped = True
         self.world.clock.after(KEEPALIVE_TIMEOUT, self.waiter)
 
+    def _point(self, when: str) -> None:
+        """`drift` is the second half of `gather`, and has no moments of its own."""
+        if self.name != "drift":
+            self.world.point(f"{when} {self.label}")
+
     def _hold(self) -> None:
         """The command is stuck until the worst moment: when a later run has stopped a service on another host."""
         world, boot = self.world, self.host.boot
@@ -85,7 +90,7 @@ class Session:
             return
         self.host.after(wait, self._resume)
         if wait == PHASE:
-            self.world.point(f"during {self.label}")
+            self._point("during")
 
     def _finish(self, reply: Reply) -> None:
         world = self.world
@@ -97,7 +102,7 @@ class Session:
             ]
             world.log(f"{self.run.name}: {self.label} [{len(world.points) + 1}]: {reply.status} {', '.join(shown)}")
         self.run.watch.finished(self, reply)
-        world.point(f"after {self.label}")
+        self._point("after")
         if not self.is_dropped:
             self.host.sessions.remove(self)
             self.reply = reply

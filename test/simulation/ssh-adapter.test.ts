@@ -13,12 +13,19 @@ const source = `cluster prod {}
 node z[1..3] at 192.0.2.[1..3]
 ensemble main on z[1..3]`;
 
-function answer(host: string, command: string): string {
+const encoded = (heap: string): string => `=${Buffer.from(`FLAGS=-Xmx${heap}`).toString("base64")}`;
+
+/** `heap` was set by hand on z2. */
+function answer(host: string, command: string, heap: string): string {
+  if (command === "drift") return `drift public 0 ${[heap, "1g", "1g"].map(encoded).join(" ")} /etc/environment\nend`;
+  const isEdited = heap !== "" && host === "z2";
   const facts = [`status ${host === "z1" ? "leading" : "working"}`, "lock held", "clock b 1", "pid 1", "data present"];
   const report = [...facts, "end"].map((fact) => `report zookeeper ${fact}`);
+  if (command === "change" && isEdited) report.unshift("Replaced files that mesosc didn't write.", "  /etc/environment");
   if (command !== "gather") return report.join("\n");
   const hosts = [1, 2, 3].map((number) => `machine prod 1 z${number} 192.0.2.${number}`);
-  return ["same zookeeper", "record zookeeper prod 1", ...report, ...hosts, `here ${host}`, "end"].join("\n");
+  const files = isEdited ? "changed zookeeper\ndrifted zookeeper" : "same zookeeper";
+  return [files, "record zookeeper prod 1", ...report, ...hosts, `here ${host}`, "end"].join("\n");
 }
 
 async function startAdapter() {
@@ -31,7 +38,7 @@ async function startAdapter() {
   const send = (message: ToExecutor): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);
   const lines = createInterface({ input: python.stdout })[Symbol.asyncIterator]();
 
-  async function run(start: Partial<StartMessage>, interruptAt = "") {
+  async function run(start: Partial<StartMessage>, { interruptAt = "", heap = "" } = {}) {
     send({ type: "start", project: join(folder, "out"), operation: "rollout", variables: {}, ...start });
     const commands: string[] = [];
     const events: ExecutorEvent[] = [];
@@ -44,7 +51,7 @@ async function startAdapter() {
       const command = /bash "\$file" (\w+)/.exec(Buffer.from(message.input, "base64").toString())?.[1] ?? "";
       commands.push(command);
       if (command === interruptAt) send({ type: "interrupt" });
-      send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command), stderr: "" });
+      send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command, heap), stderr: "" });
     }
   }
   return { python, run };
@@ -61,6 +68,16 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
     expect(await once(python, "exit")).toEqual([0, null]);
   });
 
+  test("announces drift, stops if it has changed since, and names the replaced files", async () => {
+    const { run } = await startAdapter();
+    const { review } = await run({}, { heap: "4g" });
+    expect(review).toMatchObject({ drift: [{ hosts: ["z2"], change: "-Xmx4g → -Xmx1g" }], steps: [{ hosts: ["z2"] }] });
+    const approval = review?.approval ?? "";
+    expect(await run({ approval }, { heap: "8g" })).toMatchObject({ outcome: "outdated" });
+    const { summary } = await run({ approval }, { heap: "4g" });
+    expect(summary).toContain("Replaced on z2, and archived there in /var/lib/mesosc/replaced: /etc/environment");
+  });
+
   test("runs only approved steps, and releases the lock after an interruption", async () => {
     const { run } = await startAdapter();
     const variables = { restart: "zookeeper" };
@@ -73,7 +90,7 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
       commands: [...thrice("gather"), ...thrice("release")],
       review: { consents: [{ kind: "downtime" }] },
     });
-    const interrupted = await run({ approval, variables }, "change");
+    const interrupted = await run({ approval, variables }, { interruptAt: "change" });
     expect(interrupted.outcome, interrupted.summary.join("\n")).toBe("interrupted");
     expect(interrupted.commands.filter((each) => /change|release/.test(each))).toEqual([
       "change",

@@ -8,10 +8,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
-from .inputs_generated import Consent, ReviewEvent, ReviewStep
+from .inputs_generated import Consent, Drift, ReviewEvent, ReviewStep
 from .plan import Step
 from .run import Run
 from .state import clients, history
+from .state.records import BUNDLE
 from .steps.bundles import BundleChange, describe_planned, grouped
 from .store import Table
 from .survey.preflight import Preflight
@@ -77,8 +78,25 @@ def find(run: Run, step: int | BundleChange | None) -> tuple[int, str]:
     return 0, ""
 
 
+def drift(run: Run) -> list[Drift]:
+    """The manual changes that this run overwrites. Hosts with the same change share an item."""
+    rollout = run.rollout
+    changing = {(host, step.service) for step in rollout.steps if step.starts_service for host in step.hosts}
+    changing.update((each.host, each.bundle) for each in rollout.bundles)
+    hosts: dict[tuple[str, str, str], list[str]] = {}
+    for host in rollout.selected:
+        facts = run.facts.get(host)
+        for file in facts.drift if facts else ():
+            for change in file.changes if (host, file.subject) in changing else ():
+                hosts.setdefault((file.subject.removeprefix(BUNDLE), file.path, change), []).append(host)
+    return [Drift(hosts=each, subject=name, file=path, change=change) for (name, path, change), each in hosts.items()]
+
+
 def lines(run: Run, label: str) -> list[str]:
-    result = []
+    result = [
+        f"Drift of {each['subject']} on {listed(each['hosts'])}: {each['file']}: {each['change']}"
+        for each in drift(run)
+    ]
     for entry in entries(run):
         result += [f"{label}: {entry.text}", *(f"  {detail}" for detail in entry.details)]
         result += [f"  {each['reason']}" for each in entry.consents if each["kind"] == "data-loss"]
@@ -121,7 +139,7 @@ def event(run: Run) -> ReviewEvent:
         health=health_lines(run),
         lastChange=standing.latest.describe() if standing.latest else "",
         steps=steps,
-        drift=[],
+        drift=drift(run),
         clients=[] if run.scope.is_restore else clients.planned_lines(run),
         warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
         consents=consents,
@@ -136,7 +154,8 @@ def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]
     for host, facts in run.facts.all().items():
         if host in changing:
             records = [*facts.records.values(), *facts.pending.values(), *(b.record for b in facts.bundles.values())]
-            deployed.append([host, facts.files, facts.owners, sorted(each.line for each in records if each)])
+            edits = [each.fingerprint for each in facts.drift]
+            deployed.append([host, facts.files, facts.owners, edits, sorted(each.line for each in records if each)])
     kinds = [each["kind"] for each in consents]
     return sha256(
         json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True).encode()

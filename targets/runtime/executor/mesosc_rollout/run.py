@@ -142,6 +142,8 @@ class Run:
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step, and the service."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
+        self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
+        """The overwritten files that mesosc didn't write, by host and service."""
         self.interrupted: Table[bool] = Table(store, "interrupted")
         self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""

@@ -83,7 +83,20 @@ def _completed(run: Run) -> list[str]:
             lines.append(f"{step.describe(verb, hosts)}.")
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
-    return around(lines, run.finished_bundles(), describe_done)
+    return [*around(lines, run.finished_bundles(), describe_done), *_replaced(run)]
+
+
+def _replaced(run: Run) -> list[str]:
+    """A rollback has restored the files of its hosts."""
+    restored = {f"{host} {run.step(ROLLBACK).service}" for host in run.done(ROLLBACK).names()}
+    hosts: dict[tuple[str, ...], list[str]] = {}
+    for key, paths in run.replaced.all().items():
+        if key not in restored:
+            hosts.setdefault(paths, []).append(key.partition(" ")[0])
+    return [
+        f"Replaced on {listed(each)}, and archived there in /var/lib/mesosc/replaced: {', '.join(paths)}"
+        for paths, each in hosts.items()
+    ]
 
 
 def _not_rolled_back(run: Run) -> list[str]:

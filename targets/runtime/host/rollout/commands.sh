@@ -15,7 +15,7 @@
 #
 # NODE/.services/SERVICE.sh has the facts about a service, the same scripts, and the archive with the service's files. It adds:
 #
-#   lines, clashes OWNER, compare_secrets   compare the new files with the host (compare.sh)
+#   lines, drift, clashes OWNER, compare_secrets   compare the new files with the host (compare.sh)
 #   roster LIST…                   queries the leading master (masters.sh)
 #   drain ID…                    * asks it to drain agents
 #   remember OWNER                 stores the facts, and the cluster that the service belongs to
@@ -26,7 +26,7 @@
 #   change OWNER                 * puts the new files in place and restarts it, or rolls it back (change.sh)
 #   revert                       * undoes a successful `change` of this run (rollback.sh)
 #
-# NODE/.services/bundle@NAME.sh is the same for a bundle. It adds `lines`, `compare_secrets` and `deliver OWNER` (bundles.sh).
+# NODE/.services/bundle@NAME.sh is the same for a bundle. It adds `lines`, `drift`, `compare_secrets` and `deliver OWNER` (bundles.sh).
 #
 # The commands with a star are disruptive, so they require a permit from the gate. These variables are in the environment:
 #

@@ -45,6 +45,43 @@ shown_lines() {
   archive | tar -xO "var/lib/mesosc/$service.lines"
 }
 
+# Prints `drift VISIBILITY STAMP FOUND DEPLOYED NEW PATH` for each file that has changed since the last rollout, and then `end`.
+# Each version is `-` if it doesn't exist, or `=` and its Base64, including secrets. mesosc_rollout/hosts/drift.py reads them.
+drift() {
+  local path deployed=$records/$service.tar
+  if [ -e "$deployed" ] && [ -e "$records/$service.files" ] && [ ! -e "$records/$service.change/former.tar" ]; then
+    drifted_files "$deployed" "$(<"$records/$service.files")" | grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do
+      echo "drift $(visibility_of "/$path") $(encoded_file "/$path") $(encoded_member "$path" <"$deployed")" \
+        "$(archive | encoded_member "$path") /$path"
+    done
+  fi
+  echo end
+}
+
+# A file is public if mesosc generates it without secrets, and other users can read it.
+visibility_of() {
+  local known
+  known=$'\n'$({ shown_lines; print "$records/$service.lines"; } 2>/dev/null)
+  if [[ -f $1 && $known == *$'\n'"$1: "* && $known != *$'\n'"$1: (not shown)"* && $(stat -c %a "$1") == *[4-7] ]]; then
+    echo public
+  else
+    echo private
+  fi
+}
+
+# The time of the file's last change, and its content. As in an archive, a link has no content.
+encoded_file() {
+  local stamp
+  stamp=$(stat -c %z "$1" 2>/dev/null) || { echo "- -"; return; }
+  printf '%s =' "${stamp// /_}"
+  [ -L "$1" ] || [ ! -f "$1" ] || head -c 262144 "$1" | base64 -w 0
+}
+
+encoded_member() {
+  local content
+  if content=$(set -o pipefail; tar -xO "$1" 2>/dev/null | base64 -w 0); then echo "=$content"; else echo -; fi
+}
+
 # Prints the lines of the files on the host after `old`, and the new ones after `new`.
 lines() {
   local new known path

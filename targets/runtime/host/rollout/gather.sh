@@ -42,6 +42,7 @@ as_deployed() {
 #   released HOLDER                 that run has ended, but may have left its lock on another host
 #   same SERVICE                    its files are in sync with the cluster file
 #   changed SERVICE                 its files differ or have drifted, or a change was interrupted
+#   drifted SERVICE                 its files differ from those of its last rollout
 #   new SERVICE                     it wasn't rolled out here
 #   off SERVICE                     it must not run here
 #   left SERVICE                    it is still here, and leaves the cluster
@@ -105,8 +106,11 @@ preflight() {
 
 compare_with_project() {
   if [ ! -e "$records/$1.tar" ]; then echo "new $1"
-  elif [ -e "$records/$1.change/former.tar" ] || [ "$(sha256sum <"$records/$1.tar")" != "$2  -" ]; then echo "changed $1"
-  elif [ -n "$(rewritten=$3 winning=$4 drifted_files "$records/$1.tar" "$(<"$records/$1.files")")" ]; then echo "changed $1"
+  elif [ -e "$records/$1.change/former.tar" ]; then echo "changed $1"
+  elif [ -n "$(rewritten=$3 winning=$4 drifted_files "$records/$1.tar" "$(<"$records/$1.files")")" ]; then
+    echo "changed $1"
+    echo "drifted $1"
+  elif [ "$(sha256sum <"$records/$1.tar")" != "$2  -" ]; then echo "changed $1"
   # A step stopped it, and the run ended before the next one.
   elif [ -e "$records/$1.paused" ] && ! is_running; then echo "changed $1"
   else

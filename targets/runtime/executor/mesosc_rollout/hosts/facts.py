@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from ..restore.restores import RestoreProgress
 from ..state.deployment import Deployment
 from ..state.records import NewerFormatError, Record
+from .drift import FileDrift
 from .lock import Lock
 from .report import Report, parse_report, words_after
 
@@ -59,6 +60,10 @@ class Facts:
     """Runs that have ended, but couldn't remove their lock from every host."""
     files: Mapping[str, str] = field(default_factory=dict)
     """By service: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run there."""
+    drifted: frozenset[str] = frozenset()
+    """The services whose files differ from those of their last rollout."""
+    drift: tuple[FileDrift, ...] = ()
+    """How their files differ, and those of bundles. A second command reads that."""
     leaving: frozenset[str] = frozenset()
     """The services that the plan stops somewhere, and that are present."""
     ended: frozenset[str] = frozenset()
@@ -122,6 +127,7 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         lock=next(iter(locks), None),
         released=names("released"),
         files=files,
+        drifted=names("drifted"),
         leaving=names("left"),
         ended=names("ended"),
         outdated=names("outdated"),

@@ -5,12 +5,14 @@ from __future__ import annotations
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import dropwhile, takewhile
 
 from ..errors import RolloutError, UnreachableError
 from ..gate import Permit
 from ..mesos.roster import NoRoster, Roster, parse_roster
 from ..run import Run
 from .connection import Command, Connection, Reply
+from .drift import FileDrift, parse_drift
 from .facts import Facts, parse_facts
 from .findings import Results, parse_requirements, parse_results
 from .report import Report, parse_report
@@ -43,9 +45,10 @@ class Host:
         command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
         try:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
+            facts = parse_facts(self.name, reply.lines, self.run.controller.now())
+            return self._with_drift(facts), results
         except UnreachableError as error:
             return Facts(unreachable=str(error)), None
-        return parse_facts(self.name, reply.lines, self.run.controller.now()), results
 
     def preflight(self) -> Results:
         return self._with_preflight(Command(ANY_SERVICE, ("preflight",), self._common(), COMMAND_SECONDS))[1]
@@ -103,6 +106,26 @@ class Host:
             if is_member or service in self.run.project.bundles(self.name)
             else ANY_SERVICE
         )
+
+    def _with_drift(self, facts: Facts) -> Facts:
+        bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
+        drift: list[FileDrift] = []
+        for subject in sorted([*facts.drifted, *bundles]):
+            record = self.run.project.record(self.name, subject)
+            if record is None:
+                continue
+            command = Command(self.script(subject), ("drift",), seconds=COMMAND_SECONDS, has_secret_output=True)
+            lines, options = self.connection.run(command).lines, record.service.get("options")
+            if "end" not in lines:
+                return replace(facts, problem=f"The drifted files of {subject} on {self.name} can't be read.")
+            drift += parse_drift(subject, lines, options if isinstance(options, dict) else ())
+        return replace(facts, drift=tuple(drift)) if drift else facts
+
+    def note_replaced(self, subject: str, lines: Sequence[str]) -> None:
+        """Keeps the list that `keep_replaced` in tasks/change.sh prints, for the summary."""
+        rest = list(dropwhile(lambda line: not line.startswith("Replaced files "), lines))[1:]
+        if paths := tuple(line.strip() for line in takewhile(lambda line: line.startswith("  /"), rest)):
+            self.run.replaced.put(paths, f"{self.name} {subject}")
 
     def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
         """The script is sent as input, because a requirement can contain the password of a key store."""

@@ -66,6 +66,7 @@ def act(task: Task) -> Result:
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
     done, lines = TASKS[batch.step.kind.task](task, batch, permit)
     run.done(task.step).put(done, task.host.name)
+    task.host.note_replaced(batch.step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
     outcome = done.report.describe(task.host.name) if done.report else f"{task.host.name} is done"
