@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from ..restore.restores import RestoreProgress
 from ..state.deployment import Deployment
@@ -12,6 +13,8 @@ from ..state.records import NewerFormatError, Record
 from .drift import FileDrift
 from .lock import Lock
 from .report import Report, parse_report, words_after
+
+HOST_LISTS = ("machine ", "intended ")
 
 
 @dataclass(frozen=True)
@@ -94,7 +97,11 @@ class Facts:
     """The latest one of each cluster."""
 
 
-def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
+def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
+    # Each host lists all hosts of its cluster, so these lines are set aside before the search for other keywords.
+    lists = tuple(line for line in output if line.startswith(HOST_LISTS))
+    lines = [line for line in output if not line.startswith(HOST_LISTS)]
+
     def words(keyword: str) -> list[list[str]]:
         return [rest.split() for rest in words_after(keyword, lines)]
 
@@ -134,8 +141,8 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         owners={service: " ".join(owner) for service, *owner in words("record")},
         records=deployed,
         pending=pending,
-        hosts=_by_owner(words("machine")),
-        intended=_by_owner(words("intended")),
+        hosts=_by_owner("machine", lists),
+        intended=_by_owner("intended", lists),
         obstacles=tuple(words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
@@ -154,10 +161,11 @@ def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
     return [Backup(host, each[1], each[2], int(each[3]), each[4], each[5], each[6]) for each in matches if each]
 
 
-def _by_owner(entries: Sequence[Sequence[str]]) -> dict[str, frozenset[str]]:
-    """Each entry is an optional owner, a name and an address."""
+@lru_cache(maxsize=8)
+def _by_owner(keyword: str, lines: tuple[str, ...]) -> Mapping[str, frozenset[str]]:
+    """Each entry is an optional owner, a name and an address. Most hosts have the same lines."""
     addresses: dict[str, set[str]] = {}
-    for entry in entries:
+    for entry in map(str.split, words_after(keyword, lines)):
         if len(entry) >= 2:
             addresses.setdefault(" ".join(entry[:-2]), set()).add(entry[-1])
     return {owner: frozenset(each) for owner, each in addresses.items()}

@@ -121,7 +121,8 @@ class _Requirements:
 
 def _may_run(run: Run, group: Group) -> bool:
     """If all members are down, their own health checks report that sooner."""
-    reports = [run.report(host, group.service) for host in group.members if host in run.rollout.selected]
+    selected = set(run.rollout.selected)
+    reports = [run.report(host, group.service) for host in group.members if host in selected]
     return any(each is None or each.is_serving is not False for each in reports)
 
 

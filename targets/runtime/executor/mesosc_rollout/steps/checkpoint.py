@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -11,7 +12,7 @@ from ..errors import RolloutError
 from ..gate import is_known_relapse, relapse
 from ..hosts.report import Report
 from ..mesos import registration
-from ..mesos.goal import goal_after
+from ..mesos.goal import Goal, goal_after
 from ..mesos.watch import Watch, stalled_master, watchers, with_framework_leaders
 from ..plan import Group, Step
 from ..run import Run
@@ -205,17 +206,41 @@ class Checkpoint:
         return found
 
 
+@dataclass(frozen=True)
+class _Assignments:
+    """What the hosts do at a checkpoint. That depends on all of them, so the hosts that begin within a second share it."""
+
+    time: float
+    checks: dict[str, list[Check]]
+    last_change: float
+    watchers: list[str]
+    watched: tuple[Goal, Mapping[tuple[str, str], Report]] | None
+
+
+def _assignments(run: Run, index: int) -> _Assignments:
+    table: Table[_Assignments] = Table(run.store, f"assignments{index}")
+    found = table.get()
+    if found is None or run.controller.now() - found.time > 1:
+        checkpoint = Checkpoint(run, index)
+        checks: dict[str, list[Check]] = {}
+        for (host, _), each in checkpoint.checks.items():
+            checks.setdefault(host, []).append(each)
+        watched = (checkpoint.watch.goal, checkpoint.watch.changed) if checkpoint.watch else None
+        found = _Assignments(run.controller.now(), checks, checkpoint.last_change or 0, checkpoint.watchers, watched)
+        table.put(found)
+    return found
+
+
 def check(task: Task) -> Result:
-    checkpoint, host = Checkpoint(task.run, task.step), task.host
-    own = [each for (name, _), each in checkpoint.checks.items() if name == host.name]
+    assigned, host = _assignments(task.run, task.step), task.host
+    own = assigned.checks.get(host.name, [])
     has_failed = False
-    if checkpoint.watch is not None:
-        in_play = task.run.scope.hosts
-        polling = [each for each in checkpoint.watchers if each in in_play or each == host.name]
-        checkpoint.watch.wait(task, polling)
-        has_failed = bool(checkpoint.watch.problems)
+    if assigned.watched is not None:
+        watch = Watch(task.run, task.step, *assigned.watched)
+        watch.wait(task, [each for each in assigned.watchers if each == host.name or each in task.run.scope.hosts])
+        has_failed = bool(watch.problems)
     # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
-    stable_until = (checkpoint.last_change or 0) + max((each.stable for each in own), default=0)
+    stable_until = assigned.last_change + max((each.stable for each in own), default=0)
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
     reports = {
         each.service: host.probe(
@@ -223,7 +248,7 @@ def check(task: Task) -> Result:
         )
         for each in own
     }
-    checkpoint.results.put(reports, host.name)
+    Checkpoint(task.run, task.step).results.put(reports, host.name)
     return {}
 
 
