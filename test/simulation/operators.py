@@ -58,7 +58,7 @@ class Operator:
 
     def follow_advice(self, run: Invocation) -> Flags:
         """Follows the advice in the summary, but never overrides a safety check. Returns the flags for the next run."""
-        text, world = run.output, self.world
+        text, world = re.sub("Current state of .*", "", run.output), self.world
         variables = run.advised("resync", "restart", "full_restart")
         services = [each for each in world.services() if each.placed or each.process or each.predecessor]
         if "mesosc_restart" in variables and run.flags.variables.get("mesosc_restart"):

@@ -52,6 +52,8 @@ interface Result {
   readonly installed: readonly (readonly [host: string, command: string])[];
   /** For each host with a firewall: the hosts that can connect to its peer port. */
   readonly admitted: Readonly<Record<string, readonly string[]>>;
+  /** What `mesosc apply` would ask for. */
+  readonly consents: readonly string[];
   readonly locked: readonly string[];
   readonly keptState: boolean;
   readonly review: object;
@@ -64,6 +66,7 @@ const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): str
 const withPassword = (password: string, more = ""): string => cluster(`users { app = "${password}" }  ${more}`);
 
 const deployed: Event = { source: cluster() };
+const withoutEnsemble: Event = { source: cluster().replace(/ensemble.*/, "") };
 const changed = cluster("maxClientCnxns = 99");
 const killed: Event = { source: changed, killedAt: 7 };
 const bob: Event = { by: "bob", source: changed, stateOf: "alice" };
@@ -645,6 +648,18 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     { ...refused("cluster.mesos changed since then"), locked: [], keptState: true },
   ],
   "a compile without its cluster file": [[deployed, { source: changed, shell: "rm cluster.mesos" }], restarted],
+  "a first rollout needs no consent": [[deployed], { consents: [] }],
+  "neither does a replaced server": [[threeRestricted, firewalled("124")], { status: 0, consents: [] }],
+  "removing an ensemble abandons its data": [[deployed, withoutEnsemble], { consents: ["data-loss"] }],
+  "so does starting it again, empty": [[deployed, withoutEnsemble, deployed], { consents: ["data-loss"] }],
+  "so does moving it to new hosts under a new name": [
+    [deployed, { source: cluster("", "c", "z[4..6] at 10.0.0.[4..6]").replace("main", "other"), check: true }],
+    saying("The data of zookeeper on 10.0.0.1, 10.0.0.2 and 10.0.0.3 is abandoned"),
+  ],
+  "a failure ends with the state of the cluster": [
+    [deployed, { source: changed, stopped: ["z1"], limit: ["z2"] }],
+    refused("Current state of zookeeper: 2 of 3 healthy"),
+  ],
   "a read-only project": [
     [deployed, { source: changed, isReadOnly: true }],
     { ...restarted, ...saying("can't be written (Read-only file system)") },

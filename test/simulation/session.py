@@ -66,8 +66,9 @@ class Session:
         self.world.clock.after(KEEPALIVE_TIMEOUT, self.waiter)
 
     def _point(self, when: str) -> None:
-        """`drift` is the second half of `gather`, and has no moments of its own."""
-        if self.name != "drift":
+        """The commands that only read details for a message have no moments of their own."""
+        is_for_summary = self.name == "probe" and self.run.store.keys("released")
+        if self.name != "drift" and not is_for_summary:
             self.world.point(f"{when} {self.label}")
 
     def _hold(self) -> None:

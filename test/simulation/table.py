@@ -102,6 +102,7 @@ class Case:
             "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
             "review": next((each for each in getattr(run, "events", ()) if each["type"] == "review"), None),
             "outcomes": [" ".join(line.split()[3] for line in host.history) for host in hosts if host.history],
+            "consents": [each["kind"] for entry in run.store.get("review", "value") or () for each in entry.consents],
             "installed": run.installed,
             "locked": [host.name for host in hosts if host.lock],
             "keptState": self.projects[name].state == run.watch.state,

@@ -5,6 +5,7 @@ import { lacks } from "../../helpers/needs.ts";
 
 const gapsByReason = {
   "reports problems as facts, and exits with 0": [
+    "failure of drift",
     "failure of gather",
     "failure of preflight",
     "failure of probe",

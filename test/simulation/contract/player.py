@@ -40,7 +40,7 @@ VALUES = {
 FACT = re.compile(r"(?!zookeeper |mesos-|c-firewall )[a-z-]+( |$)")
 """Any other line is a message for the operator, which the model doesn't reproduce."""
 MASKS = (
-    (r"^(problem|obstacle \S+|silent|leaderless|here|clock|data|preflight \w+ [a-z]+|drain \S+ \d+) .*", r"\1"),
+    (r"^(problem|obstacle \S+|silent|leaderless|here|drift|clock|data|preflight \w+ [a-z]+|drain \S+ \d+) .*", r"\1"),
     (r"^(report \S+ (clock|position|data \w+)|preflight (begin|end)) .*", r"\1"),
     (r"^locked \S+ (\S+) \d+$", r"locked \1"),
     (r"(backup .*) /backup/.*", r"\1"),

@@ -30,6 +30,8 @@ def release(task: Task) -> Result:
             words = [owner, *(word for entry in hosts.items() for word in entry)]
     finally:
         _release(task, words)
+    if any(each.step is not None for each in run.failures.all().values()):
+        _probe_after_failure(task)
     return {}
 
 
@@ -101,9 +103,19 @@ def _release(task: Task, words: list[str]) -> None:
     task.run.released.put(reply.status == 0, task.host.name)
 
 
+def _probe_after_failure(task: Task) -> None:
+    """For the summary. The last health check predates the failure and the rollback."""
+    run, host = task.run, task.host
+    services = [group.service for group in run.plan.groups if host.name in group.members]
+    if run.released.get(host.name) is not None:
+        run.final_health.put({service: host.probe(service) for service in services}, host.name)
+
+
 def _still_departed(run: Run) -> list[str]:
     """The departed hosts that may have services or bundles. Later runs don't contact the others."""
     rollout = run.rollout
+    if not rollout.ownership.departed:
+        return []
     unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
     unfinished.update(change.host for change in run.remaining_bundles())
     unreached = [each for each in rollout.ownership.departed if each not in rollout.reached | rollout.ownership.aliases]

@@ -75,7 +75,11 @@ class Turn:
         return "; ".join(self.report(host).describe(host) for host in hosts)
 
     def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
-        return [host for host in hosts if host != without and host not in self.joining and self.report(host).is_serving]
+        return [
+            host
+            for host in hosts
+            if host in self.reports and host != without and host not in self.joining and self.report(host).is_serving
+        ]
 
     def holds_history(self, host: str) -> bool:
         """Whether the host's data is meant to be the group's."""

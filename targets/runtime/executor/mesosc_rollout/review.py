@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
+from .hosts.report import Report
 from .inputs_generated import Consent, Drift, ReviewEvent, ReviewStep
 from .plan import Step
 from .run import Run
@@ -103,9 +104,9 @@ def lines(run: Run, label: str) -> list[str]:
     return result
 
 
-def health_lines(run: Run) -> list[str]:
+def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
     """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
-    result, health = [], run.health.get() or {}
+    result, health = [], latest or run.health.get() or {}
     for group in run.plan.groups:
         reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
         notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]

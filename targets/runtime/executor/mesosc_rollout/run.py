@@ -134,6 +134,8 @@ class Run:
         self.survey: Table[Rollout] = Table(store, "survey")
         self.health: Table[Mapping[tuple[str, str], Report]] = Table(store, "health")
         """The reports from before the current step, by host and service."""
+        self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
+        """After a failed step: each host's reports, by service."""
         self.roster: Table[Roster] = Table(store, "roster")
         """The leading master's view at the latest checkpoint."""
         self.warnings: Table[str] = Table(store, "warnings")

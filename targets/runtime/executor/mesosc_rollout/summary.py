@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from . import review
+from .hosts.report import Report
 from .review import health_lines
 from .run import ROLLBACK, Run
 from .state import clients, deployed
@@ -45,6 +46,7 @@ def summary(run: Run) -> list[str]:
             *_completed(run),
             *_not_rolled_back(run),
             *_not_resynced(run),
+            *_health_after_failure(run),
             *backup_tasks.describe(run),
             *notes,
         ]
@@ -97,6 +99,16 @@ def _replaced(run: Run) -> list[str]:
         f"Replaced on {listed(each)}, and archived there in /var/lib/mesosc/replaced: {', '.join(paths)}"
         for paths, each in hosts.items()
     ]
+
+
+def _health_after_failure(run: Run) -> list[str]:
+    found = run.final_health.all()
+    reports = {
+        (host, group.service): found.get(host, {}).get(group.service, Report("unreachable"))
+        for group in run.plan.groups
+        for host in group.members
+    }
+    return [f"Current state of {line}" for line in health_lines(run, reports)] if found else []
 
 
 def _not_rolled_back(run: Run) -> list[str]:

@@ -114,7 +114,7 @@ class Host:
             record = self.run.project.record(self.name, subject)
             if record is None:
                 continue
-            command = Command(self.script(subject), ("drift",), seconds=COMMAND_SECONDS, has_secret_output=True)
+            command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
             lines, options = self.connection.run(command).lines, record.service.get("options")
             if "end" not in lines:
                 return replace(facts, problem=f"The drifted files of {subject} on {self.name} can't be read.")
