@@ -35,7 +35,7 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
   });
 
   test.each([
-    ["each", "expired", expect.stringMatching(/certificate of b has expired.*mesosc_full_restart=master$/)],
+    ["each", "expired", expect.stringMatching(/certificate of b has expired.*set full_restart=master\b/)],
     ["together", "expired", null],
     ["each", "", null],
   ])("a restart (%s) beside a peer that reports `%s`", async (wait, fact, expected) => {

@@ -11,9 +11,11 @@ describe.skipIf(lacks("python3"))("the executor", () => {
     expect(await simulate(request)).toMatchInlineSnapshot(`
       {
         "agents_are_back": "false success",
+        "approval": "unreviewed change",
         "backup": "no backup",
         "backup_is_kept": "backup replaced",
         "checkpoint": "false success",
+        "consent": "no consent",
         "data_is_in_place": "lost write",
         "downtime_will_end": "endless downtime",
         "drain": "undrained",
@@ -25,6 +27,8 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "host_is_ready": "unready host",
         "hosts_are_ready": "broken service",
         "intent": "false success",
+        "interrupted_rollback": "no rollback",
+        "interruption": "endless downtime",
         "leavers_are_down": "lost write",
         "lock_is_held": "two runs",
         "members_share_one_history": "foreign data, unannounced downtime, endless downtime, false success",
@@ -37,6 +41,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "probes_after_stop": "lost write",
         "quorum_remains": "unannounced downtime",
         "registration_deadline": "lost tasks",
+        "review_is_complete": "unreviewed change",
       }
     `);
   });

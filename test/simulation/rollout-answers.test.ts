@@ -649,7 +649,10 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
   "a compile without its cluster file": [[deployed, { source: changed, shell: "rm cluster.mesos" }], restarted],
   "a first rollout needs no consent": [[deployed], { consents: [] }],
-  "neither does a replaced server": [[threeRestricted, firewalled("124")], { status: 0, consents: [] }],
+  "replacing one of three servers has downtime, but keeps the data": [
+    [threeRestricted, firewalled("124")],
+    { consents: ["downtime"] },
+  ],
   "removing an ensemble abandons its data": [[deployed, withoutEnsemble], { consents: ["data-loss"] }],
   "so does starting it again, empty": [[deployed, withoutEnsemble, deployed], { consents: ["data-loss"] }],
   "so does moving it to new hosts under a new name": [

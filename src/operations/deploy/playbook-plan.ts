@@ -57,6 +57,8 @@ interface PlaybookStep extends Pick<
   /** Whether the daemon may be missing or have a different version. No other change installs anything. */
   readonly mayInstall: boolean;
   readonly movesData: boolean;
+  /** Whether the service stores the data of its cluster. */
+  readonly hasData: boolean;
   /** Whether the nodes are agents that must be drained first. */
   readonly drains: boolean;
   /** See `identityFiles`. */
@@ -236,6 +238,7 @@ function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookSt
     files: "",
     mayInstall: (adds && !removes) || installs.length > 0,
     movesData: step.moves.length > 0,
+    hasData: step.rollout.data !== undefined,
     drains: drains(step),
     identityFiles: {},
     clients: step.awaitsClients ?? "",

@@ -29,6 +29,7 @@ class PlaybookStep(TypedDict):
     files: str
     mayInstall: bool
     movesData: bool
+    hasData: bool
     drains: bool
     identityFiles: dict[str, str]
     clients: str

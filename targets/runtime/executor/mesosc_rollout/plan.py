@@ -28,6 +28,7 @@ class Step:
     files: str = ""
     may_install: bool = False
     moves_data: bool = False
+    has_data: bool = False
     drains: bool = False
     identity_files: Mapping[str, str] = field(default_factory=dict)
     clients: str = ""
@@ -86,6 +87,7 @@ class Step:
             files=step["files"],
             may_install=step["mayInstall"],
             moves_data=step["movesData"],
+            has_data=step["hasData"],
             drains=step["drains"],
             identity_files=step["identityFiles"],
             clients=step["clients"],

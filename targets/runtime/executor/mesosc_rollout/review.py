@@ -212,9 +212,11 @@ def _abandoned_data(run: Run, step: Step) -> str:
     """A resync isn't a loss, because the gate requires that a majority has all writes."""
     if step.leftovers:
         return f"The leftover services on {listed(step.hosts)} stop permanently, and any data of theirs is abandoned."
-    if step.kind.shrinks and step.changes_membership and not _keeps_data(run, step.group):
+    if not step.has_data or _keeps_data(run, step.group):
+        return ""
+    if step.kind.shrinks:
         return f"The data of {step.service} on {listed(step.hosts)} is abandoned: no member that has it remains."
-    if not step.joins or not run.plan.group(step.group).voters or _keeps_data(run, step.group):
+    if not step.joins:
         return ""
     stops = [each for each in run.rollout.steps if each.kind.shrinks and each.service == step.service]
     former = [host for each in stops for host in each.unreachable]
@@ -223,10 +225,10 @@ def _abandoned_data(run: Run, step: Step) -> str:
 
 
 def _keeps_data(run: Run, group: str) -> bool:
-    """Whether a voter remains that doesn't start empty."""
+    """Whether a member remains that doesn't start empty. The copy on an observer doesn't count."""
     joins = [step for step in run.rollout.steps if step.group == group and step.joins]
     empty = {host for step in joins for host in (*step.hosts, *step.unreachable)}
-    return not empty.issuperset(run.plan.group(group).voters)
+    return not empty.issuperset(run.plan.group(group).voters or run.plan.group(group).members)
 
 
 def _unnumbered(text: str) -> str:
