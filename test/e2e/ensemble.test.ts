@@ -9,7 +9,7 @@ import { docExample } from "../helpers/doc-examples.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { certify } from "./boot/certificates.ts";
-import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
+import { actionsIn, startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import type { Node } from "./boot/node.ts";
 import { mainProcess, outputOf, untilRestarted } from "./boot/services.ts";
@@ -22,11 +22,9 @@ const addresses = { zk1: "10.75.0.1", zk2: "10.75.0.2", zk3: "10.75.0.3", zk4: "
 const client = "10.75.0.254";
 
 const nextVersion = unpackedDebianPackage(nextZooKeeper);
-const install = {
-  zookeeper:
-    "cd /usr/share/java && cp /opt/next/*.jar . && rm -f zookeeper-3.*.jar && ln -s zookeeper.jar zookeeper-3.9.3.jar",
-};
-const withInstall = `-e '${JSON.stringify({ install })}'`;
+const install =
+  "cd /usr/share/java && cp /opt/next/*.jar . && rm -f zookeeper-3.*.jar && ln -s zookeeper.jar zookeeper-3.9.3.jar";
+const withInstall = `--set install.zookeeper='${install}'`;
 /** The changes that a real upgrade to Debian 13 makes besides the JAR files. */
 const recordUpgrade = `sed -i '/^Package: .*zookeeper/,/^Version/s/^Version: .*/Version: 3.9.3-1/' /var/lib/dpkg/status
 sed -i --follow-symlinks 's/^VERSION_ID=.*/VERSION_ID="13"/' /etc/os-release
@@ -81,7 +79,7 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
     }
     e2e = await startE2eCluster(folder, lab, trees, addresses);
     three = [e2e.nodes.zk1, e2e.nodes.zk2, e2e.nodes.zk3];
-    // The playbook doesn't need Python on the hosts.
+    // A rollout doesn't need Python on the hosts.
     await Promise.all(Object.values(e2e.nodes).map((node) => node.run("sh", "-c", "rm /usr/bin/python3*")));
   });
 
@@ -131,7 +129,7 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
 
   it("changes its election port", async () => {
     text = withSettings(text, "electionPort = 3999");
-    await whileWriting(plain, 60);
+    await whileWriting(plain, 60, "--allow downtime");
     await untilModes(lab, three, ["leader", "follower", "follower"]);
   });
 
@@ -139,9 +137,9 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
     text = keys + withSettings(text, tls);
     const lines = (pattern: string) => outputOf(three[0], "grep", "-i", pattern, "/etc/zookeeper/conf/zoo.cfg");
     const first = await whileWriting(plain, 30);
-    expect(first).toMatch(/clients can use both ports.*Reconfigure them, and run the playbook again/);
+    expect(first).toMatch(/clients can use both ports.*Reconfigure them, and run `mesosc apply` again/);
     expect(await lines("^[a-z]*clientport=")).toBe("clientPort=2181\nsecureClientPort=2281");
-    const second = await whileWriting(secure, 30, "-e mesosc_clients_updated=kafka");
+    const second = await whileWriting(secure, 30, "--set clients_updated=kafka");
     expect(await lines("^[a-z]*clientport=")).toBe("secureClientPort=2281");
     expect(await lines("^sslQuorum=\\|portUnification")).toBe("sslQuorum=true");
     await untilModes(lab, three, ["leader", "follower", "follower"], secure);
@@ -153,7 +151,7 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
     text = withSettings(text.replace("os = debian12", "os = debian13"), "reconfigEnabled = true");
     await Promise.all(Object.values(e2e.nodes).map((node) => node.run("sh", "-c", recordUpgrade)));
     const output = await whileWriting(secure, 30, withInstall);
-    expect(output).toMatch(/\[step 1 of \d: zookeeper: .*rolling restart of zk\[1\.\.3\], leader last/);
+    expect(output).toMatch(/^ +1 +zookeeper: .*rolling restart of zk\[1\.\.3\], leader last/m);
     for (const node of three) expect(await responseOf(lab, node, "srvr", secure)).toContain("version: 3.9.3");
   });
 
@@ -172,7 +170,7 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
 
   it("takes a backup, grows from three servers to five, and counts their votes", async () => {
     text = text.replaceAll("[1..3]", "[1..5]");
-    await whileWriting(secure, 30, withInstall);
+    await whileWriting(secure, 30, `${withInstall} --allow downtime`);
     const modes = ["leader", "follower", "follower", "follower", "follower"] as const;
     await untilModes(lab, Object.values(e2e.nodes), modes, secure);
     expect(await responseOf(lab, three[0], "conf", secure)).toContain("server.5=10.75.0.5:2888:3999:participant");
@@ -180,8 +178,8 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
   });
 
   it("can try a change on a canary server first", async () => {
-    const output = await e2e.succeed(withSettings(text, "maxClientCnxns = 99"), "--limit zk1");
-    expect(output.match(/^\S+ .*changed=[1-9].*failed=0/gm)?.map((line) => line.split(" ")[0])).toEqual(["zk1"]);
+    const output = await e2e.succeed(withSettings(text, "maxClientCnxns = 99"), "--node zk1");
+    expect(actionsIn(output)).toEqual(["1 zookeeper zk1"]);
     expect(await outputOf(three[0], "grep", "-c", "maxClientCnxns=99", "/etc/zookeeper/conf/zoo.cfg")).toBe("1");
   });
 

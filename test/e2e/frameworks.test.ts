@@ -1,4 +1,4 @@
-// The playbook keeps Marathon's tasks running, and rolls back settings that only fail in a leader.
+// `mesosc apply` keeps Marathon's tasks running, and rolls back settings that only fail in a leader.
 import { beforeAll, describe, expect, it } from "vitest";
 import { runInBash } from "../helpers/console.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
@@ -54,7 +54,7 @@ const faultHelpers = `set -e; edit() { cp -a "$1" "$1.saved" && echo "$1" >>/run
 const undoFaults = `while read -r file; do mv "$file.saved" "$file"; done </run/saved
 rm -f /usr/local/bin/date; systemctl stop fault`;
 
-describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
+describe.skipIf(lacks(...rollouts))("with running tasks, apply", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;
@@ -103,7 +103,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
       secureClientPort = 2281  serverCnxnFactory = "org.apache.zookeeper.server.NettyServerCnxnFactory"
       ssl.keyStore.location = "/etc/m1.pem"  ssl.trustStore.location = "/etc/missing.pem"`,
     );
-    const playbook = await e2e.rollOut(text, "-e mesosc_restart=mesos-slave");
+    const output = await e2e.fail(text, "--set restart=mesos-slave");
     const command = await runInBash(
       'mesosc preflight prod.mesos --ssh-config "$SSH_CONFIG"; echo "exit $?"',
       e2e.session,
@@ -114,8 +114,8 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
     const ofCommand = Array.from(command.matchAll(/^(\w+)\[(.+?)\]: .*\n {2}--> (\S+)/gm), (found) =>
       found.slice(1).join(" "),
     );
-    const ofPlaybook = Array.from(
-      playbook.matchAll(/"(Warning: )?m\d.*\[([a-z-]+), (prod.mesos:\d+)\]/g),
+    const ofApply = Array.from(
+      output.matchAll(/^(Warning: )?m\d.*\[([a-z-]+), (prod.mesos:\d+)\]/gm),
       ([, warning, code, line]) => [warning === undefined ? "error" : "warning", code, line].join(" "),
     );
     expect(ofCommand.toSorted(), command).toMatchInlineSnapshot(`
@@ -135,16 +135,14 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
         "warning platform-mismatch prod.mesos:5",
       ]
     `);
-    expect(ofPlaybook.toSorted(), playbook).toEqual(ofCommand.toSorted());
+    expect(ofApply.toSorted(), output).toEqual(ofCommand.toSorted());
     expect(command).toMatch(/3 of 3 hosts are not ready.*\nexit 1\n$/);
-    expect(playbook).toMatch(/Nothing was changed[^]*failed=1/);
+    expect(output).toContain("Nothing was changed");
     expect(after).toEqual(before);
   });
 
   it("rolls back masters that exit when they are elected", async () => {
-    const output = await e2e.rollOut(
-      cluster({ masters: "registry_fetch_timeout = 1ns  registry_store_timeout = 1ns" }),
-    );
+    const output = await e2e.fail(cluster({ masters: "registry_fetch_timeout = 1ns  registry_store_timeout = 1ns" }));
     expect(output).toMatch(/The rollout has failed[^]*Rolled back mesos-master on/);
     for (const node of all)
       expect(await outputOf(node, "ls", "/etc/mesos-master"), output).not.toContain("registry_fetch");
@@ -153,7 +151,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
 
   it("names Marathon before a restart of ZooKeeper, and waits for it", async () => {
     await e2e.succeed(cluster());
-    const output = await e2e.succeed(cluster(), "-e mesosc_restart=zookeeper");
+    const output = await e2e.succeed(cluster(), "--set restart=zookeeper --allow downtime");
     expect(output).toMatch(/this interrupts .*marathon \(it exits/);
     expect(await activeFrameworks()).toContain("marathon");
   });
@@ -168,7 +166,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
 
   it("rolls back all instances of a framework that the masters reject", async () => {
     const { m1, m2 } = e2e.nodes;
-    const output = await e2e.rollOut(cluster({ marathon: "mesos_user = nobody" }), "-e mesosc_unsafe=true");
+    const output = await e2e.fail(cluster({ marathon: "mesos_user = nobody" }), "--set unsafe=true");
     expect(output).toMatch(/The rollout has failed[^]*Rolled back marathon on/);
     for (const node of [m1, m2])
       expect(await outputOf(node, "grep", "-rs", "nobody", "/etc/default", "/etc/marathon")).toBe("");
@@ -179,7 +177,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
     const { m2, m3 } = e2e.nodes;
     const hang = '2i [ "$1" = slave ] && grep -qs 9days /etc/mesos-slave/gc_delay && exec sleep 999';
     for (const node of [m2, m3]) await node.run("sed", "-i", hang, "/usr/bin/mesos-init-wrapper");
-    const output = await e2e.rollOut(cluster({ agents: "gc_delay = 9d" }));
+    const output = await e2e.fail(cluster({ agents: "gc_delay = 9d" }));
     expect(output).toMatch(/would have put its tasks at risk[^]*Rolled back; the service is healthy/);
     await e2e.succeed(cluster());
     expect(await processes()).toEqual(original);
@@ -189,7 +187,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, the playbook", () => {
     const { m1, m2, m3 } = e2e.nodes;
     const id = await registeredAgent(lab, m2);
     const agents = 'on m2 { attributes = "rack:b" }';
-    expect(await e2e.succeed(cluster({ agents }), "-e mesosc_unsafe=true")).toContain("Drained and replaced");
+    expect(await e2e.succeed(cluster({ agents }), "--set unsafe=true")).toContain("Drained and replaced");
     expect(await registeredAgent(lab, m2)).not.toBe(id);
     expect(await e2e.succeed(cluster({ agents, on: "m2" }))).toContain("Drained and removed mesos-slave on m3.");
     expect(await outputOf(m3, "pgrep", "--full", "^sleep 86400")).toBe("");

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ansibles } from "../helpers/ansibles.ts";
 import { runInBash } from "../helpers/console.ts";
 import { quickJava } from "../helpers/java.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
@@ -55,14 +54,12 @@ esac
 END
 chmod +x /etc/init.d/zookeeper && update-rc.d zookeeper defaults && systemctl daemon-reload && systemctl start zookeeper`;
 
-const newest = ansibles.at(-1);
-
-describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("an ensemble that was started manually", () => {
+describe.skipIf(lacks(...rollouts))("an ensemble that was started manually", () => {
   const folder = prepareE2eSuite();
 
   it("is handed over to the generated service, and loses no write", async () => {
     const lab = await openLab("10.79.0.254");
-    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses, newest);
+    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses);
     const servers = Object.values(e2e.nodes);
     for (const [index, start] of [withNohup, withInitScript, withUnit].entries()) {
       const started = await servers[index]?.run("bash", "-ec", `${install}\n${start}`, "bash", String(index + 1));

@@ -1,9 +1,9 @@
-// The steps in docs/grow.md grow three running masters to five, and the playbook recovers from failures.
-import { readFileSync, symlinkSync } from "node:fs";
+// The steps in docs/grow.md grow three running masters to five, and `mesosc apply` recovers from failures.
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { ansibles } from "../helpers/ansibles.ts";
-import { runExamples } from "../helpers/console.ts";
+import { runExamples, type Session } from "../helpers/console.ts";
+import { findProgram } from "../helpers/installed.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
@@ -28,9 +28,15 @@ const addresses = {
 
 const agents = [addresses.a1, addresses.a2];
 
-const newest = ansibles.at(-1);
+/** The guide's commands rely on ~/.ssh/config, and `ssh` ignores HOME when it locates that file. */
+function withSshConfig(session: Session): Session {
+  const bin = join(session.folder, "bin");
+  mkdirSync(bin);
+  writeFileSync(join(bin, "ssh"), `#!/bin/sh\nexec ${findProgram("ssh")} -F "$SSH_CONFIG" "$@"\n`, { mode: 0o755 });
+  return { ...session, environment: { ...session.environment, PATH: `${bin}:${process.env["PATH"]}` } };
+}
 
-describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a cluster that grows", () => {
+describe.skipIf(lacks(...rollouts, "curl"))("a cluster that grows", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;
@@ -55,7 +61,7 @@ describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a clu
   beforeAll(async () => {
     lab = await openLab("10.0.0.254");
     const trees = await packagedTrees(lab, Object.keys(addresses), join(root, "docs/examples/three-masters"));
-    e2e = await startE2eCluster(folder, lab, trees, addresses, newest);
+    e2e = await startE2eCluster(folder, lab, trees, addresses);
     symlinkSync(join(root, "docs"), join(folder, "docs"));
   });
 
@@ -67,7 +73,7 @@ describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a clu
     const page = join(root, "docs/grow.md");
     const text = readFileSync(page, "utf8");
     await runExamples(text, "console", e2e.session);
-    const shown = await runExamples(text, "console hosts", e2e.session);
+    const shown = await runExamples(text, "console hosts", withSshConfig(e2e.session));
     await expect(shown, readFileSync(join(folder, "rollout.log"), "utf8")).toMatchFileSnapshot(page);
     const { lost, longestPauseSeconds } = await stopWriting();
     expect(lost).toBe(0);
@@ -77,7 +83,7 @@ describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a clu
 
   it("is not touched if nothing has changed", async () => {
     const before = await processes();
-    expect(await e2e.rollOut(written(), "--check --diff")).not.toMatch(/changed=[1-9]|failed=[1-9]/);
+    expect(await e2e.succeed(written())).toContain("No changes.");
     expect(await processes()).toEqual(before);
   });
 
@@ -88,7 +94,7 @@ describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a clu
     const refusal = "2i grep -qs 9days /etc/mesos-slave/gc_delay && { echo No room for 9 days; exit 1; }";
     await a1.run("sed", "-i", refusal, "/usr/bin/mesos-init-wrapper");
     const withDelay = written().replace("\n  attributes", "\n  on a1 { gc_delay = 9d }$&");
-    const output = await e2e.rollOut(withDelay);
+    const output = await e2e.fail(withDelay);
     expect(output).toContain("No room for 9 days");
     expect(output).toContain("Rolled back; the service is healthy.");
     expect(await registeredAgent(lab, a1)).toBe(id);
@@ -103,7 +109,10 @@ describe.skipIf(lacks(...rollouts, "curl") || newest?.isPresent !== true)("a clu
     const { m1, m2, m3, m4, m5, a1 } = e2e.nodes;
     const id = await registeredAgent(lab, a1);
     const stopWriting = keepWriting(lab, [m1, m2, m3]);
-    await e2e.succeed(written().replace("node m[1..5] at 10.0.0.[1..5]", "node m[1..3] at 10.0.0.[1..3]"));
+    await e2e.succeed(
+      written().replace("node m[1..5] at 10.0.0.[1..5]", "node m[1..3] at 10.0.0.[1..3]"),
+      "--allow downtime",
+    );
     const { lost, count, longestPauseSeconds } = await stopWriting();
     expect(lost).toBe(0);
     expect(count).toBeGreaterThan(0);

@@ -1,5 +1,4 @@
-// Booted hosts for end-to-end tests of the playbook. Each test in a suite continues from the state that the previous
-// one left.
+// Booted hosts for end-to-end tests. Each test in a suite continues from the state that the previous one left.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect } from "vitest";
@@ -15,21 +14,30 @@ import type { Trees } from "./trees.ts";
 
 export interface E2eCluster<Name extends string> {
   readonly nodes: Readonly<Record<Name, Node>>;
-  /** A shell in the lab, from which Ansible reaches the nodes. */
+  /** A shell in the lab, from which mesosc and Ansible reach the nodes. */
   readonly session: Session;
-  /**
-   * Compiles this source as `prod.mesos`, and runs the playbook with `prefix` before its command. Resolves with the
-   * output.
-   */
-  rollOut(text: string, options?: string, prefix?: string): Promise<string>;
-  /** Like `rollOut`, but the rollout has to succeed on all hosts. */
+  /** Applies this source as `prod.mesos`, and expects exit code 0. Resolves with the output. */
   succeed(text: string, options?: string): Promise<string>;
+  /** Like `succeed`, but expects exit code 1. */
+  fail(text: string, options?: string): Promise<string>;
+  /** Like `succeed`, but kills mesosc a second after its first action has begun. */
+  killHalfway(text: string, options?: string): Promise<string>;
   /**
    * Calls `expectRecognized` after a successful rollout of `prod.mesos`, and expects no finding from preflight.
    * `hosts` has the cluster's hosts by node name.
    */
   expectRecognized(hosts: Readonly<Record<string, Node>>): Promise<void>;
 }
+
+const applyCommand = 'mesosc apply prod.mesos --yes --ssh-config "$SSH_CONFIG"';
+
+/** With job control, the command gets its own process group. */
+const killedHalfway = (command: string): string => `set -m; ${command} >log 2>&1 & set +m
+until grep -qs "^started 1 " log || ! kill -0 $!; do sleep 0.2; done
+sleep 1
+kill -KILL -- -$!
+cat log
+wait $!`;
 
 /** Adds the hooks of an end-to-end suite to a `describe`. Returns the directory for its cluster file. */
 export function prepareE2eSuite(): string {
@@ -41,7 +49,7 @@ export function prepareE2eSuite(): string {
   return temporaryFolder({}, (remove) => afterAll(remove));
 }
 
-/** Boots the hosts, and sets up SSH for Ansible: the installed version, or a different one. */
+/** Boots the hosts, and sets up SSH. `ansible` replaces the installed version. */
 export async function startE2eCluster<Name extends string>(
   folder: string,
   lab: Lab,
@@ -55,15 +63,10 @@ export async function startE2eCluster<Name extends string>(
   const environment = { ...ansible?.environment, ...quickAnsible(folder), ...sshVariables };
   const session = { folder, enter: lab.enter, environment };
 
-  function rollOut(text: string, options = "", prefix = ""): Promise<string> {
+  async function apply(text: string, command: string, exitCode: number): Promise<string> {
     writeFileSync(join(folder, "prod.mesos"), text);
-    const playbook = `${prefix} ansible-playbook -i out/inventory.yml out/rollout.yml ${options}`;
-    return runInBash(`mesosc compile prod.mesos -o out/ --format ansible && ${playbook}`, session);
-  }
-
-  async function succeed(text: string, options = ""): Promise<string> {
-    const output = await rollOut(text, options);
-    expect([...new Set(output.match(/failed=\d+/g))], output).toEqual(["failed=0"]);
+    const output = await runInBash(`${command}; echo "exit code $?"`, session);
+    expect(output.trimEnd().split("\n").at(-1), output).toBe(`exit code ${exitCode}`);
     return output;
   }
 
@@ -73,5 +76,17 @@ export async function startE2eCluster<Name extends string>(
     await expectRecognized(session, hosts);
   }
 
-  return { nodes, session, rollOut, succeed, expectRecognized: expectReadyAndRecognized };
+  return {
+    nodes,
+    session,
+    succeed: (text, options = "") => apply(text, `${applyCommand} ${options}`, 0),
+    fail: (text, options = "") => apply(text, `${applyCommand} ${options}`, 1),
+    killHalfway: (text, options = "") => apply(text, killedHalfway(`${applyCommand} ${options}`), 137),
+    expectRecognized: expectReadyAndRecognized,
+  };
+}
+
+/** The actions that the output of `apply` reports as started, such as `2 zookeeper zk1`. Health checks have no host. */
+export function actionsIn(output: string): readonly string[] {
+  return Array.from(output.matchAll(/^started (\d+) +(\S+) +(\S+) {2}/gm), (found) => found.slice(1).join(" "));
 }

@@ -1,4 +1,4 @@
-// Sets up SSH access to nodes for Ansible.
+// Sets up SSH access to nodes for mesosc and Ansible.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { waitTimeout } from "../../helpers/timeouts.ts";
