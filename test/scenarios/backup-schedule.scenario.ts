@@ -43,8 +43,8 @@ scenario("a backup timer is added, changed, repaired and removed without a resta
   await Promise.all(servers.map((host) => untilBackup(host)));
   await outputOf(run, `mesosc plan --check && ${status}`, 0);
 
-  const { output } = await run.checkout.rollOut(withCopy, "--check --diff");
-  assert.match(output, /^-.*keep=48\n(?:.*\n)*\+.*keep=2$/m);
+  const { output } = await run.checkout.rollOut(withCopy, "--dry-run");
+  assert.match(output, /keep 48 → 2|^-.*keep=48\n(?:.*\n)*\+.*keep=2$/m);
   await assertFinishes(run, withCopy);
 
   await shell(hosts.z1, `echo '# edited' >>${timer}`);

@@ -73,7 +73,7 @@ mesosScenario(
     assertSucceeded(await checkout.rollOut(moved));
     for (const host of masters)
       assert.include(await shell(host, "tar -tf /backup/*/c-masters-*-data-move.tar"), "data/replicated_log/CURRENT");
-    assertSucceeded(await checkout.rollOut(moved, "-e mesosc_resync=z2:mesos-master"));
+    assertSucceeded(await checkout.rollOut(moved, "--set resync=z2:mesos-master"));
     await shell(z2, "ls /srv/mesos/replicated_log.*/CURRENT");
   },
 );

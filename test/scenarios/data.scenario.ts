@@ -28,7 +28,7 @@ scenario("two servers boot with empty data directories while the third is off", 
   const result = await run.checkout.rollOut(clusterFile());
   assert.isFalse(await within(3, () => isServing(run, z1)), "the servers serve an empty tree");
   assertFailed(result);
-  const resync = await run.checkout.rollOut(clusterFile(), "-e mesosc_resync=z1,z2");
+  const resync = await run.checkout.rollOut(clusterFile(), "--set resync=z1,z2");
   assertFailed(resync, "a resync without a healthy quorum");
   await run.boot(z3);
   await Promise.all([z1, z2].map((host) => shell(host, restoreData)));
@@ -42,7 +42,7 @@ scenario("one server loses its data and is resynchronized", {}, async (run) => {
   await z1.cut();
   await run.boot(z1);
   await assertRefuses(run, clusterFile(), [z2, z3]);
-  await assertFinishes(run, clusterFile(), "-e mesosc_resync=z1");
+  await assertFinishes(run, clusterFile(), "--set resync=z1");
   assertNoOutage(run);
 });
 

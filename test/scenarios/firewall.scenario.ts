@@ -4,6 +4,7 @@ import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
+import { playbook } from "./harness/driver.ts";
 import { pids, shell } from "./harness/hosts.ts";
 import { assertRestored, restore, takeOffsiteBackup, withBackups } from "./harness/restores.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
@@ -111,7 +112,8 @@ scenario(
   async (run) => {
     const { z1, z2, z3, z4 } = run.hosts;
     const file = withFirewall(clusterFile({ settings, nodes: `${nodeRange("1..2")}\nnode z4 at ${addresses.z4}` }));
-    await assertFinishes(run, file, "--tags c-firewall");
+    // Only the playbook can stop after it has opened the ports.
+    assertSucceeded(await run.checkout.rollOut(file, "--tags c-firewall", { driver: playbook }));
     assert.include(await outputOf(run, `mesosc status --ssh ${sshConfig} || true`), "temporary rules");
     await z1.stop();
     await run.boot(z1);
@@ -145,7 +147,7 @@ scenario("a firewall that cuts the servers off is refused, or undone", { baselin
   await untilServing(run, run.servers);
   assertFailed(await run.checkout.rollOut(three));
   for (const host of run.servers) await assertNoFirewall(host);
-  const result = await run.checkout.rollOut(three, "-e mesosc_ignore_preflight=all");
+  const result = await run.checkout.rollOut(three, "--set ignore_preflight=all");
   assertFailed(result);
   assert.include(result.output, "open again");
   await untilServing(run, run.servers);

@@ -135,11 +135,11 @@ for (const [name, launchers] of [
     const bystander = await shell(z2, "pgrep perl");
     const source = await importWith(run);
     const before = await listeners(run.servers);
-    assertSucceeded(await run.checkout.rollOut(source(), "--check"));
-    assert.deepEqual(await listeners(run.servers), before, "--check has stopped a server");
+    assertSucceeded(await run.checkout.rollOut(source(), "--dry-run"));
+    assert.deepEqual(await listeners(run.servers), before, "the dry run has stopped a server");
     for (const host of run.servers) {
       const described = await describeServer(host);
-      const result = await run.checkout.rollOut(movedData(source(unusableSetting)), `--limit ${host.name}`);
+      const result = await run.checkout.rollOut(movedData(source(unusableSetting)), `--node ${host.name}`);
       assertFailed(result);
       assert.include(result.output, "Rolled back; the service is healthy.");
       assert.equal(await describeServer(host), described, `${host.name} runs differently after the rollback`);
@@ -178,7 +178,7 @@ scenario(
     await assertRefusesWith(/z2: .* the service stack also runs PID \d+ \(perl\)/);
     await shell(z2, `kill $(${listener})`);
     await waitFor("z2 to stop", () => !isListening(z2));
-    await assertFinishes(run, source, "--limit z2");
+    await assertFinishes(run, source, "--node z2");
     await shell(z3, 'cp "$1" /srv/copy.cfg', configFile);
     await replace(z3, `${zkServer} start-foreground /srv/copy.cfg`);
     await assertRefusesWith(/z3: .* is not the imported daemon/);
@@ -310,7 +310,7 @@ for (const [name, epoch] of [
 ] as const) {
   scenario(name, strayServer(epoch), async (run) => {
     const before = await pids(run.servers);
-    // A refusal by the import, the compiler or the playbook is correct. An import that writes a file hasn't refused.
+    // A refusal by the import, the compiler or the rollout is correct. An import that writes a file hasn't refused.
     let result = await importCluster(run);
     if (existsSync(join(run.checkout.folder, "prod.mesos")))
       result = await run.checkout.rollOut(run.checkout.read("prod.mesos"));

@@ -25,7 +25,7 @@ scenario("an SSH session ends during a broken change", {}, async (run) => {
 scenario("a follower dies before its turn", {}, async (run) => {
   const leader = await leaderOf(run.lab, run.servers);
   const before = await pids(run.servers);
-  const job = run.checkout.rollOut(harmlessChange, `-e pause=${scaledSeconds(5)}`);
+  const job = run.checkout.rollOut(harmlessChange, `--set pause=${scaledSeconds(5)}`);
   const { first, others } = await firstToStop(run.servers);
   const follower = others.find((host) => host !== leader);
   assert(follower !== undefined && first !== leader, "the leader restarted first");
@@ -42,7 +42,7 @@ scenario("a follower dies before its turn", {}, async (run) => {
 
 scenario("a server stops again after its restart", {}, async (run) => {
   const before = await pids(run.servers);
-  const job = run.checkout.rollOut(harmlessChange, `-e pause=${scaledSeconds(8)}`);
+  const job = run.checkout.rollOut(harmlessChange, `--set pause=${scaledSeconds(8)}`);
   const { first, others } = await firstToStop(run.servers);
   await untilServing(run, [first]);
   // Long enough for the health check to pass, and shorter than the pause.
@@ -70,7 +70,7 @@ scenario("a host goes silent during its restart", {}, async (run) => {
 
 scenario("Java exits at once with the new options", {}, async (run) => {
   const before = await pids(run.servers);
-  const job = run.checkout.rollOut(brokenChange, `-e tries=300 ${ignorePreflight}`, { deadline: 45 });
+  const job = run.checkout.rollOut(brokenChange, `--set tries=300 ${ignorePreflight}`, { deadline: 45 });
   const { first, others } = await firstToStop(run.servers);
   const result = await job;
   assertFailed(result);

@@ -3,10 +3,11 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
 import { brokenChange, clusterFile, harmlessChange, ignorePreflight } from "./harness/cluster-files.ts";
+import { playbook } from "./harness/driver.ts";
 import { firstToStop, pids, shell } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
 
-const slowRestart = (): string => `-e restart=zookeeper -e pause=${scaledSeconds(15)}`;
+const slowRestart = (): string => `--set restart=zookeeper --set pause=${scaledSeconds(15)}`;
 
 scenario("a CI job fails, and the next one runs in another container", {}, async (run) => {
   const next = run.clone("next");
@@ -19,7 +20,7 @@ scenario("two containers with the same host name and user run at once", {}, asyn
   const second = run.clone("second");
   const job = run.checkout.rollOut(clusterFile(), slowRestart(), { container: "runner" });
   await firstToStop(run.servers);
-  const secondResult = await second.rollOut(clusterFile(), "-e restart=zookeeper", { container: "runner" });
+  const secondResult = await second.rollOut(clusterFile(), "--set restart=zookeeper", { container: "runner" });
   const firstResult = await job;
   assertFailed(secondResult, "the second job");
   assertSucceeded(firstResult, "the first job");
@@ -32,7 +33,11 @@ scenario("a colleague takes the lock from a run in progress", {}, async (run) =>
   const job = run.checkout.rollOut(clusterFile(), slowRestart());
   const { first, others } = await firstToStop(run.servers);
   await untilServing(run, [first]);
-  const takeover = await colleague.rollOut(clusterFile(), "-e unlock=true", { container: "laptop" });
+  // Unlike `apply`, the playbook takes the lock even if it has no steps.
+  const takeover = await colleague.rollOut(clusterFile(), "--set unlock=true", {
+    container: "laptop",
+    driver: playbook,
+  });
   const result = await job;
   await assertUntouched(others, before);
   assertFailed(result, "the run that lost its lock");
@@ -41,7 +46,7 @@ scenario("a colleague takes the lock from a run in progress", {}, async (run) =>
   assertNoOutage(run);
 });
 
-/** Moves the playbook's directory to a small file system, and fills that. */
+/** Moves mesosc's records to a small file system, and fills it. */
 const fillDisk = `cp -a /var/lib/mesosc /root/records
 mount -t tmpfs -o size=4m,mode=700 disk /var/lib/mesosc
 cp -a /root/records/. /var/lib/mesosc/

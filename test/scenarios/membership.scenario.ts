@@ -47,7 +47,7 @@ scenario("a dead voter is replaced", { hosts: 4 }, async (run) => {
   const replaced = clusterFile({ nodes, settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
   await z3.cut();
   await assertRefuses(run, replaced, [z1, z2]);
-  await assertFinishes(run, replaced, `-e mesosc_down=${addresses.z3}`, [z1, z2, z4]);
+  await assertFinishes(run, replaced, `--set down=${addresses.z3}`, [z1, z2, z4]);
   run.verified.push(z4);
 });
 

@@ -20,25 +20,25 @@ import { startApps } from "./mesos/tasks.ts";
 const tls = "tls = true";
 const withTls = clusterFile({ masters: tls, agents: tls, marathon: tls, chronos: tls });
 const marathonUrl = `https://${marathonAddresses[0]}:8443`;
-const fullRestart = "mesosc_full_restart=mesos-master";
+const fullRestart = "full_restart=mesos-master";
 
-/** The playbook's default. With TLS, an elected master can stall for a minute before the next one takes over. */
-const patience = "-e tries=300";
+/** The default. With TLS, an elected master can stall for a minute before the next one takes over. */
+const patience = "--set tries=300";
 
 async function issue({ checkout }: Cluster, flags = "", file = withTls): Promise<void> {
   checkout.write("prod.mesos", file);
   assertSucceeded(await checkout.run(`mesosc certs ${flags}`), "certs");
 }
 
-/** Runs the playbook again if it stops for the clients. */
+/** Resumes the rollout if it stops for the clients. */
 async function change(cluster: Cluster, file: string): Promise<void> {
   cluster.checkout.write("prod.mesos", file);
   assertSucceeded(await cluster.checkout.run("mesosc plan"), "plan");
   let rollout = await rollOutFile(cluster, file, patience);
-  if (rollout.output.includes("run the playbook again to resume")) {
+  if (rollout.output.includes("again to resume")) {
     assertKeptTasks(rollout);
     await assertStaysHealthy(cluster);
-    rollout = await rollOutFile(cluster, file, `${patience} -e mesosc_clients_updated=all`);
+    rollout = await rollOutFile(cluster, file, `${patience} --set clients_updated=all`);
   }
   assertHarmless(rollout);
   await assertStaysHealthy(cluster);
@@ -146,7 +146,7 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       assert.include(refused.output, fullRestart);
       assert.equal(refused.leaderSeconds, 0, "the refused run restarted the leader");
       assertKeptTasks(refused);
-      assertHarmless(await rollOutFile(cluster, withTls, `${patience} -e ${fullRestart}`));
+      assertHarmless(await rollOutFile(cluster, withTls, `${patience} --set ${fullRestart}`));
       await assertEncrypted(cluster);
       await assertLaunchesTasks(cluster);
     },

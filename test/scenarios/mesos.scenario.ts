@@ -13,7 +13,7 @@ import { clusterFile, credentials, marathonAddresses, masterAddresses, readmeClu
 import { mesosScenario } from "./mesos/scenario.ts";
 import { endedTasks, startApps } from "./mesos/tasks.ts";
 
-const unsafe = "-e unsafe=true";
+const unsafe = "--set unsafe=true";
 
 /** The names of the hosts on which a file, or a file in a directory, contains a string. */
 async function hostsWith(hosts: readonly Node[], path: string, string: string): Promise<string[]> {
@@ -62,7 +62,7 @@ mesosScenario("the masters restart", {}, async (cluster) => {
 });
 
 mesosScenario("ZooKeeper restarts", {}, async (cluster) => {
-  assertHarmless(await rollOut(cluster, {}, "-e restart=zookeeper"));
+  assertHarmless(await rollOut(cluster, {}, "--set restart=zookeeper"));
   await assertStaysHealthy(cluster);
   // The outage depends on the load, but systemd's share of it doesn't.
   const delay = await shell(cluster.hosts.z1, "systemctl show -P RestartUSec marathon");
@@ -87,8 +87,8 @@ mesosScenario("a setting fails only in the leading Marathon", {}, async (cluster
 });
 
 mesosScenario("an agent exits with its new settings", {}, async (cluster) => {
-  // The playbook's default timeout is far longer than the masters wait for an agent.
-  const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, "-e tries=300");
+  // The default timeout is far longer than the masters wait for an agent.
+  const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, "--set tries=300");
   await assertFailedSafely(cluster, rollout);
   assertHarmless(await rollOut(cluster, {}));
 });
@@ -180,7 +180,7 @@ mesosScenario("Chronos restarts with a short failover timeout", {}, async (clust
   // Both a refusal and a restart that is fast enough are correct.
   const short = await rollOut(cluster, { chronos: "failover_timeout = 5s" });
   assertKeptTasks(short);
-  if (short.exit === 0) assertKeptTasks(await rollOut(cluster, {}, "-e restart=chronos"));
+  if (short.exit === 0) assertKeptTasks(await rollOut(cluster, {}, "--set restart=chronos"));
   await assertStaysHealthy(cluster);
 });
 

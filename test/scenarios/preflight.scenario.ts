@@ -1,4 +1,4 @@
-// Breaks one requirement of a running cluster at a time. `mesosc preflight` and the playbook have to report it, and touch nothing.
+// Breaks one requirement of a running cluster at a time. `mesosc preflight` and the rollout have to report it, and touch nothing.
 import { afterAll, assert, beforeAll, describe, expect, it } from "vitest";
 import type { PreflightJson } from "../../src/operations/preflight/preflight-json.ts";
 import { certify } from "../e2e/boot/certificates.ts";
@@ -8,6 +8,7 @@ import { serviceState } from "../e2e/boot/services.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { addresses, clusterFile, nodesByName, type HostName } from "./harness/cluster-files.ts";
+import { driver, playbook } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, writeOnHost } from "./harness/hosts.ts";
 import { appendRow, createLog } from "./harness/report.ts";
@@ -356,7 +357,7 @@ for (const [title, suite, faults] of [
       expect(findings).toEqual([]);
     }
 
-    /** The restart gives each service a step. A warning wouldn't prevent it, so that run has --check. */
+    /** The restart gives each service a step. A warning wouldn't prevent it, so that run is a dry run. */
     async function assertReported({ host, edit, finding, message }: Fault): Promise<Result> {
       const source = edit === undefined ? suite.source : suite.source.replace(...edit);
       const [before, state] = [await states(), stateFile()];
@@ -365,17 +366,17 @@ for (const [title, suite, faults] of [
       assert(found !== undefined, `${host} has only these findings: ${JSON.stringify(findings)}`);
       assert.equal(`${found.severity}[${found.code}]`, finding);
       const isError = found.severity === "error";
-      const flags = `-vvv -e mesosc_restart=${suite.services} ${isError ? "" : "--check"}`;
+      const flags = `${driver === playbook ? "-vvv" : ""} --set restart=${suite.services} ${isError ? "" : "--dry-run"}`;
       const result = await environment.checkout.rollOut(source, flags);
       (isError ? assertFailed : assertSucceeded)(result);
       const line = new RegExp(
-        `"${isError ? "" : "Warning: "}[^:"]*${host}[^:"]*: (.*) \\[${found.code}, prod.mesos:${found.range.start.line}\\]`,
-        "g",
+        `(?:^|")${isError ? "" : "Warning: "}[^:"\\n]*${host}[^:"\\n]*: (.*) \\[${found.code}, prod.mesos:${found.range.start.line}\\]`,
+        "gm",
       );
       const messages = Array.from(result.output.matchAll(line), ([, text = ""]) => text);
       assert.isTrue(
         messages.some((text) => message.test(text)),
-        "the playbook didn't report the finding",
+        "the rollout didn't report the finding",
       );
       assert.notInclude(result.output, password);
       assert.deepEqual(await states(), before);
@@ -390,7 +391,7 @@ for (const [title, suite, faults] of [
 
     it("has no finding before, during or after the first rollout", async () => {
       await assertHealthy();
-      const result = await environment.checkout.rollOut(suite.source, "-e tries=300", { deadline: 900 });
+      const result = await environment.checkout.rollOut(suite.source, "--set tries=300", { deadline: 900 });
       assertSucceeded(result);
       assert.notInclude(result.output, "Warning:");
       await assertHealthy();

@@ -12,6 +12,7 @@ import { installed, maven } from "../integration/compiler/clients/products.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
 import { controllerAddress, network } from "./harness/cluster-files.ts";
+import { driver, playbook } from "./harness/driver.ts";
 import { openEnvironment } from "./harness/environment.ts";
 import { pids, shell, waitFor } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
@@ -62,9 +63,9 @@ it.skipIf(lacks(...rollouts))(name, { timeout: scaledSeconds(1200) * 1000 }, asy
     return output;
   }
   async function deploy(): Promise<void> {
-    await outputOf("mesosc compile -o out/ --format ansible");
-    const playbook = "ansible-playbook -u root -i out/inventory.yml out/rollout.yml";
-    assertSucceeded(await checkout.run(playbook), "the playbook");
+    const ansible =
+      "mesosc compile -o out/ --format ansible && ansible-playbook -u root -i out/inventory.yml out/rollout.yml";
+    assertSucceeded(await checkout.run(driver === playbook ? ansible : `mesosc apply --yes ${sshConfig}`));
   }
   await Promise.all(servers.map((host) => shell(host, removePackage)));
   for (const [other, address] of Object.entries(others)) await makeNetwork(lab, other, address);

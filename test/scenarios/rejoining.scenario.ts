@@ -9,7 +9,7 @@ import { clusterFile, harmlessSetting, ignorePreflight, network, nodesByName } f
 import { shell } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
 
-const fullRestart = "-e mesosc_full_restart=zookeeper";
+const fullRestart = "--set full_restart=zookeeper";
 
 const withTls = clusterFile({
   settings: `sslQuorum = true

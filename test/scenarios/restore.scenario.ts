@@ -22,7 +22,7 @@ type Servers = readonly [Node, Node, Node];
 
 const nextVersion = unpackedDebianPackage(nextZooKeeper);
 
-const install = (command: string): string => `-e '${JSON.stringify({ mesosc_install: { zookeeper: command } })}'`;
+const install = (command: string): string => `--set install.zookeeper='${command}'`;
 
 /** Replaces the JAR files with those in /opt/VERSION, and records the version as dpkg would. */
 const installVersion = (version: string): string =>
@@ -119,7 +119,7 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     const before = await pids([first, second]);
     assertFailed(await restore(run, backup, file), "the restore without mesosc_down");
     await assertUntouched([first, second], before);
-    assertSucceeded(await restore(run, backup, file, `-e mesosc_down=${down.name}`));
+    assertSucceeded(await restore(run, backup, file, `--set down=${down.name}`));
     const kept = await laterWrites(run.workload);
     await run.boot(down);
     await untilServing(run, [down]);
@@ -161,7 +161,7 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     const file = withBackups(servers);
     assertFailed(await restore(run, backup, file), "the restore without mesosc_gone");
     expect(servers.filter(isListening)).toEqual([]);
-    assertSucceeded(await restore(run, backup, file, `-e mesosc_gone=${spares.map(({ address }) => address).join()}`));
+    assertSucceeded(await restore(run, backup, file, `--set gone=${spares.map(({ address }) => address).join()}`));
     await assertRestored(run, servers, backup);
     await assertInSync(run, servers, file);
   });
@@ -170,7 +170,7 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     const backup = await takeOffsiteBackup(run, servers[2]);
     await loseAllDisks();
     for (const name of ["out", "out.deployed"]) rmSync(join(run.checkout.folder, name), { recursive: true });
-    await restoreWithKills(backup, "-e mesosc_gone=unknown");
+    await restoreWithKills(backup, "--set gone=unknown");
     expect(await shell(servers[0], "systemctl is-active zookeeper-backup.timer")).toBe("active");
   });
 

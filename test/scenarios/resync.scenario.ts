@@ -20,7 +20,7 @@ async function logsAside(host: Node): Promise<string> {
 async function assertResyncs(run: Scenario, host: Node, name: string): Promise<void> {
   const others = run.servers.filter((each) => each !== host);
   const [before, aside] = [await pids(others), await logsAside(host)];
-  await assertFinishes(run, clusterFile(), `-e mesosc_resync=${name}`);
+  await assertFinishes(run, clusterFile(), `--set resync=${name}`);
   await assertUntouched(others, before);
   assert.notEqual(await logsAside(host), aside, "no data was moved aside");
 }
@@ -30,7 +30,7 @@ scenario("a server with a corrupt log is resynced, but not without a majority", 
   await shell(z1, corruptLogs);
   assert.isFalse(await within(5, () => isServing(run, z1)), "the server started with its corrupt log");
   await shell(z2, "systemctl stop zookeeper");
-  for (const name of ["z1", "z3:zookeeper"]) await assertRefuses(run, clusterFile(), [z3], `-e mesosc_resync=${name}`);
+  for (const name of ["z1", "z3:zookeeper"]) await assertRefuses(run, clusterFile(), [z3], `--set resync=${name}`);
   assert.isEmpty((await logsAside(z1)) + (await logsAside(z3)), "data was moved without a majority");
   await shell(z2, "systemctl start zookeeper");
   await untilServing(run, [z2, z3]);

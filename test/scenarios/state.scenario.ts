@@ -3,12 +3,13 @@ import { assert } from "vitest";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
 import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { driver, playbook } from "./harness/driver.ts";
 import { isListening, pids, shell, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
 
 for (const [name, firstArgs] of [
   ["all servers are replaced at once, and the refused run is repeated", ""],
-  ["all servers are replaced at once, in a pipeline that starts with --check", "--check"],
+  ["all servers are replaced at once, in a pipeline that starts with a dry run", "--dry-run"],
 ] as const) {
   scenario(name, { hosts: 6 }, async (run) => {
     const { z4, z5, z6 } = run.hosts;
@@ -64,18 +65,18 @@ scenario("a colleague's checkout has an old password", rotatedPassword, async (r
   assert.isFalse(await hasOldPassword(), "the old password was restored");
   assertFailed(result);
   await assertUntouched(run.servers, before);
-  await assertFinishes({ ...run, checkout: colleague }, withUsers, "-e mesosc_replace_secrets=true");
+  await assertFinishes({ ...run, checkout: colleague }, withUsers, "--set replace_secrets=true");
   assert.isTrue(await hasOldPassword(), "the password wasn't replaced on request");
   assertNoOutage(run);
 });
 
-scenario("a hand-written drop-in has a password, and the run has --diff", {}, async (run) => {
+scenario("a hand-written drop-in has a password, and the run shows the differences", {}, async (run) => {
   const password = "drop-in-password";
   const dropIn = `[Service]\nEnvironment="JVMFLAGS=-Dzookeeper.ssl.keyStore.password=${password}"\n`;
   await writeOnHost(run.hosts.z1, "/etc/systemd/system/zookeeper.service.d/local.conf", dropIn);
-  for (const args of ["--check --diff", "--diff"]) {
+  for (const args of ["--dry-run", driver === playbook ? "--diff" : ""]) {
     const result = await run.checkout.rollOut(clusterFile(), args);
-    assert.notInclude(result.output, password, `${args} printed the password`);
+    assert.notInclude(result.output, password, `the run ${args} printed the password`);
     assertSucceeded(result);
   }
   assertNoOutage(run);

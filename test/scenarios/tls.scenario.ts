@@ -1,10 +1,11 @@
-// The life cycle of `tls = true`. The workload verifies the servers, and changes its settings only when the playbook stops.
+// The life cycle of `tls = true`. The workload verifies the servers, and changes its settings only when the rollout stops.
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert, expect } from "vitest";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertNoOutage, assertRefuses, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
 import { clusterFile, controllerAddress, nodeRange } from "./harness/cluster-files.ts";
+import { driver, playbook } from "./harness/driver.ts";
 import { shortenValidity } from "./harness/expiry.ts";
 import { firstToStop, pids, waitFor } from "./harness/hosts.ts";
 import { report } from "./harness/report.ts";
@@ -17,8 +18,7 @@ function cluster(settings: string, nodes = "1..3"): string {
 }
 
 const [plaintext, withTls] = [cluster(""), cluster("tls = true")];
-const playbook = `ansible-playbook -i out/inventory.yml out/rollout.yml -e tries=${scaledSeconds(30)}`;
-const updated = "-e mesosc_clients_updated=app";
+const updated = "--set clients_updated=app";
 
 async function outputOf(checkout: Checkout, command: string): Promise<string> {
   const result = await checkout.run(command);
@@ -37,7 +37,7 @@ function updateClient({ lab, checkout }: Scenario, pem = checkout.read("certs/c/
 
 async function rollOutUntilStop({ checkout }: Scenario, file: string, args = ""): Promise<void> {
   const { output } = await checkout.rollOut(file, args);
-  assert.include(output, "run the playbook again to resume");
+  assert.include(output, "again to resume");
   assert.include(output, "Client app must change");
 }
 
@@ -75,7 +75,7 @@ scenario("TLS is enabled, renewed, given a new CA and disabled", { baseline: pla
     await issue(checkout);
     await rollOutUntilStop(run, withTls);
     updateClient(run);
-    await outputOf(checkout, `${playbook} ${updated}`);
+    await outputOf(checkout, driver.resume(updated));
   });
   // Another checkout creates its own CA, for the same cluster and client names.
   const foreign = run.clone("foreign");
@@ -95,18 +95,18 @@ scenario("TLS is enabled, renewed, given a new CA and disabled", { baseline: pla
     await outputOf(checkout, "mesosc plan");
     await rollOutUntilStop(run, withTls);
     updateClient(run);
-    await outputOf(checkout, `${playbook} ${updated}`);
+    await outputOf(checkout, driver.resume(updated));
   });
   await assertRejected(run, oldCertificate);
 
   await measure("TLS to plaintext", run, async () => {
     await rollOutUntilStop(run, plaintext);
     configureClients(run.lab);
-    await outputOf(checkout, `${playbook} ${updated}`);
+    await outputOf(checkout, driver.resume(updated));
   });
 });
 
-/** Kills the playbook while it restarts a server for the `count`th time. Then refreshes the state file. */
+/** Kills the rollout while it restarts a server for the `count`th time. Then reads the hosts in a dry run. */
 async function interrupt(run: Scenario, count: number, args = ""): Promise<void> {
   const job = run.checkout.rollOut(withTls, args);
   for (let restart = 1; restart <= count; restart++) {
@@ -115,7 +115,7 @@ async function interrupt(run: Scenario, count: number, args = ""): Promise<void>
     await waitFor(`${first.name} to serve`, async () => (await readTrees(run.lab, [first])).length === 1);
   }
   assert.equal((await job).exit, "killed");
-  await outputOf(run.checkout, `${playbook} --check ${args}; mesosc plan`);
+  await outputOf(run.checkout, `${driver.resume(`--dry-run ${args}`)}; mesosc plan`);
 }
 
 scenario("a CA rotation is interrupted in each phase, and servers join", { hosts: 5, baseline: false }, async (run) => {
@@ -125,12 +125,15 @@ scenario("a CA rotation is interrupted in each phase, and servers join", { hosts
   assertSucceeded(await checkout.rollOut(withTls));
   await issue(checkout, "--new-ca");
 
-  // The first run has no state file, and the second one lacks only the digest key.
+  // The playbook's first run has no state file, and its second one lacks only the digest key. `apply` plans again by itself.
   const colleague = run.clone("colleague");
   await outputOf(colleague, `rm out.deployed; cp -a "${checkout.folder}/certs" .`);
   const before = await pids(servers);
-  for (const reason of ["depend on the deployed state", "can't find the deployed CA certificates"])
-    assert.include((await colleague.rollOut(withTls, `${updated} -e mesosc_replace_secrets=true`)).output, reason);
+  for (const reason of [
+    ...(driver === playbook ? ["depend on the deployed state"] : []),
+    "can't find the deployed CA certificates",
+  ])
+    assert.include((await colleague.rollOut(withTls, `${updated} --set replace_secrets=true`)).output, reason);
   await assertUntouched(servers, before);
 
   await measure("interrupted CA rotation", run, async () => {
@@ -166,11 +169,11 @@ for (const includesCa of [false, true]) {
       assert.isEmpty(await readTrees(run.lab, run.servers), "a client accepts an expired certificate");
 
       await issue(checkout, includesCa ? "--new-ca" : "");
-      assert.include(await outputOf(checkout, "mesosc plan"), "mesosc_full_restart=zookeeper");
+      assert.include(await outputOf(checkout, "mesosc plan"), "full_restart=zookeeper");
       updateClient(run);
       await assertRefuses(run, withTls, run.servers, updated);
       assert.include(run.rollouts.at(-1)?.output, "mesosc certs");
-      assertSucceeded(await checkout.rollOut(withTls, `${updated} -e mesosc_full_restart=zookeeper`));
+      assertSucceeded(await checkout.rollOut(withTls, `${updated} --set full_restart=zookeeper`));
       await assertComplete(run);
     },
   );

@@ -5,6 +5,7 @@ import { basename, join, resolve } from "node:path";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
 import type { Lab } from "../../e2e/boot/lab.ts";
 import { quickAnsible } from "../../e2e/boot/quick-ansible.ts";
+import { driver, type Driver } from "./driver.ts";
 import { killGroup, startInLab } from "./scripts.ts";
 
 const mesosc = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));
@@ -31,13 +32,13 @@ export interface Checkout {
   read(path: string): string;
   /** Runs a script in which `mesosc` is the build under test. */
   run(script: string, options?: JobOptions): Job;
-  /** Writes the cluster file, compiles it, and runs the playbook with these arguments. */
-  rollOut(clusterFile: string, args?: string, options?: JobOptions): Job;
+  /** Writes the cluster file, and rolls it out. `driver` is for scenarios about a feature of one driver. */
+  rollOut(clusterFile: string, args?: string, options?: JobOptions & { readonly driver?: Driver }): Job;
 }
 
 export interface Controller {
   readonly lab: Lab;
-  /** Ansible's variables for SSH. */
+  /** `SSH_CONFIG`, and Ansible's variables for SSH. */
   readonly sshVariables: Readonly<Record<string, string>>;
   /** The file that receives the output of all jobs. */
   readonly log: string;
@@ -102,8 +103,7 @@ export function openCheckout(folder: string, controller: Controller): Checkout {
     run,
     rollOut(clusterFile, args = "", options = {}) {
       write("prod.mesos", clusterFile);
-      const playbook = `ansible-playbook -i out/inventory.yml out/rollout.yml -e tries=${scaledSeconds(30)} ${args}`;
-      const job = run(`mesosc compile prod.mesos -o out/ --format ansible && ${playbook}`, options);
+      const job = run((options.driver ?? driver).rollOut(args), options);
       // If the lab closes first, the job has no result.
       job.then((result) => controller.rollouts.push(result)).catch(() => undefined);
       return job;

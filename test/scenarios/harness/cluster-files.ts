@@ -49,4 +49,4 @@ export const harmlessChange = clusterFile({ settings: harmlessSetting });
 export const brokenChange = clusterFile({ jvm: 'options = ["-XX:+NoSuchOption"]' });
 
 /** For scenarios about the safeguards that come after preflight. */
-export const ignorePreflight = "-e mesosc_ignore_preflight=all";
+export const ignorePreflight = "--set ignore_preflight=all";

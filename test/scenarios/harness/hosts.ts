@@ -1,4 +1,4 @@
-// Observes hosts from the outside, so that no scenario depends on the playbook's tasks.
+// Observes hosts from the outside, so that no scenario depends on a driver's output.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scaledSeconds } from "../../helpers/timeouts.ts";

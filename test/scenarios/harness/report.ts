@@ -1,4 +1,4 @@
-// The table of results, and the files with the playbook's output.
+// The table of results, and the files with the commands' output.
 import { appendFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Result } from "./checkout.ts";
@@ -61,8 +61,9 @@ function tableRow(cells: readonly string[]): string {
   return `| ${cells.map((cell) => cell.replace(/[\s|]+/g, " ").slice(0, 240)).join(" | ")} |`;
 }
 
-/** The last error, or else the last message of a task. */
+/** The summary of `apply`. For the playbook, the last error, or else the last message of a task. */
 export function lastMessage(output: string): string {
+  if (!/^(PLAY |error\[)/m.test(output)) return output.trim().split("\n\n").at(-1) ?? "";
   const blocks = output.split(
     /^(?=(?:fatal|failed|ok|changed|skipping): |\.\.\.ignoring|PLAY |TASK |NO MORE HOSTS|error\[)/m,
   );

@@ -7,6 +7,7 @@ import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, assertUntouched, isServing } from "./assertions.ts";
 import type { Job } from "./checkout.ts";
 import { clusterFile, nodeRange } from "./cluster-files.ts";
+import { driver } from "./driver.ts";
 import type { Environment } from "./environment.ts";
 import { pids, shell, within } from "./hosts.ts";
 import { readTrees, type Workload } from "./workload.ts";
@@ -67,11 +68,11 @@ export async function laterWrites(workload: Workload): Promise<readonly string[]
   return workload.acknowledged().slice(-10);
 }
 
-/** Writes the cluster file, and restores the backup. `args` are for the playbook. */
+/** Writes the cluster file, and restores the backup. */
 export function restore({ checkout }: Run, { archive }: Backup, file: string, args = ""): Job {
   checkout.write("prod.mesos", file);
   const command = `mesosc restore ${archive} prod.mesos --confirm main --ssh-config "$SSH_CONFIG"`;
-  return checkout.run(`${command} -- -e tries=${scaledSeconds(60)} ${args}`);
+  return checkout.run(`${command} ${driver.restoreArguments(`--set tries=${scaledSeconds(60)} ${args}`)}`);
 }
 
 /** The host's record of its last restore: the backup, the epoch and the phase. */
@@ -105,6 +106,6 @@ export async function assertInSync({ checkout }: Run, servers: readonly Node[], 
   const before = await pids(servers);
   const result = await checkout.rollOut(file);
   assertSucceeded(result, "the rollout after the restore");
-  assert.notMatch(result.output, /changed=[1-9]/, "the rollout after the restore changed a host");
+  assert.notMatch(result.output, driver.changed, "the rollout after the restore changed a host");
   await assertUntouched(servers, before);
 }

@@ -7,7 +7,7 @@ import { problemsOf, type Cluster, type Rollout } from "./cluster.ts";
 /** Longer than a master or a Marathon with unusable settings survives its election. */
 const stableSeconds = 10;
 
-/** Checks that the playbook succeeded, and exited only when the cluster was healthy. */
+/** Checks that the rollout succeeded, and exited only when the cluster was healthy. */
 export function assertCompleted(rollout: Rollout): void {
   assertSucceeded(rollout);
   assert.isEmpty(rollout.problemsAtExit, `at the end of the run, ${rollout.problemsAtExit.join(", ")}`);

@@ -17,7 +17,7 @@ export interface Rollout extends Result, Outages {
   readonly seconds: number;
   readonly tasksBefore: number;
   readonly tasksLost: number;
-  /** The health problems at the time when the playbook exited. */
+  /** The health problems at the time when the rollout exited. */
   readonly problemsAtExit: readonly string[];
 }
 
@@ -36,10 +36,10 @@ export interface Cluster extends Environment {
 
 const hostCount = 5;
 
-/** Enough for Marathon to start on a busy host. The playbook's default would make failures slow. */
+/** Enough for Marathon to start on a busy host. The default would make failures slow. */
 const healthTimeout = 100;
 
-/** How long a cluster may take to recover after the playbook has exited. */
+/** How long a cluster may take to recover after the rollout has exited. */
 const recoverySeconds = 45;
 
 async function openCluster(log: string, frameworks: readonly string[], disks: Disks): Promise<Cluster> {
@@ -113,7 +113,7 @@ async function untilHealthy(cluster: Cluster): Promise<void> {
 }
 
 function runPlaybook({ checkout }: Cluster, source: string, args = ""): Promise<Result> {
-  return checkout.rollOut(source, `-e tries=${healthTimeout} ${args}`, { deadline: 900 });
+  return checkout.rollOut(source, `--set tries=${healthTimeout} ${args}`, { deadline: 900 });
 }
 
 /** Rolls out the deployed settings with some blocks replaced. */
@@ -130,7 +130,7 @@ export function rollOutFile(cluster: Cluster, source: string, args = ""): Promis
   return measure(cluster, () => runPlaybook(cluster, source, args));
 }
 
-/** Measures until the cluster has recovered, because an outage can outlast the playbook. */
+/** Measures until the cluster has recovered, because an outage can outlast the rollout. */
 async function measure(cluster: Cluster, run: () => Promise<Result>): Promise<Rollout> {
   const start = Date.now();
   const tasks = tasksOf(cluster);

@@ -1,0 +1,58 @@
+// Scenarios use the flags of `mesosc apply`. With DRIVER=playbook, they run the playbook, which older builds also have.
+import { unprefixedVariables } from "../../../src/operations/deploy/variables.generated.ts";
+import { scaledSeconds } from "../../helpers/timeouts.ts";
+
+export interface Driver {
+  /** The command that rolls out prod.mesos. */
+  rollOut(args: string): string;
+  /** The command that continues a rollout. The playbook keeps its compiled plan. */
+  resume(args: string): string;
+  /** The arguments of `mesosc restore` for these flags. */
+  restoreArguments(args: string): string;
+  /** Matches the output of a run that has changed a host. */
+  readonly changed: RegExp;
+}
+
+const withTimeout = (args: string): string => `--set tries=${scaledSeconds(30)} ${args}`;
+
+/** The playbook doesn't ask for these consents, so a scenario's refusal must not depend on them. */
+const applyCommand = (args: string): string =>
+  `mesosc apply prod.mesos --yes --allow downtime,data-loss --ssh-config "$SSH_CONFIG" ${withTimeout(args)}`;
+
+const playbookCommand = (args: string): string =>
+  `ansible-playbook -i out/inventory.yml out/rollout.yml ${ansibleArguments(withTimeout(args))}`;
+
+/** Other arguments are passed on. Version 0.4.0 has no prefixed variables. */
+function ansibleArguments(args: string): string {
+  return args
+    .replace(
+      /--set install\.(\S+)='([^']*)'/g,
+      (_, service: string, command: string) => `-e '${JSON.stringify({ install: { [service]: command } })}'`,
+    )
+    .replace(/--set (\w+)/g, (_, name: string) => `-e ${unprefixedVariables.includes(name) ? "" : "mesosc_"}${name}`)
+    .replaceAll("--allow revert", "-e mesosc_revert=true")
+    .replaceAll("--node", "--limit")
+    .replaceAll("--dry-run", "--check --diff");
+}
+
+const apply: Driver = {
+  rollOut: applyCommand,
+  resume: applyCommand,
+  restoreArguments: (args) => args,
+  changed: /^Steps$/m,
+};
+
+export const playbook: Driver = {
+  rollOut: (args) => `mesosc compile prod.mesos -o out/ --format ansible && ${playbookCommand(args)}`,
+  resume: playbookCommand,
+  restoreArguments: (args) => `-- ${ansibleArguments(args)}`,
+  changed: /changed=[1-9]/,
+};
+
+function driverNamed(name = "apply"): Driver {
+  const found = { apply, playbook }[name];
+  if (found === undefined) throw new Error(`DRIVER=${name}: use apply or playbook`);
+  return found;
+}
+
+export const driver = driverNamed(process.env["DRIVER"]);
