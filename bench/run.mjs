@@ -33,7 +33,9 @@ if (programs.has(selected[0])) {
   process.exit(spawnSync(process.execPath, command, { cwd: project, stdio: "inherit" }).status ?? 1);
 }
 if (selected.some((name) => !Object.hasOwn(parts, name))) {
-  console.error(`usage: npm run bench [-- PART...]\n       npm run bench -- rollout [restart | agents | preflight]`);
+  console.error(
+    `usage: npm run bench [-- PART...]\n       npm run bench -- rollout [apply-restart | apply-agents | restart | agents | preflight]...`,
+  );
   console.error("       npm run bench -- {backup | restore} [ROUNDS]");
   console.error(`parts: ${Object.keys(parts).join(", ")}`);
   process.exit(2);

@@ -4,19 +4,50 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Lab } from "../../test/e2e/boot/lab.ts";
 
-export const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+
+/** The scripts that roll out prod.mesos. */
+export interface Driver {
+  /** After this script, a run has no changes. */
+  readonly deploy: string;
+  readonly run: string;
+  readonly restart: string;
+}
+
+export function applyDriver(mesosc: string): Driver {
+  const run = `"${process.execPath}" "${mesosc}" apply prod.mesos --yes --ssh-config ssh_config --deadline 600`;
+  return { deploy: run, run, restart: `${run} --set restart=zookeeper` };
+}
+
+export function playbookDriver(mesosc: string): Driver {
+  const compile = `"${process.execPath}" "${mesosc}" compile prod.mesos -o out/ --format ansible`;
+  const deploy = `${compile}\nANSIBLE_SSH_TRANSFER_METHOD=piped ${playbook} --forks 10\n${compile}`;
+  return { deploy, run: playbook, restart: `${playbook} -e restart=zookeeper` };
+}
+
+/** A script that logs in to the first hosts of a /24 network, as many at once as mesosc does. */
+export function sshTrue(network: string, count: number): string {
+  return `seq ${count} | xargs -P 100 -I N ssh -F ssh_config ${network}.N true`;
+}
+
+const sshConfig = (key: string): string => `User root
+IdentityFile ${key}
+StrictHostKeyChecking no
+UserKnownHostsFile /dev/null
+LogLevel ERROR
+`;
 
 export interface Controller {
-  /** The working and home directory. The SSH key is its file `key`. */
+  /** The working and home directory. The SSH key is its file `key`, which `ssh_config` uses. */
   readonly folder: string;
   /** Runs a script that must succeed, without open SSH connections. Resolves with its duration in seconds. */
   time(script: string): Promise<number>;
-  /** Rolls out a cluster file, and compiles it again so that the next run has no changes. */
-  deploy(mesosc: string, clusterFile: string): Promise<void>;
+  deploy(driver: Driver, clusterFile: string): Promise<void>;
 }
 
 export function openController(lab: Lab): Controller {
   const folder = mkdtempSync(join(tmpdir(), "controller-"));
+  writeFileSync(join(folder, "ssh_config"), sshConfig(join(folder, "key")));
   let runCount = 0;
 
   async function time(script: string): Promise<number> {
@@ -45,10 +76,9 @@ export function openController(lab: Lab): Controller {
     return (performance.now() - start) / 1000;
   }
 
-  async function deploy(mesosc: string, clusterFile: string): Promise<void> {
-    const compile = `"${process.execPath}" "${mesosc}" compile prod.mesos -o out/ --format ansible`;
+  async function deploy(driver: Driver, clusterFile: string): Promise<void> {
     writeFileSync(join(folder, "prod.mesos"), clusterFile);
-    await time(`${compile}\nANSIBLE_SSH_TRANSFER_METHOD=piped ${playbook} --forks 10\n${compile}`);
+    await time(driver.deploy);
   }
 
   return { folder, time, deploy };

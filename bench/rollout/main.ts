@@ -1,32 +1,49 @@
-// Measures the playbook and preflight on hosts in namespaces. Requires root.
+// Measures apply, the playbook and preflight on hosts in namespaces. Requires root.
 import { join, resolve } from "node:path";
 import { missingIn, beginRun, endRun, enterRun } from "../../test/helpers/test-run.ts";
 import { lacks, rollouts } from "../../test/helpers/needs.ts";
 import { previousRelease } from "../release.mjs";
 import { median, printRatio, printRow } from "../measure.mjs";
+import { applyDriver, playbookDriver, type Driver } from "./controller.ts";
 import { hostCount, measurePreflight, type Times } from "./preflight.ts";
 import { measureRestarts } from "./restart.ts";
-import { agentCount, measureUnchangedAgents } from "./unchanged-agents.ts";
+import { agentCount, measureUnchangedApply, measureUnchangedPlaybook } from "./unchanged-agents.ts";
 
 const project = join(import.meta.dirname, "../..");
 const current = resolve(process.env["MESOSC"] ?? join(project, "dist/mesosc.js"));
-const restartLimit = 2;
+const megabyteLimit = 300;
 
 const inSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
-async function printRestart(): Promise<void> {
-  const rounds = await measureRestarts(current);
-  const ratio = median(rounds.map(({ playbook, loop }) => playbook / loop));
-  const seconds = median(rounds.map(({ playbook }) => playbook));
-  printRatio("rolling restart of 3 servers", inSeconds(seconds), ratio, restartLimit);
+async function printRestart(name: string, driver: Driver, limit: number): Promise<void> {
+  const rounds = await measureRestarts(driver);
+  const ratio = median(rounds.map(({ rollout, loop }) => rollout / loop));
+  const seconds = median(rounds.map(({ rollout }) => rollout));
+  printRatio(`${name}: rolling restart of 3 servers`, inSeconds(seconds), ratio, limit);
   printRow("  SSH loop", inSeconds(median(rounds.map(({ loop }) => loop))));
+}
+
+async function printApplyAgents(): Promise<void> {
+  const { rounds, megabytes } = await measureUnchangedApply(current);
+  const ratio = median(rounds.map(({ apply, ssh }) => apply / ssh));
+  const seconds = median(rounds.map(({ apply }) => apply));
+  printRatio(`apply: run without changes on ${agentCount} agents`, inSeconds(seconds), ratio, 2);
+  printRow("  ssh true, in parallel", inSeconds(median(rounds.map(({ ssh }) => ssh))));
+  const verdict = megabytes < megabyteLimit ? "" : "MISSED";
+  printRow(
+    "  peak memory of mesosc, Python and ssh",
+    `${megabytes.toFixed(0)} MB`,
+    "",
+    `< ${megabyteLimit} MB`,
+    verdict,
+  );
 }
 
 async function printAgents(): Promise<void> {
   const previous = previousRelease();
-  const before = await measureUnchangedAgents(previous.program);
-  const now = await measureUnchangedAgents(current);
-  printRow(`run without changes on ${agentCount} agents`, inSeconds(now), `${(now / before).toFixed(2)} ×`);
+  const before = await measureUnchangedPlaybook(previous.program);
+  const now = await measureUnchangedPlaybook(current);
+  printRow(`playbook: run without changes on ${agentCount} agents`, inSeconds(now), `${(now / before).toFixed(2)} ×`);
   printRow(`  mesosc ${previous.version}`, inSeconds(before));
 }
 
@@ -45,11 +62,18 @@ async function printPreflight(): Promise<void> {
   }
 }
 
-const parts = { restart: printRestart, agents: printAgents, preflight: printPreflight };
+const parts = {
+  "apply-restart": () => printRestart("apply", applyDriver(current), 1.25),
+  "apply-agents": printApplyAgents,
+  restart: () => printRestart("playbook", playbookDriver(current), 2),
+  agents: printAgents,
+  preflight: printPreflight,
+};
 
-const [part] = process.argv.slice(2);
-if (part !== undefined && !Object.hasOwn(parts, part)) {
-  console.error(`unknown rollout benchmark "${part}": use ${Object.keys(parts).join(", ")}`);
+const selected = process.argv.slice(2);
+const unknown = selected.find((name) => !Object.hasOwn(parts, name));
+if (unknown !== undefined) {
+  console.error(`unknown rollout benchmark "${unknown}": use ${Object.keys(parts).join(", ")}`);
   process.exit(2);
 }
 
@@ -60,7 +84,8 @@ enterRun(run);
 
 if (!lacks(...rollouts)) {
   printRow("", "", "ratio", "target");
-  for (const [name, print] of Object.entries(parts)) if (part === undefined || part === name) await print();
+  for (const [name, print] of Object.entries(parts))
+    if (selected.length === 0 || selected.includes(name)) await print();
 } else {
   console.log(`Skipped the rollout benchmark, which requires ${missingIn(run).join(", ")}.`);
 }

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { closeLabs, openLab, type Lab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees, versionsInUse } from "../../test/e2e/boot/packages.ts";
-import { openController } from "./controller.ts";
+import { openController, sshTrue } from "./controller.ts";
 import { startLightHost } from "./light-host.ts";
 
 export const hostCount = Number(process.env["HOSTS"] ?? 100);
@@ -29,13 +29,6 @@ masters on h[1..3]
 agents on h[4..${hostCount}] { launcher = posix }
 `;
 
-const sshConfig = (key: string): string => `User root
-IdentityFile ${key}
-StrictHostKeyChecking no
-UserKnownHostsFile /dev/null
-LogLevel ERROR
-`;
-
 export async function measurePreflight(mesosc: string): Promise<{ preflight: Times; ssh: Times }[]> {
   const lab = await openLab(`${network}.254`);
   const controller = openController(lab);
@@ -49,7 +42,6 @@ export async function measurePreflight(mesosc: string): Promise<{ preflight: Tim
   for (const number of numbers)
     await startLightHost(lab, trees, { name: `h${number}`, address: `${network}.${number}`, key });
   writeFileSync(join(controller.folder, "prod.mesos"), clusterFile);
-  writeFileSync(join(controller.folder, "ssh_config"), sshConfig(key));
 
   async function measure(command: string): Promise<Times> {
     const before = await hostSeconds(lab);
@@ -61,7 +53,7 @@ export async function measurePreflight(mesosc: string): Promise<{ preflight: Tim
   const rounds = [];
   while (rounds.length < roundCount) {
     rounds.push({
-      ssh: await measure(`seq ${hostCount} | xargs -P 100 -I N ssh -F ssh_config ${network}.N true`),
+      ssh: await measure(sshTrue(network, hostCount)),
       preflight: await measure(
         `"${process.execPath}" "${mesosc}" preflight prod.mesos --ssh-config ssh_config --deadline 600`,
       ),

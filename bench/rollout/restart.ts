@@ -1,15 +1,15 @@
-// Measures a rolling restart of three ZooKeeper servers, with the playbook and with a plain SSH loop.
+// Measures a rolling restart of three ZooKeeper servers, with a driver and with a plain SSH loop.
 import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
 import { makeNodes } from "../../test/e2e/boot/node.ts";
 import { mainProcess } from "../../test/e2e/boot/services.ts";
 import { serveSsh } from "../../test/e2e/boot/ssh.ts";
 import { blankTrees } from "../../test/e2e/boot/trees.ts";
 import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
-import { openController, playbook } from "./controller.ts";
+import { openController, type Driver } from "./controller.ts";
 
 /** The durations of one round, in seconds. */
 export interface Round {
-  readonly playbook: number;
+  readonly rollout: number;
   readonly loop: number;
 }
 
@@ -30,13 +30,13 @@ for host in $followers $leader; do
   until mode $host; do sleep 1; done
 done`;
 
-export async function measureRestarts(mesosc: string): Promise<Round[]> {
+export async function measureRestarts(driver: Driver): Promise<Round[]> {
   const lab = await openLab("10.82.0.254");
   const hosts = Object.values(await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses));
   const controller = openController(lab);
   await Promise.all(hosts.map((host) => host.boot()));
   await serveSsh(controller.folder, hosts);
-  await controller.deploy(mesosc, clusterFile);
+  await controller.deploy(driver, clusterFile);
   const pids = (): Promise<string[]> => Promise.all(hosts.map((host) => mainProcess(host, "zookeeper")));
 
   async function timeRestart(script: string): Promise<number> {
@@ -49,7 +49,7 @@ export async function measureRestarts(mesosc: string): Promise<Round[]> {
 
   const rounds: Round[] = [];
   while (rounds.length < roundCount)
-    rounds.push({ loop: await timeRestart(sshLoop), playbook: await timeRestart(`${playbook} -e restart=zookeeper`) });
+    rounds.push({ loop: await timeRestart(sshLoop), rollout: await timeRestart(driver.restart) });
   await closeLabs();
   return rounds;
 }

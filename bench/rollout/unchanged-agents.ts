@@ -1,12 +1,14 @@
-// Measures a playbook run without changes on many agents, with simulated Mesos daemons under their generated SysV scripts.
+// Measures a run without changes on many agents, with simulated Mesos daemons under their generated SysV scripts.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees } from "../../test/e2e/boot/packages.ts";
-import { openController, playbook } from "./controller.ts";
+import { applyDriver, openController, playbookDriver, sshTrue, type Controller, type Driver } from "./controller.ts";
 import { startLightHost } from "./light-host.ts";
 
 export const agentCount = Number(process.env["AGENTS"] ?? 100);
 
+const roundCount = 3;
 const network = "10.83.0";
 
 const clusterFile = `cluster bench {
@@ -14,28 +16,57 @@ const clusterFile = `cluster bench {
   init = sysv
   versions { mesos = 1.4.1 }
 }
-node master at ${network}.250
+node master at ${network}.${agentCount + 1}
 node a[1..${agentCount}] at ${network}.[1..${agentCount}]
 ensemble main on master { jvm { heap = 256MB } }
 masters on master
 agents on a*
 `;
 
-/** Deploys a new cluster with this build of mesosc, and resolves with the seconds that a second run takes. */
-export async function measureUnchangedAgents(mesosc: string): Promise<number> {
+async function deployAgents(driver: Driver): Promise<Controller> {
   const lab = await openLab(`${network}.254`);
   const controller = openController(lab);
   const agents = Array.from(
     { length: agentCount },
     (_, index) => [`a${index + 1}`, `${network}.${index + 1}`] as const,
   );
-  const hosts = new Map<string, string>([["master", `${network}.250`], ...agents]);
+  const hosts = new Map<string, string>([["master", `${network}.${agentCount + 1}`], ...agents]);
   const trees = await packagedTrees(lab, [...hosts.keys()]);
   await controller.time('ssh-keygen -q -t ed25519 -N "" -f key');
   const key = join(controller.folder, "key");
   for (const [name, address] of hosts) await startLightHost(lab, trees, { name, address, key });
-  await controller.deploy(mesosc, clusterFile);
-  const seconds = await controller.time(`${playbook} | tee log; [ "\${PIPESTATUS[0]}" = 0 ]`);
+  await controller.deploy(driver, clusterFile);
+  return controller;
+}
+
+export interface ApplyResults {
+  /** In seconds. */
+  readonly rounds: readonly { readonly apply: number; readonly ssh: number }[];
+  readonly megabytes: number;
+}
+
+export async function measureUnchangedApply(mesosc: string): Promise<ApplyResults> {
+  const driver = applyDriver(mesosc);
+  const controller = await deployAgents(driver);
+  const read = (file: string): string => readFileSync(join(controller.folder, file), "utf8");
+  const rounds = [];
+  while (rounds.length < roundCount) {
+    const ssh = await controller.time(sshTrue(network, agentCount + 1));
+    rounds.push({ ssh, apply: await controller.time(`set -o pipefail; ${driver.run} | tee log`) });
+    if (!new RegExp(`^Read ${agentCount + 1} hosts[^]*^No changes`, "m").test(read("log")))
+      throw new Error(`the run had changes, or skipped a host:\n${read("log")}`);
+  }
+  // Sampling takes CPU time, so it has a run of its own.
+  await controller.time(`"${process.execPath}" "${import.meta.dirname}/peak-memory.mjs" ${driver.run} >peak`);
+  await closeLabs();
+  return { rounds, megabytes: Number(read("peak")) };
+}
+
+/** Deploys a new cluster with this build of mesosc, and resolves with the seconds that a second run takes. */
+export async function measureUnchangedPlaybook(mesosc: string): Promise<number> {
+  const driver = playbookDriver(mesosc);
+  const controller = await deployAgents(driver);
+  const seconds = await controller.time(`set -o pipefail; ${driver.run} | tee log`);
   await controller.time("! grep -E '(changed|unreachable|ignored)=[1-9]' log");
   await closeLabs();
   return seconds;
