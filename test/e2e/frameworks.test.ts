@@ -144,6 +144,7 @@ describe.skipIf(lacks(...rollouts))("with running tasks, apply", () => {
   it("rolls back masters that exit when they are elected", async () => {
     const output = await e2e.fail(cluster({ masters: "registry_fetch_timeout = 1ns  registry_store_timeout = 1ns" }));
     expect(output).toMatch(/The rollout has failed[^]*Rolled back mesos-master on/);
+    expect(output).not.toMatch(/after this step: step \d/);
     for (const node of all)
       expect(await outputOf(node, "ls", "/etc/mesos-master"), output).not.toContain("registry_fetch");
     await leadingMaster(lab, all);

@@ -45,7 +45,7 @@ def is_final(run: Run) -> bool:
 def record(run: Run, steps: Sequence[Entry]) -> None:
     """Adds the node-level files to the steps for services."""
     _entries(run).put([*_bundle_entries(run, is_early=True), *steps, *_bundle_entries(run, is_early=False)])
-    history.begin(run, [_unnumbered(entry.text) for entry in entries(run) if entry.hosts])
+    history.begin(run, [unnumbered(entry.text) for entry in entries(run) if entry.hosts])
 
 
 def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
@@ -124,7 +124,7 @@ def event(run: Run) -> ReviewEvent:
             action=entry.action,
             subject=entry.subject,
             hosts=list(entry.hosts),
-            text=_unnumbered(entry.text),
+            text=unnumbered(entry.text),
             details=list(entry.details),
         )
         for number, entry in enumerate(entries(run), 1)
@@ -184,7 +184,7 @@ def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
 def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
     """What the sentence of a step doesn't say."""
     planned = {run.plan.left.get(node, node) for node in step.nodes}
-    if hosts and (step.leftovers or (_unnumbered(step.text) != step.text and planned != set(step.hosts))):
+    if hosts and (step.leftovers or (unnumbered(step.text) != step.text and planned != set(step.hosts))):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(run, step.service, [host for host in hosts if step.installs_on(host)])
     if saving := [host for host in hosts if run.saves_log(step, host)]:
@@ -203,7 +203,7 @@ def _consents(run: Run, step: Step) -> Iterator[Consent]:
     spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
     is_down = not step.ends_healthy or (step.wait == "together" and not spares_voters)
     if is_down and step.kind.disrupts and not step.kind.grows:
-        yield Consent(kind="downtime", reason=_unnumbered(step.text))
+        yield Consent(kind="downtime", reason=unnumbered(step.text))
     if reason := _abandoned_data(run, step):
         yield Consent(kind="data-loss", reason=reason)
 
@@ -231,7 +231,7 @@ def _keeps_data(run: Run, group: str) -> bool:
     return not empty.issuperset(run.plan.group(group).voters or run.plan.group(group).members)
 
 
-def _unnumbered(text: str) -> str:
+def unnumbered(text: str) -> str:
     """The numbers of `mesosc plan` don't count corrections of drift or node-level files."""
     return re.sub(r"^step \d+ of \d+: ", "", text)
 
