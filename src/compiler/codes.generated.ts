@@ -84,6 +84,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["field-missing", { layer: "catalog", severity: "error", allowable: false, load: async () => (await import("./catalog/codes.ts")).fieldMissing }],
   ["field-unknown", { layer: "catalog", severity: "error", allowable: false, load: async () => (await import("./catalog/codes.ts")).fieldUnknown }],
   ["file-clash", { layer: "generate", severity: "error", allowable: false, load: async () => (await import("./generate/codes.ts")).fileClash }],
+  ["file-differs", { layer: "record", severity: "warning", load: async () => (await import("./record/codes.ts")).fileDiffers }],
   ["file-missing", { layer: "link", severity: "error", allowable: false, load: async () => (await import("./link/codes.ts")).fileMissing }],
   ["file-overrides", { layer: "record", severity: "warning", load: async () => (await import("./record/codes.ts")).fileOverrides }],
   ["firewall-no-clients", { layer: "checks", severity: "error", load: async () => (await import("./checks/network/firewall-no-clients.ts")).default }],

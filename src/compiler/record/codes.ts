@@ -95,6 +95,19 @@ export const bundleDiffers = declare<{
   label: ({ problem }) => problem,
 });
 
+export const fileDiffers = declare<{ readonly service: string; readonly node: string; readonly problem: string }>({
+  code: "file-differs",
+  severity: "warning",
+  title: "generated file missing or modified",
+  why: `One of the service's generated files is missing from this host, or its contents, mode or owner changed after the last rollout. The service can be healthy until its next start, and then fail, or run without its start guard.
+
+\`mesosc apply\` restores the file, and restarts the service.`,
+  bad: "ensemble main on a*",
+  good: ["a*", "a*  # mesosc: allow file-differs a1 has a patched start script until the next rollout"],
+  message: ({ service, node, problem }) => `${service} on ${node}: ${problem}`,
+  label: ({ problem }) => problem,
+});
+
 export interface CertificateData {
   readonly service: string;
   readonly node: string;

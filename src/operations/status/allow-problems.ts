@@ -16,6 +16,7 @@ const codesFrom = {
     "backup-overdue",
     "backup-unknown",
     "bundle-differs",
+    "file-differs",
     "file-overrides",
     "service-differs",
     "service-disabled",

@@ -12,7 +12,7 @@ import { hasOmittedKey } from "../hosts/files/omitted-keys.ts";
 
 /**
  * The `files` of each service's record: the digest of the generated files if the host has them. If the collection is incomplete,
- * the service is omitted and its files are unknown. `overridden` lists the services that an unmanaged file overrides.
+ * the service is omitted and its files are unknown. `overridden` lists the services with drift, or that an unmanaged file overrides.
  */
 export function collectedDigests(
   cluster: CheckedCluster,
@@ -30,6 +30,36 @@ export function collectedDigests(
     else if (!results.includes("missing")) digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
   }
   return digests;
+}
+
+export interface DriftedFile {
+  readonly service: string;
+  readonly path: string;
+  readonly isMissing: boolean;
+}
+
+/** Uses the host's own comparison with its last rollout, which also covers modes, secrets, and files that aren't collected. */
+export function driftedOn(
+  cluster: CheckedCluster,
+  node: Node,
+  tree: NodeTree,
+  collected: NodeFiles,
+): readonly DriftedFile[] {
+  const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
+  return tree.services.flatMap((service) => {
+    const lines = (suffix: string): readonly string[] | undefined =>
+      collected.read(`/mesosc/deployed/${service.name}.${suffix}`)?.split("\n");
+    const [deployed, drift = []] = [lines("files"), lines("drift")];
+    if (deployed === undefined) return [];
+    return serviceFiles(tree, service).flatMap(({ path }) => {
+      // tar escapes other characters.
+      if (rewritten.includes(path) || /[^ -~]|\\/.test(path)) return [];
+      const name = path.slice(1);
+      const isMissing = !deployed.includes(name) || drift.some((line) => line.startsWith(`tar: ${name}: `));
+      const isModified = drift.some((line) => line.startsWith(`${name}: `));
+      return isMissing || isModified ? { service: service.name, path, isMissing } : [];
+    });
+  });
 }
 
 export function isCollected(path: string, collected: NodeFiles): boolean {

@@ -5,6 +5,7 @@ import { backupOf } from "../../compiler/model/backup.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import {
   bundleDiffers,
+  fileDiffers,
   fileOverrides,
   serviceDiffers,
   serviceDisabled,
@@ -161,5 +162,18 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
   for (const { service, path, names: sets } of host.winning) {
     if (service === desired.name) yield diagnose(fileOverrides, member.span, { ...names, path, names: sets });
   }
+  yield* fileProblems(status, host);
   yield* backupProblems(status);
+}
+
+/** A difference in the settings explains a difference in the files, and may have an `allow` comment. The guard has no settings. */
+function* fileProblems(
+  { service: { node, desired, member }, next }: ServiceStatus,
+  host: CollectedHost,
+): Iterable<Diagnostic> {
+  for (const { service, path, isMissing } of host.drifted) {
+    if (service !== desired.name || (next?.length !== 0 && !path.startsWith("/etc/mesosc/"))) continue;
+    const problem = `${path} ${isMissing ? "is missing" : "was modified"}`;
+    yield diagnose(fileDiffers, member.span, { service, node: node.name, problem });
+  }
 }

@@ -125,6 +125,7 @@ const verdictsByCode: Readonly<Record<string, Verdict>> = {
   "service-unmanaged": "out of sync",
   "service-disabled": "disabled",
   "service-differs": "out of sync",
+  "file-differs": "out of sync",
   "file-overrides": "out of sync",
   "bundle-differs": "out of sync",
   "certificate-differs": "out of sync",

@@ -17,7 +17,7 @@ import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, FileDigests } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
-import { collectedDigests } from "./compare-files.ts";
+import { collectedDigests, driftedOn, type DriftedFile } from "./compare-files.ts";
 import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
 import { collectedChains, type CollectedChains } from "./presented-certificates.ts";
 import { hasAllProcesses } from "../hosts/processes/stopped-daemons.ts";
@@ -32,6 +32,7 @@ export interface CollectedHost {
   readonly outdated: readonly { readonly service: string; readonly path: string }[];
   /** Files that take precedence over a service's generated files. */
   readonly winning: readonly (OverridingFile & { readonly service: string })[];
+  readonly drifted: readonly DriftedFile[];
   /** See `collectedDigests`. */
   readonly files: FileDigests;
   readonly bundles: CollectedBundles;
@@ -83,13 +84,15 @@ export async function readHosts(
     const next = hasProcesses ? readNode({ ...source, files: withoutProcesses(source.files) }, targets) : host;
     found.push({ now: { ...host, name, address }, next: { ...next, name, address } });
     const winning = node === undefined ? [] : winningFilesOn(node, cluster, files);
-    const overridden = winning.map(({ service }) => service);
     const tree = node && generateNode(cluster, node);
+    const drifted = node === undefined || tree === undefined ? [] : driftedOn(cluster, node, tree, files);
+    const overridden = [...winning, ...drifted].map(({ service }) => service);
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
       restoring: restoringServices(files),
       outdated: outdatedFiles(host),
       winning,
+      drifted,
       files:
         node === undefined || tree === undefined ? new Map() : collectedDigests(cluster, node, tree, files, overridden),
       bundles: collectedBundles(cluster.name, tree, files),

@@ -278,6 +278,14 @@ grep -lE 'zookeeper|zkServer|mesos|marathon|chronos' /etc/rc.local /etc/rc.d/rc.
   /etc/supervisord.conf /etc/supervisor/*.conf /etc/supervisor/conf.d/* /etc/supervisord.d/* 2>/dev/null |
   sed -n 'p; s|/run$|/env|p; s|/env$|/conf|p' >>files
 
+# The paths that the last rollout wrote for each service, and which of them have changed since. Only root can read these records.
+for list in /var/lib/mesosc/*.files; do
+  name=$(basename "$list" .files)
+  case $name in bundle@* | '*') continue ;; esac
+  mkdir -p deployed && cat "$list" >"deployed/$name.files"
+  LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 | grep -v ': Mod time differs$' >"deployed/$name.drift"
+done
+
 # The node-level files that the playbook has delivered: whether each bundle is in effect, and its record. Only root can read them.
 if [ "$(id -u)" = 0 ]; then
   for facts in /var/lib/mesosc/bundle@*.facts; do

@@ -4,7 +4,7 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
 import { printUnknownVersions } from "../output/installed-versions.ts";
-import { forgetSources, recordSources } from "../../../operations/deploy/sources.ts";
+import { forgetSources, recordSources } from "../output/sources.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { compareOutput, writeOutput, type OutputRequest } from "../output/write-output.ts";

@@ -17,7 +17,7 @@ import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { deployedRecord } from "../../../compiler/record/state-file.ts";
 import { serviceLines } from "../../../compiler/record/stored.ts";
 import type { PreviousState } from "../../../operations/deploy/ansible-project.ts";
-import { recordSources } from "../../../operations/deploy/sources.ts";
+import { recordSources } from "../output/sources.ts";
 import { deployedBaseline, outputIn, type OutputDirectory } from "../output/output-directory.ts";
 import { writeOutput } from "../output/write-output.ts";
 import type { Shell } from "../shell.ts";

@@ -2,8 +2,12 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
-import { readDeployedCluster, openOutput } from "../../../../operations/hosts/stores/deployed-state.ts";
-import { readState, requireCluster, type OutputLocation } from "../../../../compiler/emit/state-file.ts";
+import {
+  readDeployedCluster,
+  openOutput,
+  type OpenedOutput,
+} from "../../../../operations/hosts/stores/deployed-state.ts";
+import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
 import { fileDigestsOf, withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
 import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
@@ -29,6 +33,7 @@ import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type Shell } from "../../shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
+import type { Analysis } from "../../../../compiler/analysis.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 
 /** The state that a plan compares the cluster file with. */
@@ -37,7 +42,7 @@ interface Baseline {
   /** Completes the sentence "comparing with …". */
   readonly description: string;
   /** The state file, if the record comes from one. */
-  readonly state?: { readonly output: OutputLocation; readonly lines: readonly StateLine[] };
+  readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
 }
 
 export const plan: CliCommand = {
@@ -82,12 +87,24 @@ export const plan: CliCommand = {
       saveInstalled(state.output, installed);
       shell.messages.write(`saved the installed versions in ${visible(state.output.shown)}${STATE_SUFFIX}\n`);
     }
+    if (state !== undefined && countChanges(change) === 0) await warnAboutStalePlaybook(shell, state.output, analysis);
     shell.messages.write(printUnreached(change.unreached, shell.messages.palette));
     const format = planFormats.find((each) => each === flags["format"]) ?? "text";
     shell.results.write(printPlan(change, format));
     return flags["check"] === true && failsCheck(change) ? 1 : 0;
   },
 };
+
+/** The playbook itself detects edited files, but not a different `-D`, environment, or set of included files. */
+async function warnAboutStalePlaybook(shell: Shell, output: OpenedOutput, analysis: Analysis): Promise<void> {
+  if (!output.manifest?.common || analysis.checked === undefined) return;
+  const compiled = await readDeployedCluster(output.root, analysis.targets, output, []);
+  if (compiled === undefined || "gone" in compiled) return;
+  if (countChanges(planChange(compiled, analysis.checked, analysis, fileDigestsOf)) === 0) return;
+  shell.messages.write(
+    `warning: the playbook in ${visible(output.shown)}/ is stale, and would make changes; compile again before you run it\n`,
+  );
+}
 
 /**
  * A secret that is present but can't be compared may replace the deployed one. A missing secret can't, because `compile` fails

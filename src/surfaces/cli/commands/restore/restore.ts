@@ -10,7 +10,7 @@ import { ansibleFiles } from "../../../../compiler/workspace/builtin-targets.ts"
 import { backupJson } from "../../../../operations/backup/backup-json.ts";
 import { chooseEnsemble, requireCompatible } from "../../../../operations/backup/compatibility.ts";
 import { textMembers, verifiedBackup } from "../../../../operations/backup/verify.ts";
-import { recordSources } from "../../../../operations/deploy/sources.ts";
+import { recordSources } from "../../output/sources.ts";
 import { ansibleProject } from "../../../../operations/deploy/ansible-project.ts";
 import { OutputError } from "../../../../compiler/emit/problem.ts";
 import type { NodeRecord } from "../../../../compiler/record/record.ts";

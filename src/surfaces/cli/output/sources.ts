@@ -1,15 +1,14 @@
 // Lists the files that a playbook was compiled from. The executor's checkout.py refuses a stale compile, and finds the Git commit.
 // The list isn't in the manifest, so neither a comment nor the location of the output changes the generated files.
-import { createHmac } from "node:crypto";
 import { readFileSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import type { Analysis } from "../../compiler/analysis.ts";
-import { readKey, sha256 } from "../../compiler/emit/digest.ts";
-import { SOURCES } from "../../compiler/emit/output.ts";
-import type { FileRead } from "../../compiler/link/values/compiler-host.ts";
-import { withoutMark, withUnixLines } from "../../compiler/text/decode.ts";
-import { realDisk } from "../../compiler/workspace/real-disk.ts";
-import { tryTo } from "../../support/try-to.ts";
+import type { Analysis } from "../../../compiler/analysis.ts";
+import { digestWith, readKey, sha256 } from "../../../compiler/emit/digest.ts";
+import { SOURCES } from "../../../compiler/emit/output.ts";
+import type { FileRead } from "../../../compiler/link/values/compiler-host.ts";
+import { withoutMark, withUnixLines } from "../../../compiler/text/decode.ts";
+import { realDisk } from "../../../compiler/workspace/real-disk.ts";
+import { tryTo } from "../../../support/try-to.ts";
 
 /** Call it after writing a playbook to `root`. */
 export function recordSources(root: string, analysis: Analysis): void {
@@ -22,7 +21,7 @@ export function recordSources(root: string, analysis: Analysis): void {
     if (content === undefined || ownKey === undefined) return [];
     // The file can be edited after the analysis, such as during `mesosc apply`.
     const isCompiled = hasText(withUnixLines(realDisk.text(path)));
-    const digest = isCompiled ? createHmac("sha256", ownKey).update(content).digest("hex") : "";
+    const digest = isCompiled ? digestWith(ownKey)(content, true) : "";
     return { path: relative(place, path), isSecret, digest };
   });
   const overrides = [...definitions.keys(), ...(versions?.keys() ?? [])].sort();

@@ -1,0 +1,52 @@
+// Stale compiles, stale checkouts, and older versions of mesosc.
+import { assert } from "vitest";
+import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
+import type { Checkout } from "./harness/checkout.ts";
+import { clusterFile, harmlessChange } from "./harness/cluster-files.ts";
+import { pids, shell } from "./harness/hosts.ts";
+import { scenario } from "./harness/scenario.ts";
+
+const ssh = '--ssh-config "$SSH_CONFIG"';
+const apply = `mesosc apply --yes ${ssh}`;
+const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+const commit = "git add prod.mesos out.deployed && git -c user.name=a -c user.email=a@example.com commit -qm change";
+/** The mesosc.js of released versions, separated by colons. */
+const releases = process.env["OLDER_MESOSC"]?.split(":") ?? [];
+
+async function assertReports(checkout: Checkout, script: string, message: RegExp): Promise<void> {
+  const result = await checkout.run(script);
+  assertFailed(result, script);
+  assert.match(result.output, message);
+}
+
+scenario("a stale compile, a stale checkout and an older mesosc change nothing", {}, async (run) => {
+  const { checkout: alice, hosts, servers } = run;
+  const before = await pids(servers);
+  const bob = run.clone("bob");
+  assertSucceeded(await alice.run(`git init -q && ${commit}`));
+  assertSucceeded(await bob.run("rm prod.mesos out.deployed && git clone -q ../operator ."));
+
+  alice.write("prod.mesos", harmlessChange);
+  assertSucceeded(await alice.run("mesosc compile --format ansible && mesosc compile && git checkout -q prod.mesos"));
+  await assertReports(alice, playbook, /compiled files are stale/);
+
+  alice.write("prod.mesos", clusterFile({ settings: 'backup { to = "/var/backups/zookeeper" }' }));
+  assertSucceeded(await alice.run(`${apply} && ${commit}`, { container: "laptop" }));
+  for (const script of [apply, `mesosc compile --format ansible && ${playbook}`])
+    await assertReports(bob, script, /stale.*@laptop,.*commit.*zookeeper-backup/s);
+  assertSucceeded(await bob.run(`git diff --exit-code && git pull -q && ${apply}`));
+
+  for (const [index, release] of releases.entries()) {
+    const old = run.clone(`old${index}`);
+    old.write("prod.mesos", harmlessChange);
+    const compile = `rm out.deployed && node ${release} compile prod.mesos -o out/ --format ansible`;
+    await assertReports(old, `${compile} && ${playbook}`, /a newer mesosc|is also .* inventory/);
+  }
+  assert.notMatch(await shell(hosts.z1, "ls /var/lib/mesosc"), /^rollout$/m, "a lock remains");
+  assert.include(await shell(hosts.z1, "ls /etc/mesosc"), "zookeeper-backup.sh");
+
+  await shell(hosts.z1, "rm /etc/mesosc/zookeeper-guard.sh");
+  await assertReports(bob, `mesosc status --ssh ${ssh}`, /zookeeper-guard\.sh is missing.*1 of 3/s);
+  await assertUntouched(servers, before);
+  assertNoOutage(run);
+});
