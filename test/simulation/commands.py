@@ -231,6 +231,7 @@ class Shell:
         latest = {each.split(" ", 2)[1]: each for each in host.history if each.split(" ", 4)[3] != "undone"}
         self.lines += [f"history {each}" for each in latest.values()]
         self.lines += [f"released {holder}" for holder in host.released]
+        self.lines += [f"connected {each}" for each in host.connected]
         self.lines += [f"here {host.index} {host.boot}", "end"] if host.has_records else ["end"]
 
     def do_preflight(self) -> None:

@@ -238,6 +238,8 @@ class Host:
     outcomes: dict[str, str] = field(default_factory=dict)
     """The outcomes of preflight tests, by name, in place of `ok`. Nothing else depends on them."""
     drifted_bundles: list[str] = field(default_factory=list)
+    connected: list[str] = field(default_factory=list)
+    """The connections from other hosts, as `gather` prints them."""
     rejects_bundles: bool = False
     """The activation of a bundle fails."""
     rejects_backups: bool = False

@@ -120,6 +120,12 @@ function admitting(numbers: string): Partial<Result> {
   return { status: 0, admitted: expect.toSatisfy((found) => isDeepStrictEqual(found, expected)) as Result["admitted"] };
 }
 const threeRestricted = firewalled("123");
+/** 10.9.0.1, 10.9.0.2 and 10.9.0.3 are connected to port 2181 of z2, and 10.9.0.4 to port 80. */
+const withClients: Event = {
+  ...threeRestricted,
+  hosts: { z2: { connected: ["0885 0A090001", "0885 0A090002", "0885 0A090003", "0050 0A090004"] } },
+};
+const ignoring = (codes: string): Event => ({ ...withClients, variables: { mesosc_ignore_preflight: codes } });
 const onlyOpened: Event = { ...firewalled("124"), tags: ["c-firewall"] };
 const withSolr = (source: string, path = "solr"): Event => ({ source: `${source}client solr { zk = main/${path} }\n` });
 const replacements = [1, 2, 3, 4].map((first) => {
@@ -147,6 +153,30 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "a firewall that would cut a server off is refused": [
     [deployed, { ...threeRestricted, hosts: { z2: { outcomes: { source_address: "undeclared 10.7.0.2" } } } }],
     { ...refused("come from 10.7.0.2"), bundles: [] },
+  ],
+  "a firewall that would cut off a connected client is refused, also during a repair": [
+    [deployed, { ...ignoring("connected:10.9.0.2"), stopped: ["z1"] }],
+    { ...refused("on z2:\nz2: the firewall would cut off 10.9.0.3, which is connected to port 2181"), bundles: [] },
+  ],
+  "a firewall cuts off the clients that the operator names": [
+    [deployed, ignoring("connected:10.9.0.2,connected:10.9.0.3")],
+    admitting("123"),
+  ],
+  "a firewall is refused if the connections are unknown": [
+    [deployed, { ...threeRestricted, hosts: { z2: { connected: ["unknown"] } } }],
+    { ...refused("mesosc_ignore_preflight=connected:unknown"), bundles: [] },
+  ],
+  "a firewall cuts off a server that leaves": [
+    [threeRestricted, { ...firewalled("124"), hosts: { z2: { connected: ["0F30 0A000003"] } } }],
+    admitting("124"),
+  ],
+  "a firewall precedes the start on a reinstalled host": [
+    [
+      threeRestricted,
+      { stopped: ["z2"], check: true },
+      { ...threeRestricted, hosts: { z2: { services: {}, bundles: {} } }, ...resyncing("z2") },
+    ],
+    { ...admitting("123"), ...matching(/Installed c-firewall[^]*zookeeper on z2/) },
   ],
   "a firewall in sync is left alone": [[threeRestricted, {}], { ...delivered(), keptState: true }],
   "a firewall is enabled without a restart": [[deployed, threeRestricted], { ...unchanged, ...admitting("123") }],

@@ -17,7 +17,7 @@ const preflight = [
 /** The parts of each script, in order. A part that runs a command comes last. */
 export const hostScriptParts = {
   rollout: [
-    ...partsIn("lib", "mounts processes sockets addresses services requests"),
+    ...partsIn("lib", "mounts processes sockets addresses services requests tools"),
     ...partsIn(
       "rollout",
       "init predecessor launchers handover logs credentials health masters lock history probe gather",
@@ -27,7 +27,8 @@ export const hostScriptParts = {
   ],
   preflight,
   standalonePreflight: [...preflight, "preflight/by-hand.sh"],
-  collector: [...partsIn("lib", "processes sockets"), "collect.sh"],
+  collector: [...partsIn("lib", "processes sockets tools"), "collect.sh"],
+  relay: [...partsIn("lib", "addresses requests tools"), "relay.sh"],
   // These scripts are installed on hosts, so changing one of their parts, even a comment, changes every deployed cluster.
   guard: ["lib/mounts.sh", "guard/guard.sh"],
   zookeeperBackup: backupParts("zookeeper-files zookeeper"),

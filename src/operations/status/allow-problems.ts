@@ -27,7 +27,7 @@ const codesFrom = {
 
 /** The codes that this kind of status can't produce. A comment that allows one of them isn't reported as unused. */
 function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string> {
-  const unseen = codesFrom[from === "files" ? "programs" : "files"];
+  const unseen = from === "both" ? [] : codesFrom[from === "files" ? "programs" : "files"];
   const ofCheck = [...codes].filter(([, { layer }]) => layer !== "record").map(([code]) => code);
   const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];

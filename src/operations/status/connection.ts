@@ -2,6 +2,7 @@
 import { Agent, request as requestHttp, type IncomingMessage } from "node:http";
 import { Agent as TlsAgent, request as requestHttps } from "node:https";
 import { connect, isIP, type Socket } from "node:net";
+import { Duplex } from "node:stream";
 import {
   checkServerIdentity,
   connect as connectTls,
@@ -12,6 +13,7 @@ import {
   type TLSSocket,
 } from "node:tls";
 import type { HostPort } from "../../compiler/catalog/value.ts";
+import type { TlsFiles } from "../../compiler/generate/endpoint.ts";
 import { readDer, type Certificate } from "../../support/pem.ts";
 import { ifKnown, reveal, type Text } from "../../support/secret.ts";
 import { tryTo } from "../../support/try-to.ts";
@@ -31,6 +33,8 @@ export interface ClientTls {
   readonly names: readonly string[];
   /** The CAs that verify the certificate. Defaults to those of Node.js. */
   readonly authorities?: readonly Certificate[] | undefined;
+  /** The client certificate for a connection from the service's own host. */
+  readonly files?: TlsFiles;
 }
 
 export interface Limits {
@@ -110,8 +114,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       const send = tls === undefined ? requestHttp : requestHttps;
       const request = send({ ...options(), path, agent, headers }, (response: IncomingMessage) => {
         reached ??= response.socket.remoteAddress;
-        const { statusCode: status = 0, headers: responseHeaders } = response;
-        collect(response, limits, (body) => settle({ status, body, location: responseHeaders.location }), settle);
+        collectHttp(response, limits, settle);
       });
       request.on("error", (error: Error) => settle(reasonOf(error, limits)));
       request.on("socket", (socket) => watch(socket, limits, settle));
@@ -219,7 +222,7 @@ function tlsOptions(
   };
 }
 
-function bytesOf(request: string): Buffer {
+export function bytesOf(request: string): Buffer {
   return /^(?:[0-9a-f]{2}){8,}$/.test(request) ? Buffer.from(request, "hex") : Buffer.from(request);
 }
 
@@ -246,9 +249,29 @@ function limited(
   });
 }
 
+/** Reads an HTTP response that was received elsewhere. */
+export function parseHttp(bytes: Buffer, limits: Limits): Promise<ProbeResponse | ProbeFailure> {
+  return limited(limits, (settle) => {
+    const socket = new Duplex({ read: (): void => undefined, write: (_chunk, _encoding, done): void => done() });
+    const request = requestHttp({ createConnection: () => socket }, (response) =>
+      collectHttp(response, limits, settle),
+    );
+    request.on("error", (error: Error) => settle(reasonOf(error, limits)));
+    return request.end(() => {
+      socket.push(bytes);
+      socket.push(null);
+    });
+  });
+}
+
+function collectHttp(response: IncomingMessage, limits: Limits, settle: Settle): void {
+  const { statusCode: status = 0, headers } = response;
+  collect(response, limits, (body) => settle({ status, body, location: headers.location }), settle);
+}
+
 function collect(
   stream: IncomingMessage | Socket,
-  { bytes }: Limits,
+  limits: Limits,
   finish: (body: Buffer) => void,
   settle: Settle,
 ): void {
@@ -256,8 +279,8 @@ function collect(
   let size = 0;
   stream.on("data", (chunk: Buffer) => {
     size += chunk.length;
-    if (size <= bytes) chunks.push(chunk);
-    else settle({ why: `its response exceeds ${String(Math.round(bytes / 1e6))} MB`, skipsRest: false });
+    if (size <= limits.bytes) chunks.push(chunk);
+    else settle(tooLarge(limits));
   });
   stream.on("end", () => finish(Buffer.concat(chunks)));
   // A partial response counts as a failure.
@@ -284,7 +307,11 @@ function expectConnection(socket: Socket, host: string, { milliseconds }: Limits
   setTimeout(() => setImmediate(check), most).unref();
 }
 
-function silent({ milliseconds }: Limits): ProbeFailure {
+export function tooLarge({ bytes }: Limits): ProbeFailure {
+  return { why: `its response exceeds ${String(Math.round(bytes / 1e6))} MB`, skipsRest: false };
+}
+
+export function silent({ milliseconds }: Limits): ProbeFailure {
   return {
     why: `no response within ${String(milliseconds / 1000)} s`,
     skipsRest: true,
@@ -296,17 +323,18 @@ function silent({ milliseconds }: Limits): ProbeFailure {
 const checkNetwork = "check the host and its firewall";
 
 /** A healthy service does this too, for example at its connection limit. */
-const closed: ProbeFailure = {
+export const closed: ProbeFailure = {
   why: "it closed the connection",
   skipsRest: false,
   isRejection: true,
   remedy: "check its log",
 };
+export const refused: ProbeFailure = { why: "connection refused", skipsRest: false, proves: "no listener" };
 const noRoute: ProbeFailure = { why: "no route to this address", skipsRest: true, remedy: checkNetwork };
 const checkName = "run `status` where the name resolves";
 
 const failures: Readonly<Record<string, ProbeFailure>> = {
-  ECONNREFUSED: { why: "connection refused", skipsRest: false, proves: "no listener" },
+  ECONNREFUSED: refused,
   ECONNRESET: closed,
   EPIPE: closed,
   EHOSTUNREACH: noRoute,

@@ -15,6 +15,7 @@ import {
 } from "../../compiler/record/codes.ts";
 import { isSameSetting, printSettingName } from "../../compiler/record/setting-name.ts";
 import { withHiddenValues } from "../plan/changes/hidden-values.ts";
+import { isRecognized } from "./probe-service.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";
 import type { LiveService } from "./service.ts";
 import { mayLeadSilently } from "./silent-leader.ts";
@@ -26,19 +27,27 @@ export function findProblems(
   services: readonly ServiceStatus[],
 ): Pick<ClusterStatus, "problems" | "agents"> {
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const { problems, agents } = roleProblems(cluster, services);
+  return { problems: [...own, ...problems], agents };
+}
+
+/** Missing leaders and registrations. */
+export function roleProblems(
+  cluster: Cluster,
+  services: readonly ServiceStatus[],
+): Pick<ClusterStatus, "problems" | "agents"> {
   const byRole = groupBy(services, ({ service }) => service.member.role);
   const leaders = [...byRole].flatMap(([role, members]) => leaderProblems(role, members));
   const master = services.find(({ probe }) => probe.leads && Array.isArray(probe.facts.agents));
-  if (master === undefined) return { problems: [...own, ...leaders], agents: undefined };
+  if (master === undefined) return { problems: leaders, agents: undefined };
   const registered = registeredAgents(cluster, services, master);
   return {
-    problems: [...own, ...leaders, ...registered.problems, ...frameworkProblems(byRole, master)],
+    problems: [...leaders, ...registered.problems, ...frameworkProblems(byRole, master)],
     agents: registered.agents,
   };
 }
 
-function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
-  const { service, probe } = status;
+export function healthProblems({ service, probe }: ServiceStatus): readonly Diagnostic[] {
   const { node, desired, endpoint, member } = service;
   const names = { service: desired.name, node: node.name };
   const { state, why, remedy } = probe;
@@ -49,7 +58,16 @@ function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   if (state === "starting") problems.push(diagnose(serviceDown, node.span, { ...names, at: undefined, why }));
   for (const reason of probe.refused)
     problems.push(diagnose(statusUnknown, member.span, { ...names, why: reason, remedy }));
+  return problems;
+}
+
+function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
+  const { service, probe } = status;
+  const { node, desired, endpoint, member } = service;
+  const problems = [...healthProblems(status)];
+  if (!isRecognized(probe)) return problems;
   if (probe.hasOtherTls) {
+    const names = { service: desired.name, node: node.name };
     const modes = endpoint?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
     problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "TLS", ...modes }));
   }

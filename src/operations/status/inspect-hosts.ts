@@ -146,7 +146,10 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
     const why = "an unfinished restore has stopped it; run the same `mesosc restore` again";
     yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
   } else if (status.probe.state === "down") {
-    yield diagnose(serviceDown, member.span, { ...names, at: undefined, why: "it isn't running" });
+    const refusal = host.refusals.get(desired.name);
+    const why =
+      refusal === undefined ? "it isn't running" : `it isn't running, and its start guard refuses: ${refusal}`;
+    yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
   }
   const { predecessor } = status.record;
   if (predecessor !== undefined)

@@ -7,7 +7,7 @@ import { lastBackup } from "../backup/listing.ts";
 import { formatDay, formatName } from "./certificate-problems.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import { epochOf, zxidOf } from "./history.ts";
-import { knownBackups, runningVersion, type ClusterStatus, type ServiceStatus } from "./status.ts";
+import { isHealthy, knownBackups, runningVersion, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
 export function printDetails(cluster: ClusterStatus, palette: Palette): string {
   return cluster.services.map((status) => printService(status, cluster, palette)).join("");
@@ -32,7 +32,9 @@ function printService(status: ServiceStatus, { services, agents }: ClusterStatus
   return `${lines.join("\n")}\n\n`;
 }
 
-function stateOf({ probe }: ServiceStatus, isRegistered: boolean): string {
+function stateOf(status: ServiceStatus, isRegistered: boolean): string {
+  const { probe } = status;
+  if (isHealthy(status) === undefined) return probe.why || "health not checked";
   if (probe.state !== "working") return probe.why;
   const words = ["healthy"];
   if (probe.leads) words.push("leader");

@@ -16,6 +16,7 @@ import { formatDay } from "./certificate-problems.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import {
   isAdvisory,
+  isHealthy,
   knownBackups,
   openProblems,
   runningVersion,
@@ -50,17 +51,18 @@ function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): read
     joinNames(members.map(({ service }) => service.node.name)),
     services.join(", "),
     [...new Set(versions)].sort().join(", ") || "-",
-    [summaryOf(members, status), earliestExpiry(members)].filter((part) => part !== "").join(", "),
+    [summaryOf(members, status), newestBackup(members), earliestExpiry(members)]
+      .filter((part) => part !== "")
+      .join(", "),
     verdictOn(members, status),
   ];
 }
 
-/** The leader, the number of registered agents, or the age of the newest backup. */
+/** The leader, or the number of registered agents. */
 function summaryOf(members: readonly ServiceStatus[], { agents, from }: ClusterStatus): string {
   const leaders = members.filter(({ probe }) => probe.leads).map(({ service }) => service.node.name);
   if (leaders.length > 0) return members.length === 1 ? "leader" : `leader ${leaders.join(", ")}`;
-  if (from === "files") return newestBackup(members);
-  if (members[0]?.service.member.role.kind !== "agents") return "";
+  if (from === "files" || members[0]?.service.member.role.kind !== "agents") return "";
   if (agents === undefined) return "registration unknown";
   const registered = members.flatMap((member) => agents.get(member) ?? []);
   const draining = registered.filter(({ isDraining }) => isDraining).length;
@@ -101,7 +103,11 @@ function reportsSettings({ service, probe }: ServiceStatus): boolean {
 }
 
 function inSync(services: readonly ServiceStatus[], from: ClusterStatus["from"]): string {
-  return from === "files" || services.every(reportsSettings) ? "in sync" : "in sync (not all settings reported)";
+  const gaps: string[] = [];
+  if (from === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
+  const { length } = services.filter((status) => isHealthy(status) === undefined);
+  if (length > 0) gaps.push(length === services.length ? "health not checked" : `health of ${length} not checked`);
+  return gaps.length === 0 ? "in sync" : `in sync (${gaps.join(", ")})`;
 }
 
 /** In the order in which they are printed. */

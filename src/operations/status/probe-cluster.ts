@@ -13,7 +13,7 @@ import { withSilentLeaders } from "./silent-leader.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
 
 /** More concurrent probes are no faster, and their responses would time out while waiting to be read. */
-const maxConcurrency = 100;
+export const maxConcurrency = 100;
 
 /**
  * `nodes` names the nodes to probe; undefined means all. The timeout applies to each response. If credentials depend on missing

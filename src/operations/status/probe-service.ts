@@ -75,7 +75,8 @@ export async function probeService(
   return isRecognized(other) ? { ...other, hasOtherTls: !needsTls } : probe;
 }
 
-function isRecognized({ state }: ProbeResult): boolean {
+/** Whether the service itself responded. */
+export function isRecognized({ state }: ProbeResult): boolean {
   return state === "working" || state === "starting" || state === "closed";
 }
 
@@ -86,7 +87,7 @@ async function probeAt(
   asks: readonly QueryFacts[],
   [certificate, ...others] = service.endpoint.tls === undefined ? [] : service.clientCertificates,
 ): Promise<{ readonly probe: ProbeResult; readonly isSilent: boolean; readonly wasChallenged?: boolean }> {
-  const connection = openConnection(service.endpoint, certificate);
+  const connection = service.connectOnHost?.(service.endpoint) ?? openConnection(service.endpoint, certificate);
   try {
     const health = probedHealth(service);
     const page = health?.request ?? "";
@@ -95,7 +96,8 @@ async function probeAt(
     if ("why" in first) {
       if (first.isRejection === true && others.length > 0) return await probeAt(service, milliseconds, asks, others);
       const isUnreachable = first.skipsRest && !connection.hasConnected;
-      const mayBeDropped = first.isTimeout === true && !connection.hasConnected && service.node.firewall !== undefined;
+      const crossesFirewall = service.node.firewall !== undefined && service.connectOnHost === undefined;
+      const mayBeDropped = first.isTimeout === true && !connection.hasConnected && crossesFirewall;
       const remedy = mayBeDropped ? firewallRemedy(service) : probe.remedy;
       return { probe: { ...probe, remedy, isUnreachable }, isSilent: first.skipsRest };
     }
@@ -275,7 +277,8 @@ function stateAfter(
     : { state: "unknown", why, remedy: advice };
 }
 
-function certificateRemedy({ member, clientCertificates }: LiveService): string | undefined {
+function certificateRemedy({ member, clientCertificates, connectOnHost }: LiveService): string | undefined {
+  if (connectOnHost !== undefined) return "check its log, and that the SSH user can read its key (`--sudo`)";
   if (featureOf(member, "tls") !== undefined) {
     // `certs --check` passes in a checkout without keys.
     if (clientCertificates.length === 0 && member.role.kind === "ensemble")

@@ -28,6 +28,8 @@ export interface CollectedHost {
   readonly stopped: ReadonlySet<string>;
   /** The services that an unfinished restore has stopped. */
   readonly restoring: ReadonlySet<string>;
+  /** Why the start guard refuses to start a service, by service. */
+  readonly refusals: ReadonlyMap<string, string>;
   /** Files that have changed since a service read them. */
   readonly outdated: readonly { readonly service: string; readonly path: string }[];
   /** Files that take precedence over a service's generated files. */
@@ -90,6 +92,7 @@ export async function readHosts(
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
       restoring: restoringServices(files),
+      refusals: guardRefusals(files),
       outdated: outdatedFiles(host),
       winning,
       drifted,
@@ -125,6 +128,11 @@ function restoringServices(files: NodeFiles): ReadonlySet<string> {
   const records = "/var/lib/mesosc";
   const paused = files.list(records).flatMap((name) => /^(.+)\.paused$/.exec(name)?.[1] ?? []);
   return new Set(paused.filter((service) => files.read(`${records}/${service}.paused`)?.trim() === "restore"));
+}
+
+function guardRefusals(files: NodeFiles): CollectedHost["refusals"] {
+  const lines = (files.read("/mesosc/refusals") ?? "").matchAll(/^mesosc: not starting (\S+): (.*?)\.?$/gm);
+  return new Map(Array.from(lines, ([, service = "", reason = ""]) => [service, reason]));
 }
 
 function outdatedFiles({ daemons }: ImportedNode): CollectedHost["outdated"] {

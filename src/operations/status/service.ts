@@ -20,7 +20,7 @@ import type { HostName } from "../../compiler/record/compare.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { ifKnown, isKnown, matches, type Text } from "../../support/secret.ts";
-import type { Endpoint } from "./connection.ts";
+import type { Connection, Endpoint } from "./connection.ts";
 
 /** mesosc's own files from `mesosc certs`. Until a new CA is rolled out, services accept only the previous certificate. */
 export interface TlsIdentity {
@@ -43,6 +43,8 @@ export interface LiveService extends TlsIdentity {
   readonly otherEndpoint: Endpoint | undefined;
   /** The names and addresses by which other services refer to its host. */
   readonly names: ReadonlySet<string>;
+  /** Set if it is probed from its own host. */
+  readonly connectOnHost?: (endpoint: Endpoint) => Connection;
 }
 
 /** In the order of the nodes. */
@@ -94,7 +96,12 @@ function probeEndpointOf(
   const convert = ({ address: host, port, credentials, tls, secure }: HealthEndpoint): Endpoint => {
     if (tls === undefined) return { host, port, credentials, tls, ...(secure && { secure: convert(secure) }) };
     const isManaged = tlsPortsOf(member).some((each) => each.port === port && each.store.isManaged);
-    return { host, port, credentials, tls: { names: [...names], authorities: isManaged ? authorities : undefined } };
+    return {
+      host,
+      port,
+      credentials,
+      tls: { names: [...names], authorities: isManaged ? authorities : undefined, files: tls },
+    };
   };
   return convert(health);
 }

@@ -5,7 +5,14 @@ import type { DifferenceData } from "../../compiler/record/codes.ts";
 import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
 import { formatInstant, formatName } from "./certificate-problems.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
-import { knownBackups, runningVersion, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
+import {
+  isHealthy,
+  knownBackups,
+  runningVersion,
+  type ClusterStatus,
+  type Problem,
+  type ServiceStatus,
+} from "./status.ts";
 
 export interface StatusJson {
   readonly cluster: string;
@@ -25,6 +32,8 @@ interface ServiceJson {
    * different application responds. `down`: not running. `unknown`: it couldn't be queried, or only the files of its host were read.
    */
   readonly state: "working" | "starting" | "closed" | "strange" | "down" | "unknown";
+  /** Null if the health check had no result, or didn't run. */
+  readonly healthy: boolean | null;
   /** The running version; null if unknown. */
   readonly release: string | null;
   readonly leads: boolean;
@@ -95,6 +104,7 @@ function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus)
     address: endpoint?.host ?? null,
     port: endpoint?.port ?? null,
     state: probe.state,
+    healthy: isHealthy(status) ?? null,
     release: runningVersion(status) ?? null,
     leads: probe.leads,
     connections: connections === undefined ? null : Number(connections),

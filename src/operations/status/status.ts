@@ -35,8 +35,8 @@ export interface Problem {
 
 export interface ClusterStatus {
   readonly cluster: Cluster;
-  /** The source of the status: probes of the running services, or the files of their hosts. */
-  readonly from: "programs" | "files";
+  /** The source of the status: probes of the running services, the files of their hosts, or both. */
+  readonly from: "programs" | "files" | "both";
   /** In the order of the nodes. */
   readonly services: readonly ServiceStatus[];
   readonly problems: readonly Problem[];
@@ -57,6 +57,12 @@ export function isResponding({ probe }: ServiceStatus): boolean {
 /** Whether the service could be the leader, because its health check had no result. */
 export function hasUnknownRole({ probe }: ServiceStatus): boolean {
   return probe.state === "closed" || probe.state === "unknown";
+}
+
+/** Undefined if its health check had no result, or didn't run, as for a service without a port. */
+export function isHealthy(status: ServiceStatus): boolean | undefined {
+  const isWorking = status.probe.state === "working";
+  return hasUnknownRole(status) || (isWorking && status.service.endpoint === undefined) ? undefined : isWorking;
 }
 
 /** The problems that no comment allows. */

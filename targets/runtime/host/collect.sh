@@ -15,6 +15,10 @@ if [ -t 1 ]; then
   echo "collect.sh: redirect standard output to a file, such as nodes/$(hostname).tar" >&2
   exit 2
 fi
+if ! problem=$(require_tools awk basename cat cut find grep head readlink sed sort stat tail tar timeout tr wc); then
+  echo "collect.sh: $problem" >&2
+  exit 1
+fi
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
@@ -300,6 +304,13 @@ fi
 
 # The servers that an unfinished restore has stopped.
 grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files
+
+# Why a start guard would refuse. A guard changes nothing before this line, so only that part runs.
+first_change='^each_part require_prepared$'
+for guard in /etc/mesosc/*-guard.sh; do
+  if [ "$(id -u)" != 0 ] || ! grep -qs "$first_change" "$guard"; then continue; fi
+  timeout 10 sh -c "$(sed "/$first_change/,\$d" "$guard")" >>refusals 2>&1 </dev/null
+done
 
 # The schedule, the last run and the archives of each backup script. A network file system can hang.
 for script in /etc/mesosc/*-backup.sh; do

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import type { Shell } from "../../../src/surfaces/cli/shell.ts";
 import { sshSettings } from "../../../src/surfaces/cli/hosts/ssh-flags.ts";
@@ -11,8 +11,9 @@ import { mesosc } from "../../helpers/cli.ts";
 import { backupArchive, snapshot } from "../../helpers/backup-archive.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { findProgram, run } from "../../helpers/installed.ts";
+import { quickJava } from "../../helpers/java.ts";
 import { bootedHosts, lacks } from "../../helpers/needs.ts";
-import { closeLabs, openLab } from "../../e2e/boot/lab.ts";
+import { closeLabs, openLab, type Lab } from "../../e2e/boot/lab.ts";
 
 const healthy = "10.81.0.1";
 const talkative = "10.81.0.2";
@@ -88,9 +89,11 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
   const command = (...words: readonly string[]) =>
     mesosc([...words, "--ssh-config", "ssh_config", "--deadline", "600"], { folder, environment });
 
+  let lab: Lab;
+
   afterAll(closeLabs);
   beforeAll(async () => {
-    const lab = await openLab(healthy);
+    lab = await openLab(healthy);
     // Larger than a pipe's buffer, so that it arrives in pieces.
     const data = { [snapshot]: randomBytes(2 ** 20) };
     writeFileSync(join(folder, "backup.tar"), backupArchive({ properties: { node: "z1" }, data }));
@@ -181,6 +184,50 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
     expect(results).toContain("2 unknown");
     expect(exitCode).toBe(1);
   });
+
+  /** Changes the host until the end of the test. */
+  async function onHost(script: string, undo: string): Promise<void> {
+    onTestFinished(async () => void (await lab.run("sh", "-c", undo)));
+    expect(await lab.run("sh", "-ec", script, "sh", folder)).toMatchObject({ status: 0 });
+  }
+
+  const statusOfZ1 = async (file = "c.mesos"): Promise<string> =>
+    (await command("status", file, "--ssh", "--node", "z1")).results;
+
+  it("gives the reason of the start guard, without letting it write", async () => {
+    await statusOfZ1();
+    await onHost(
+      "mkdir /var/lib/mesosc; echo /var/lib/zookeeper/version-2 >/var/lib/mesosc/zookeeper.data",
+      "rm -r /var/lib/mesosc",
+    );
+    expect(await statusOfZ1()).toContain(
+      "its start guard refuses: its data directory /var/lib/zookeeper/version-2 is missing",
+    );
+  });
+
+  it.each(["tar", "find"])("reports a host with a broken %s as unknown", async (tool) => {
+    await onHost(`mount --bind /bin/false ${findProgram(tool)}`, `umount ${findProgram(tool)}`);
+    expect(await statusOfZ1()).toMatch(new RegExp(`1 unknown\n\nz1 +zookeeper +${tool} fails`));
+  });
+
+  it.skipIf(lacks("java", "zookeeper", "openssl"))(
+    "reports a lost quorum through TLS, with the host's key",
+    async () => {
+      writeFileSync(join(folder, "tls.mesos"), source.replace(/backup \{.*?\}/, "tls = true"));
+      await mesosc(["certs", "tls.mesos"], { folder });
+      await mesosc(["compile", "tls.mesos", "-o", "tls"], { folder });
+      await onHost(
+        `mount -t tmpfs tmpfs /etc/zookeeper; cp -r "$1/tls/z1/etc/zookeeper" /etc
+      mkdir /var/lib/zookeeper; echo 1 >/var/lib/zookeeper/myid
+      java ${quickJava} -cp "$(printf %s: /usr/share/java/zookeeper.jar /usr/share/java/netty-*.jar)" \\
+        org.apache.zookeeper.server.quorum.QuorumPeerMain /etc/zookeeper/conf/zoo.cfg >/run/log 2>&1 </dev/null &
+      echo $! >/run/pid
+      until ss -ltn | grep -q :3888; do kill -0 $! || { cat /run/log; exit 1; }; sleep 0.3; done`,
+        "kill -9 $(cat /run/pid); umount -l /etc/zookeeper; rm -r /var/lib/zookeeper",
+      );
+      expect(await statusOfZ1("tls.mesos")).toMatch(/has no quorum[^]*1 of 1 service unhealthy/);
+    },
+  );
 
   const archive = "z1:/mnt/my backups/c-main-z1-20200102T030405Z.tar";
 

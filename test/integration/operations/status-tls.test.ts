@@ -9,19 +9,23 @@ import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { answering } from "../../unit/operations/status/fake-services.ts";
+import { healthOnHosts } from "./local-relay.ts";
 
 const address = "127.0.95.1";
 const tls = `environment { LIBPROCESS_SSL_ENABLED = true  LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c" }`;
 const https = 'disable_http = true  ssl_keystore_path = "/k.jks"  ssl_keystore_password = "moon-42"';
 const master = answering({ "/metrics/snapshot": { "master/elected": 1, "registrar/state_store_ms": 1 } });
 
-async function statusOf(roles: string): Promise<string> {
-  const text = `cluster c { versions { mesos = 1.11.0 } }
+function clusterWith(roles: string): string {
+  return `cluster c { versions { mesos = 1.11.0 } }
 ensemble main { servers = ["127.0.95.9:2181"] }
 node m1 at ${address}
 ${roles}
 `;
-  const folder = temporaryFolder({ "c.mesos": text });
+}
+
+async function statusOf(roles: string): Promise<string> {
+  const folder = temporaryFolder({ "c.mesos": clusterWith(roles) });
   const { results, messages } = await mesosc(["status", "c.mesos", "--timeout", "30"], { folder });
   return (results + messages).replaceAll(/ +/g, " ");
 }
@@ -89,3 +93,34 @@ test.skipIf(lacks("openssl"))("the port of another service is not tried", async 
   const results = await statusOf(`masters on m1 { port = 8080 }\nframework marathon on m1 { ${https} }`);
   expect(results).toContain("m1 marathon connection refused at port 8443");
 });
+
+test.skipIf(lacks("linux", "openssl"))(
+  "a probe on the host sends credentials only with TLS, and prefers the deployed ones",
+  async () => {
+    const authenticating: RequestListener = (request, response) => {
+      if (request.headers.authorization === `Basic ${btoa("ops:moon-42")}`) master(request, response);
+      else response.writeHead(401).end();
+    };
+    const withPassword = (secret: string, port = 5050): string =>
+      clusterWith(
+        `masters on m1 { ${tls}  port = ${port}  credentials = [{ principal: "ops", secret: "${secret}" }] }`,
+      );
+    const records = temporaryFolder({ "mesos-master.facts": "login=ops:moon-42 tls=yes" });
+    await listen(secureServer(authenticating), 5050);
+    await listen(createHttp(authenticating), 5060);
+    expect(await healthOnHosts(withPassword("moon-42"))).toContain("leader in sync\n");
+    expect(await healthOnHosts(withPassword("new"))).toContain("unknown: it rejects the credentials");
+    expect(await healthOnHosts(withPassword("new"), records)).toContain("leader in sync\n");
+    expect(await healthOnHosts(withPassword("moon-42", 5060), records)).toContain("doesn't send without the TLS");
+  },
+);
+
+test.skipIf(lacks("linux", "openssl"))(
+  "a probe on the host distinguishes a closed port from a rejected handshake",
+  async () => {
+    const source = clusterWith(`masters on m1 { ${tls} }`);
+    expect(await healthOnHosts(source)).toContain("1 down\n\nm1 mesos-master connection refused");
+    await listen(secureServer(master, { requestCert: true }), 5050);
+    expect(await healthOnHosts(source)).toContain("1 unknown\n");
+  },
+);

@@ -6,6 +6,7 @@ import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
+import { healthOnHosts } from "./local-relay.ts";
 import { startCluster, type RunningCluster } from "./loopback-cluster.ts";
 import { eventually, makeProcesses } from "../simulators/harness/processes.ts";
 import { startZooKeeper } from "../simulators/harness/zookeeper.ts";
@@ -77,6 +78,7 @@ describe.skipIf(!isReady)("a running cluster", () => {
   test("is in sync, and each later change is reported", async () => {
     await expectStatus("all 10 services are in sync");
     expect(await status()).toMatch(/^a\[1\.\.2\] +mesos-agent +1\.11\.0 +2 registered +in sync$/m);
+    expect(await healthOnHosts(clusterText(folder))).toMatch(/^(.* leader m\d in sync\n){3}.* 2 registered in sync\n/);
 
     // Drift on one host.
     const unit = join(folder, "out/a1/etc/systemd/system/mesos-agent.service");
@@ -90,6 +92,7 @@ describe.skipIf(!isReady)("a running cluster", () => {
     expect(await status()).toMatch(/^m3 +zookeeper +connection refused at port 2181/m);
     await cluster.stop("m2", "zookeeper");
     await expectStatus("it is not serving clients: it is starting or has no quorum");
+    expect(await healthOnHosts(clusterText(folder))).toContain("zookeeper 3.8.0 2 down, 1 unhealthy");
   });
 });
 

@@ -7,6 +7,7 @@ import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { hostScriptParts, type HostScriptName } from "../../../src/compiler/targets/host-scripts.ts";
 import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
+import { relayCall } from "../../../src/operations/status/host-connection.ts";
 import { collectorRequest } from "../../../src/operations/status/presented-certificates.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { scopesOf } from "./shell-scopes.ts";
@@ -34,6 +35,10 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
     preflight: requirements,
     standalonePreflight: `${requirements}describe() { finding; }`,
     collector: cluster.nodes.map((node) => collectorRequest(cluster, node)).join(""),
+    relay: relayCall("s", { host: "h", port: 1, credentials: "", tls: undefined }, "", false, {
+      milliseconds: 1,
+      bytes: 1,
+    }),
     guard: valuesIn("zookeeper-guard", "guard"),
     zookeeperBackup: valuesIn("zookeeper-backup", "zookeeperBackup"),
     masterBackup: valuesIn("mesos-master-backup", "masterBackup"),

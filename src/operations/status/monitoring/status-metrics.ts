@@ -8,8 +8,8 @@ import { isKnownCertificate } from "../presented-certificates.ts";
 import { probeService } from "../probe-service.ts";
 import { mayLeadSilently } from "../silent-leader.ts";
 import {
-  hasUnknownRole,
   isAdvisory,
+  isHealthy,
   knownBackups,
   openProblems,
   runningVersion,
@@ -50,7 +50,7 @@ interface CountedStatus extends ClusterStatus {
 
 /** `now` is in milliseconds since 1970. It is a metric, because the textfile collector rejects sample timestamps. */
 export function statusMetrics(status: CountedStatus, now: number): string {
-  const source: Source = status.from === "files" ? "hosts" : "services";
+  const source: Source = status.from === "programs" ? "services" : "hosts";
   const known = [...clusterSamples(status, now)].filter(([, value]) => Number.isFinite(Number(value)));
   const byName = groupBy(known, ([name]): string => name);
   const lines: string[] = [];
@@ -93,7 +93,7 @@ function* healthSamples(status: ServiceStatus, hasLeader: boolean): Iterable<Sam
   const { role } = status.service.member;
   // A service without a port isn't probed, and a leader that serves no clients responds as if it were starting.
   const isUnprobed = status.service.endpoint === undefined && state === "working";
-  const isKnown = !isUnprobed && !hasUnknownRole(status) && (hasLeader || !mayLeadSilently(status));
+  const isKnown = isHealthy(status) !== undefined && (hasLeader || !mayLeadSilently(status));
   const reportsRole = role.target.rollout.health?.leads !== undefined || (reportsLeader(role) && "leader" in facts);
   if (!isUnprobed) yield ["mesosc_service_state", 1, { state }];
   if (isKnown) yield ["mesosc_service_healthy", state === "working"];

@@ -12,6 +12,7 @@ import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
 import { allowProblems, type AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
+import { probeHosts } from "../../../operations/status/probe-hosts.ts";
 import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/status/print-status.ts";
@@ -27,8 +28,9 @@ import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.t
 import { deployedState, locationOf } from "../output/deployed-state.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { collectNodes } from "../hosts/collect-over-ssh.ts";
+import { collectNodes, relayTo } from "../hosts/collect-over-ssh.ts";
 import { optionalSshSettings, withSshFlags } from "../hosts/ssh-flags.ts";
+import { openSessions } from "../hosts/ssh-sessions.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
@@ -43,7 +45,7 @@ export const status: CliCommand = {
       .argument("[file]", clusterFileHelp)
       .addOption(repeatable("--node <selector>", "query only these nodes, and show their details (repeatable)"))
       .option("--from <dir>", "compare with files collected from the hosts instead of querying the services")
-      .option("--ssh", "like --from, but collect the files now, through your ssh")
+      .option("--ssh", "check health and files on the hosts, through your ssh")
       .option("--watch", "refresh every 5 seconds; if the output is not a terminal, print only changes")
       .option("--save <dir>", "update the state file of this output directory, for the next plan")
       .addOption(new Option("--timeout <seconds>", "timeout for each request").default("2"))
@@ -55,7 +57,7 @@ export const status: CliCommand = {
     withExamples(command, {
       "mesosc status cluster.mesos": "query all services on the ports in the cluster file",
       "mesosc status cluster.mesos --node slave7": "show everything that one node's services report",
-      "mesosc status cluster.mesos --ssh --sudo": "detect drift in the files and processes on all hosts",
+      "mesosc status cluster.mesos --ssh --sudo": "check health, files and processes from the hosts themselves",
       "mesosc status cluster.mesos --from nodes/": "detect drift in files from `mesosc import --collector`",
       "mesosc status cluster.mesos --watch": "monitor the cluster continuously",
       "mesosc status cluster.mesos --format prometheus": "print metrics for the textfile collector",
@@ -71,35 +73,38 @@ export const status: CliCommand = {
       return 2;
     }
     const ssh = optionalSshSettings(flags, shell, cluster);
+    const sessions = ssh && openSessions(ssh, shell);
     const nodes = selectedNodes(repeated(flags, "node"), analysis);
     const from = single(flags, "from");
     const assess = (found: ClusterStatus): AnnotatedStatus =>
       allowProblems(withCertificateProblems(found, Date.now()), files);
     const probe = async (): Promise<AnnotatedStatus> => {
       const identity = readTlsIdentity(cluster);
-      if (ssh !== undefined) {
+      if (ssh !== undefined && sessions !== undefined) {
         const selected = cluster.nodes.filter(({ name }) => nodes?.has(name) ?? true);
-        const hosts = await collectNodes(selected, { cluster, targets }, ssh, shell);
-        return assess(inspectHosts(cluster, hosts, nodes, identity));
+        const hosts = await collectNodes(selected, { cluster, targets }, sessions, ssh, shell);
+        const reached = selected.filter(({ name }) => hosts.hosts.has(name));
+        const relays = new Map(reached.map((node) => [node, relayTo(node, sessions, ssh)]));
+        return assess(await probeHosts(inspectHosts(cluster, hosts, nodes, identity), relays, milliseconds));
       }
       if (from === undefined) return assess(await probeCluster(cluster, nodes, milliseconds, identity));
       return assess(inspectHosts(cluster, await hostsIn(from, shell, cluster, targets), nodes));
     };
-    let result: AnnotatedStatus;
     try {
       if (flags["watch"] === true) return await watchStatus(probe, shell.results);
-      result = await probe();
+      const result = await probe();
+      if (single(flags, "format") !== "prometheus")
+        return report(result, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
+      shell.results.write(statusMetrics(await withCounters(result.status, milliseconds), Date.now()));
+      // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
+      return 0;
     } catch (error) {
       if (!(error instanceof TextUnknown)) throw error;
       printNeededSecrets(error, analysis, shell.messages);
       return 2;
+    } finally {
+      await sessions?.close();
     }
-    if (single(flags, "format") === "prometheus") {
-      shell.results.write(statusMetrics(await withCounters(result.status, milliseconds), Date.now()));
-      // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
-      return 0;
-    }
-    return report(result, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
   },
 };
 
@@ -158,7 +163,7 @@ function report(
   // Read after printing the results: a corrupt state file is an error, but must not hide the health of the cluster.
   const deployed = deployedState(shell, output ?? join(dirname(file), defaultOutputDirectory), found.cluster.name);
   messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
-  if (found.from !== "files") messages.write(printPendingHandovers(deployed, messages.palette));
+  if (found.from === "programs") messages.write(printPendingHandovers(deployed, messages.palette));
   if (output !== undefined) save(shell, output, found);
   return openProblems(found).every(isAdvisory) ? 0 : 1;
 }

@@ -1,4 +1,4 @@
-// Runs the collector on hosts through `ssh`, for `import --ssh` and `status --ssh`.
+// Runs the collector and the probes on hosts through `ssh`, for `import --ssh` and `status --ssh`.
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
@@ -12,32 +12,36 @@ import { createNodeFiles, type FileStore } from "../../../operations/hosts/files
 import { isAddress, isReachable, shortName } from "../../../operations/import/nodes/host-names.ts";
 import type { NodeSource } from "../../../operations/import/nodes/imported-node.ts";
 import { addressesIn } from "../../../operations/import/nodes/node-facts.ts";
+import type { Relay } from "../../../operations/status/host-connection.ts";
 import { collectorRequest } from "../../../operations/status/presented-certificates.ts";
 import { readHosts, type CollectedHosts } from "../../../operations/status/read-hosts.ts";
 import { readArchiveBytes } from "../../../operations/hosts/stores/read-archive.ts";
 import { groupBy } from "../../../support/group-by.ts";
+import { Slots } from "../../../support/slots.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import type { SshSettings } from "./ssh-flags.ts";
-import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteFailure, type RemoteResult } from "./ssh.ts";
-
-interface Host {
-  readonly name: string;
-  readonly destination: string;
-  /** Shell code that precedes the collector. */
-  readonly prelude?: string;
-}
+import type { Sessions } from "./ssh-sessions.ts";
+import {
+  destinationOf,
+  lastLine,
+  onEachHost,
+  rootHelp,
+  runOverSsh,
+  type RemoteFailure,
+  type RemoteOutput,
+} from "./ssh.ts";
 
 interface Collection {
   readonly sources: readonly NodeSource[];
   readonly failures: readonly RemoteFailure[];
 }
 
-async function collect(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<Collection> {
-  const script = hostScript("collector");
-  const scripts = hosts.map((host) => ({ ...host, interpreter: "sh" as const, script: (host.prelude ?? "") + script }));
+type CollectorResult = Omit<RemoteOutput, "sentAt" | "receivedAt"> | RemoteFailure;
+
+async function collectionOf(results: readonly CollectorResult[], settings: SshSettings): Promise<Collection> {
   const sources: NodeSource[] = [];
   const failures: RemoteFailure[] = [];
-  for (const result of await runOverSsh(scripts, settings, shell, "Collecting")) {
+  for (const result of results) {
     const outcome = await sourceOf(result, settings);
     if ("files" in outcome) sources.push(outcome);
     else failures.push(outcome);
@@ -45,7 +49,7 @@ async function collect(hosts: readonly Host[], settings: SshSettings, shell: She
   return { sources, failures };
 }
 
-async function sourceOf(result: RemoteResult, { sudo }: SshSettings): Promise<NodeSource | RemoteFailure> {
+async function sourceOf(result: CollectorResult, { sudo }: SshSettings): Promise<NodeSource | RemoteFailure> {
   if (result.kind === "failure") return result;
   const { name, stdout, stderr, exitCode } = result;
   const files = exitCode === 0 ? await readArchiveBytes(stdout) : undefined;
@@ -59,21 +63,35 @@ async function sourceOf(result: RemoteResult, { sudo }: SshSettings): Promise<No
 export async function collectNodes(
   nodes: readonly Node[],
   { cluster, targets }: { readonly cluster: CheckedCluster; readonly targets: Targets },
+  sessions: Sessions,
   settings: SshSettings,
   shell: Shell,
 ): Promise<CollectedHosts> {
-  const hosts = nodes.map((node) => ({
-    name: node.name,
-    destination: destinationOf(node),
-    prelude: collectorRequest(cluster, node),
-  }));
-  const { sources, failures } = await collect(hosts, settings, shell);
+  const script = hostScript("collector");
+  const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node), node }));
+  const collect = async ({ node, ...host }: (typeof hosts)[number]): Promise<CollectorResult> => {
+    const input = Buffer.from(`exec sh -s\n{\n${collectorRequest(cluster, node)}${script}\n} </dev/null\n`);
+    const result = await sessions.run({ ...host, input, seconds: settings.deadline });
+    return result.kind === "failure" ? result : { ...result, name: host.name, exitCode: result.status };
+  };
+  const results = await onEachHost(hosts, collect, settings, shell, "Collecting");
+  const { sources, failures } = await collectionOf(results, settings);
   shell.messages.write(printHelp(failures));
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const identified = sources.map((source) => ({ ...source, node: byName.get(source.name) }));
   const collected = await readHosts(identified, cluster, targets);
   if ("unclear" in collected) throw new Error(collected.unclear.join("; "));
   return { ...collected, failures: new Map(failures.map(({ name, reason }) => [name, reason])) };
+}
+
+/** Sends one request at a time, because a second one would need another login. */
+export function relayTo(node: Node, sessions: Sessions, { deadline }: SshSettings): Relay {
+  const turns = new Slots(1);
+  const host = { name: node.name, destination: destinationOf(node) };
+  return (code, seconds) => {
+    const input = Buffer.from(`{\n${hostScript("relay")}\n${code}} </dev/null\n`);
+    return turns.run(() => sessions.run({ ...host, input, seconds: deadline + seconds }));
+  };
 }
 
 function printHelp(failures: readonly RemoteFailure[]): string {
@@ -90,8 +108,9 @@ export async function collectHosts(
   shell: Shell,
 ): Promise<readonly NodeSource[]> {
   const destinations = [...new Set(operands.flatMap(destinationsIn))];
-  const hosts = destinations.map((destination) => ({ name: destination, destination }));
-  const { sources, failures } = await collect(hosts, settings, shell);
+  const collector = { interpreter: "sh", script: hostScript("collector") } as const;
+  const hosts = destinations.map((destination) => ({ ...collector, name: destination, destination }));
+  const { sources, failures } = await collectionOf(await runOverSsh(hosts, settings, shell, "Collecting"), settings);
   if (failures.length > 0) throw notCollected(failures, hosts.length);
   rejectAliases(sources);
   return withNodeNames(sources);

@@ -46,13 +46,24 @@ export function destinationOf({ name, address }: Node): string {
 }
 
 /** Returns the results in the order of `scripts`. `activity` labels the progress line, as in "Checking hosts". */
-export async function runOverSsh(
+export function runOverSsh(
   scripts: readonly RemoteScript[],
   settings: SshSettings,
   shell: Shell,
   activity: string,
 ): Promise<readonly RemoteResult[]> {
-  const results: RemoteResult[] = [];
+  return onEachHost(scripts, (script) => runScript(script, settings, shell), settings, shell, activity);
+}
+
+/** Like `runOverSsh`, for any action. */
+export async function onEachHost<Host extends RemoteHost, Result>(
+  hosts: readonly Host[],
+  act: (host: Host) => Promise<Result>,
+  settings: SshSettings,
+  shell: Shell,
+  activity: string,
+): Promise<readonly Result[]> {
+  const results: Result[] = [];
   const running = new Set<string>();
   let finished = 0;
   const showLine = (line: string): void => {
@@ -60,22 +71,22 @@ export async function runOverSsh(
     if (shell.messages.terminal === "terminal") shell.messages.write(`\r\u001b[K\u001b[?7l${line}\u001b[?7h`);
   };
   const showProgress = (): void =>
-    showLine(`${activity}: ${finished} of ${scripts.length} done, waiting for ${visible(formatList([...running]))}`);
+    showLine(`${activity}: ${finished} of ${hosts.length} done, waiting for ${visible(formatList([...running]))}`);
 
-  // The workers share this iterator, so each script runs once.
-  const queue = scripts.entries();
+  // The workers share this iterator, so each host has one turn.
+  const queue = hosts.entries();
   const work = async (): Promise<void> => {
-    for (const [index, script] of queue) {
-      running.add(script.name);
+    for (const [index, host] of queue) {
+      running.add(host.name);
       showProgress();
-      results[index] = await runScript(script, settings, shell);
-      running.delete(script.name);
+      results[index] = await act(host);
+      running.delete(host.name);
       finished++;
       if (running.size > 0) showProgress();
     }
   };
   try {
-    await Promise.all(Array.from({ length: Math.min(settings.parallel, scripts.length) }, work));
+    await Promise.all(Array.from({ length: Math.min(settings.parallel, hosts.length) }, work));
   } finally {
     showLine("");
   }

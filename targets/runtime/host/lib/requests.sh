@@ -1,6 +1,6 @@
 # Sends requests to a service at $address and $port, with TLS if $tls is set. The backup script uses this file too.
 #: environment certificate login
-#: reads address certificate key_store login password_file port tls
+#: reads address certificate key_store login password_file port probe_seconds tls
 #: sets password probe_seconds scratch
 
 # Long enough for a name server that doesn't answer, or a pause of the JVM.

@@ -2,18 +2,20 @@
 #
 # A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Its facts have three lines of shell code,
 # which may be empty: $activate, $deactivate and $verify. While it changes, its .change directory is as in change.sh.
-#: reads activate deactivate digest owner planned_bundles records service verify work
-#: sets began resumed service work
+#: reads activate deactivate digest owner planned_bundles records same service verify work
+#: sets began resumed same service work
 
 # Compares the bundles on the host with $planned_bundles, which has a line `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each.
 list_bundles() {
-  local service file facts owner
+  local service file facts owner state
   for file in bundle@*.owner; do
     [ -e "$file" ] || continue
     service=${file%.owner} facts=${file%.owner}.facts
     [ -e "$facts" ] || facts=$service.change/facts
     read -r owner <"$file"
-    echo "bundle $service $(with_facts "$facts" bundle_state) $owner"
+    state=$(with_facts "$facts" bundle_state)
+    echo "bundle $service $state $owner"
+    if [ "$state" = same ] && [ ! -e "$(temporary_rules)" ]; then same+="$service "; fi
     with_facts "$facts" print_record bundle-record
     list_temporary_rules
   done

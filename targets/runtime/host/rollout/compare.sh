@@ -48,9 +48,10 @@ shown_lines() {
 # Prints `drift VISIBILITY STAMP FOUND DEPLOYED NEW PATH` for each file that has changed since the last rollout, and then `end`.
 # Each version is `-` if it doesn't exist, or `=` and its Base64, including secrets. mesosc_rollout/hosts/drift.py reads them.
 drift() {
-  local path deployed=$records/$service.tar
-  if [ -e "$deployed" ] && [ -e "$records/$service.files" ] && [ ! -e "$records/$service.change/former.tar" ]; then
-    drifted_files "$deployed" "$(<"$records/$service.files")" | grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do
+  local path paths deployed=$records/$service.tar
+  if [ -e "$deployed" ] && [ -e "$records/$service.files" ] && [ ! -e "$records/$service.change/former.tar" ] &&
+    paths=$(drifted_files "$deployed" "$(<"$records/$service.files")"); then
+    printf %s "$paths" | grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do
       echo "drift $(visibility_of "/$path") $(encoded_file "/$path") $(encoded_member "$path" <"$deployed")" \
         "$(archive | encoded_member "$path") /$path"
     done

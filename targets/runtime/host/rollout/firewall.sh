@@ -1,6 +1,6 @@
 # Manages the temporary rules that a firewall has during a rollout. Its bundle loads them with its own rules, also at boot.
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
-#: reads service
+#: reads planned_bundles records same service
 #: sets owner resumed service work
 
 temporary_rules() {
@@ -9,6 +9,41 @@ temporary_rules() {
 
 list_temporary_rules() {
   [ ! -e "$(temporary_rules)" ] || echo "temporary-rules $service $(sed -n 's/^# rules //p' "$(temporary_rules)")"
+}
+
+# A busy host has many connections, so they are listed only if a firewall is about to change.
+list_connections() {
+  local name
+  for name in $planned_bundles "$records"/bundle@*-firewall.owner; do
+    [ ! -e "$name" ] || name=${name%.owner}
+    if [[ $name != *-firewall || $same == *" ${name##*/} "* ]]; then continue; fi
+    established_connections || echo "connected unknown"
+    return
+  done
+}
+
+# Prints each address as hexadecimal digits in network order. In /proc, each group of four bytes is in the host's order.
+established_connections() {
+  local order tables=(/proc/self/net/tcp)
+  [ ! -e /proc/self/net/tcp6 ] || tables+=(/proc/self/net/tcp6)
+  order=$(printf '\0\1' | od -An -tx2) || return
+  awk -v order="$order" '
+    function decoded(hex,    i, result) {
+      for (i = 0; i < length(hex); i += 2) result = result substr(hex, 1 + (order ~ /0001/ ? i : i + 6 - 2 * (i % 8)), 2)
+      sub(/^00000000000000000000FFFF/, "", result)
+      return result
+    }
+    { split($2, near, ":"); split($3, far, ":") }
+    $4 == "0A" { listening[near[2]] }
+    $4 == "01" { own[decoded(near[1])]; established[near[2] " " decoded(far[1])] }
+    END {
+      for (each in own) print "connects-from", each
+      for (each in established) {
+        split(each, words, " ")
+        if ((words[1] in listening) && !(words[2] in own)) print "connected", each
+      }
+      exit NR == 0
+    }' "${tables[@]}"
 }
 
 # Reads the temporary rules from standard input. With an owner, it also delivers the bundle.

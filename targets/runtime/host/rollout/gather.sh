@@ -1,8 +1,7 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
 #: environment holder with_preflight
-#: reads address certificate key_store login port record records rewritten service tls tls_endpoint winning
-#: sets certificate key_store planned_bundles service tls_endpoint
-#: internal same
+#: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
+#: sets certificate key_store planned_bundles same service tls_endpoint
 
 with_facts() (
   if [ -e "$1" ]; then
@@ -54,6 +53,9 @@ as_deployed() {
 #   bundle BUNDLE STATE OWNER       a bundle on this host: `same` as in the cluster file, `changed`, or `drifted` (bundles.sh)
 #   bundle-record JSON              its deployed settings
 #   temporary-rules BUNDLE JSON     the rules that an unfinished rollout has added to a firewall (firewall.sh)
+#   connected PORT ADDRESS          before a firewall changes: another host is connected to this port (firewall.sh)
+#   connected unknown               those connections can't be listed
+#   connects-from ADDRESS           an address of this host in its connections
 #   ended SERVICE                   a rollout has removed it
 #   restore SERVICE BACKUP EPOCH PHASE   its last restore (restore.sh)
 #   held SERVICE                    a restore blocks its start
@@ -69,7 +71,12 @@ as_deployed() {
 # There are five arguments for each service and bundle: its name, the digest of its archive (or `off` or `left`), the files that it changes
 # itself, the files that would override those in the archive (see `overriding_files`), and a digest of its configuration.
 gather() {
-  local same=" " wanted=" " busy="" planned_bundles="" service
+  local same=" " wanted=" " busy="" planned_bundles="" service problem
+  # On a new host, there is nothing to compare, and an install command may still bring these programs.
+  if compgen -G "$records/*.tar" >/dev/null && ! problem=$(require_tools awk cat cut grep sed sha256sum stat tar timeout tr); then
+    echo "problem its files can't be compared: $problem."
+    return
+  fi
   # The change of a killed run continues, and usually finishes soon.
   if [ -n "${holder-}" ] && take_lock; then ! is_busy 60 || busy=yes; fi
   # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
@@ -95,6 +102,7 @@ gather() {
     list_hosts
     list_history
   fi
+  list_connections
   [ "${with_preflight-}" != True ] || cat <&7
   echo end
 }
@@ -105,12 +113,15 @@ preflight() {
 }
 
 compare_with_project() {
+  local drift
   if [ ! -e "$records/$1.tar" ]; then echo "new $1"
-  elif [ -e "$records/$1.change/former.tar" ]; then echo "changed $1"
-  elif [ -n "$(rewritten=$3 winning=$4 drifted_files "$records/$1.tar" "$(<"$records/$1.files")")" ]; then
+  elif [ -e "$records/$1.change/former.tar" ] || [ ! -e "$records/$1.files" ]; then echo "changed $1"
+  elif drift=$(rewritten=$3 winning=$4 drifted_files "$records/$1.tar" "$(<"$records/$1.files")") && [ -n "$drift" ]; then
     echo "changed $1"
     echo "drifted $1"
+  # This includes a damaged archive, which the change replaces.
   elif [ "$(sha256sum <"$records/$1.tar")" != "$2  -" ]; then echo "changed $1"
+  elif [ -n "$drift" ]; then echo "problem the files of $1 can't be compared: $drift"
   # A step stopped it, and the run ended before the next one.
   elif [ -e "$records/$1.paused" ] && ! is_running; then echo "changed $1"
   else
@@ -147,9 +158,11 @@ list_hosts() {
 }
 
 # Lists the drift from the archive $1, whose paths are in $2: files that differ, files that override them, and unmanaged files that
-# would be read as options.
+# would be read as options. If the comparison fails, it prints the reason, and fails too.
 drifted_files() {
-  local line path known=$'\n'$2$'\n'
+  local line path output status differs="" known=$'\n'$2$'\n'
+  output=$(LC_ALL=C tar --compare -f "$1" -C / 2>&1)
+  status=$?
   while IFS= read -r line; do
     case $line in *': Mod time differs' | '') continue ;; esac
     path=${line#tar: }
@@ -157,8 +170,13 @@ drifted_files() {
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
     # Existing directories keep their mode and owner.
     case $known in *$'\n'"${path%/}/"$'\n'*) [ ! -d "/$path" ] || continue ;; esac
-    case $known in *$'\n'"$path"$'\n'* | *$'\n'"$path/"$'\n'*) echo "$path" ;; esac
-  done <<<"$(LC_ALL=C tar --compare -f "$1" -C / 2>&1)"
+    case $known in *$'\n'"$path"$'\n'* | *$'\n'"$path/"$'\n'*) echo "$path" && differs=yes ;; esac
+  done <<<"$output"
+  # The status is also 1 for the differences that don't count.
+  if [ -z "$differs" ] && [[ ! $status:$output =~ ^0:|^1:.*(differ|Warning:\ Cannot) ]]; then
+    echo "tar failed with exit status $status. ${output##*$'\n'}"
+    return 1
+  fi
   unmanaged_options "$2"
   overriding_files
 }

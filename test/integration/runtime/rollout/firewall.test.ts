@@ -85,6 +85,17 @@ run a close_ports bundle@a-firewall; try 10.0.0.20 2181`,
       "drifted same passed dropped",
     ],
     [
+      "lists the connections of other hosts before it changes",
+      `connected() { eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" | sed -n 's/^connected //p' | sort; }
+hold='import socket, sys, time; held = eval(sys.argv[1]); print(flush=True); time.sleep(600)'
+read -r < <(exec python3 -c "$hold" 'socket.create_server(("::", 2181), family=socket.AF_INET6, dualstack_ipv6=True)'); server=$!
+clients='[socket.create_connection((to, 2181), None, (to[:-1] + "9", 0)) for to in ("10.0.0.1", "fd00::1")]'
+read -r < <(exec nsenter --net=/proc/$COPROC_PID/ns/net python3 -c "$hold" "$clients"); client=$!
+exec 8<>/dev/tcp/10.0.0.1/2181
+connected; echo flushed; nft flush ruleset; connected; ln -s /bin/false /usr/local/sbin/od; connected; kill $server $client`,
+      "flushed 0885 0A000009 0885 FD000000000000000000000000000009 unknown",
+    ],
+    [
       "keeps its table if rules are invalid",
       `open invalid >/dev/null; echo $?; state
 echo invalid >>/etc/mesosc/a-firewall.nft; /etc/mesosc/a-firewall.sh load 2>/dev/null; echo $?; try 10.0.0.20 2181`,

@@ -64,11 +64,11 @@ test("hosts are in sync after a rollout", async () => {
   expect(await run("status", "c.mesos", "--from", "nodes")).toEqual({
     exitCode: 0,
     messages: "",
-    results: `m[1..3]  zookeeper     -  in sync
-m[1..3]  mesos-master  -  in sync
-a[1..4]  mesos-slave   -  in sync
+    results: `m[1..3]  zookeeper     -  in sync (health not checked)
+m[1..3]  mesos-master  -  in sync (health not checked)
+a[1..4]  mesos-slave   -  in sync (health not checked)
 
-all 10 services are in sync
+all 10 services are in sync (health not checked)
 `,
   });
   expect((await run("plan", "c.mesos", "--from", "nodes")).results).toContain("no changes");

@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
+from ipaddress import ip_address
 
 from ..restore.restores import RestoreProgress
 from ..state.deployment import Deployment
@@ -95,6 +96,10 @@ class Facts:
     backups: tuple[Backup, ...] = ()
     deployments: tuple[Deployment, ...] = ()
     """The latest one of each cluster."""
+    connections: tuple[tuple[int, str], ...] | None = ()
+    """Before a firewall changes: the port and the source of each connection from another host. None if they are unknown."""
+    source_addresses: frozenset[str] = frozenset()
+    """At the same time: this host's addresses in its connections."""
 
 
 def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
@@ -153,12 +158,24 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
             for name, state, *owner in words("bundle")
         },
         backups=tuple(parse_backups(host, lines)),
+        connections=_connections(words("connected")),
+        source_addresses=frozenset(map(_address, names("connects-from"))),
     )
 
 
 def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
     matches = (re.fullmatch(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)", line) for line in lines)
     return [Backup(host, each[1], each[2], int(each[3]), each[4], each[5], each[6]) for each in matches if each]
+
+
+def _connections(entries: Sequence[Sequence[str]]) -> tuple[tuple[int, str], ...] | None:
+    if ["unknown"] in entries:
+        return None
+    return tuple(sorted((int(port, 16), _address(source)) for port, source in entries))
+
+
+def _address(digits: str) -> str:
+    return str(ip_address(bytes.fromhex(digits)))
 
 
 @lru_cache(maxsize=8)

@@ -26,6 +26,7 @@ class Finding:
     is_error: bool = False
     may_change_by_installing: bool = False
     blocks_firewall: bool = False
+    cuts_clients: bool = False
 
 
 @dataclass(frozen=True)

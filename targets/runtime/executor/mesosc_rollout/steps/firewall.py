@@ -11,12 +11,14 @@ from dataclasses import replace
 
 from ..errors import RolloutError
 from ..hosts.facts import DeployedBundle, Facts
+from ..hosts.findings import Finding
 from ..plan import Step
 from ..project import Project
 from ..state.records import BUNDLE
 from ..survey.ownership import Ownership
+from ..wording import listed
 from .bundles import BundleChange
-from .firewall_rules import SUFFIX, Rule, from_addresses, parse_rules, temporary_file, union
+from .firewall_rules import SSH_PORT, SUFFIX, Rule, from_addresses, is_dropped, parse_rules, temporary_file, union
 
 
 def is_firewall(bundle: str) -> bool:
@@ -40,9 +42,6 @@ class FirewallSurvey:
             for name, bundle in facts[host].bundles.items()
             if is_firewall(name) and host not in ownership.aliases and (host, name) not in ownership.foreign_bundles
         }
-        # An imported service has no owner yet.
-        restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
-        self.in_use = {*(host for host, _ in ownership.own), *restarting, *(step.source for step in steps)}
         members = {host for group in self.plan.groups for host in group.members}
         self.unrestricted = members - {host for host, _ in self.planned}
         reached = {key: rules for key, rules in self.planned.items() if key[0] in facts}
@@ -52,6 +51,34 @@ class FirewallSurvey:
         leaving = [host for step in steps if step.kind.shrinks for host in step.hosts]
         # These hosts meet only during the rollout, and may have no rules that list them.
         self.replaced = from_addresses(map(self.plan.address, [*joining, *leaving] if joining and leaving else []))
+        self.leaving = {*leaving, *ownership.departed} - ownership.aliases
+        # A service that restarts without an owner was deployed by other means, or its host was reinstalled. If other hosts
+        # have a firewall, their rules list everyone who connects during the steps, so the difference doesn't matter.
+        restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
+        unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
+        self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
+
+    def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
+        """The clients that are connected to a host, and that its new rules don't admit. Leaving members disconnect anyway."""
+        expected = {self.plan.address(host) for host in self.leaving}
+        expected.update(*(self.facts[host].source_addresses for host in self.leaving if host in self.facts))
+        changing = {(each.host, each.bundle) for each in changes}
+        for (host, bundle), rules in self.planned.items():
+            connections = self.facts[host].connections if (host, bundle) in changing else ()
+            if connections is None:
+                problem = "its connections can't be listed, so the firewall may cut off a client"
+                yield host, _finding("unknown", problem, "check that awk and od work, and that /proc is mounted")
+            cut: dict[str, list[str]] = {}
+            for port, source in connections or ():
+                if source not in expected and is_dropped(rules, port, source):
+                    cut.setdefault(source, []).append(str(port))
+            for source, ports in cut.items():
+                problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
+                yield host, _finding(source, problem, "declare that address in a `client`, or disconnect it")
+
+    def _may_be_serving(self, host: str) -> bool:
+        connections = self.facts[host].connections if host in self.facts else None
+        return host in self.plan.imported or connections is None or any(port != SSH_PORT for port, _ in connections)
 
     def staged(self, changes: Sequence[BundleChange]) -> list[BundleChange]:
         """Replaces the changes of firewalls, and keeps those of other bundles."""
@@ -91,6 +118,12 @@ class FirewallSurvey:
         return {
             name: rule | Rule(sources=self.everywhere[name].sources) | self.replaced for name, rule in rules.items()
         }
+
+
+def _finding(source: str, problem: str, remedy: str) -> Finding:
+    """Each address has its own code, so that accepting one client doesn't accept another."""
+    code = f"connected:{source}"
+    return Finding(f"{problem} [{code}]. Remedy: {remedy}", code, cuts_clients=True)
 
 
 def _deployed_rules(host: str, name: str, bundle: DeployedBundle) -> dict[str, Rule]:

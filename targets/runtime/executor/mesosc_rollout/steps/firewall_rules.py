@@ -10,6 +10,7 @@ from functools import lru_cache
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 
 SUFFIX = "-firewall"
+SSH_PORT = 22
 IPV6 = 1 << 33
 """Added to IPv6 addresses, so that both families fit into one list of ranges."""
 
@@ -46,6 +47,20 @@ def union(*tables: Mapping[str, Rule]) -> dict[str, Rule]:
     for name, rule in dict.fromkeys(item for table in tables for item in table.items()):
         result[name] = result[name] | rule if name in result else rule
     return result
+
+
+def is_dropped(rules: Mapping[str, Rule], port: int, source: str) -> bool:
+    """Whether targets/runtime/host/firewall/table.hbs drops a TCP connection from another host."""
+    address, _ = _parse(source)
+    own = [rule for rule in rules.values() if any(_has_tcp_port(each, port) for each in rule.ports)]
+    is_admitted = any(first <= address <= last for rule in own for first, last in rule.sources)
+    return bool(own) and not is_admitted and port != SSH_PORT
+
+
+def _has_tcp_port(text: str, port: int) -> bool:
+    ports, protocol = text.split("/")
+    ends = ports.split("-")
+    return protocol == "tcp" and int(ends[0]) <= port <= int(ends[-1])
 
 
 def temporary_file(name: str, rules: Mapping[str, Rule]) -> str:

@@ -40,7 +40,9 @@ class Preflight:
         """Why the run must not begin. A run that can repair a service does begin, and stops at the first host that isn't ready."""
         blockers = self.found("blocks")
         can_repair = any(not self._errors(step, host) for step in self._steps.values() for host in self._repairs(step))
-        return _explained("Preflight failed", blockers) if blockers and not can_repair else []
+        # No later check would stop the firewall.
+        is_refused = not can_repair or any(each.cuts_clients for _, each in blockers)
+        return _explained("Preflight failed", blockers) if blockers and is_refused else []
 
     def blockers(self, step: Step, host: str) -> Found:
         """The findings that keep a host from taking a step. In a full restart, the others' quorum doesn't depend on this host."""
@@ -66,6 +68,8 @@ class Preflight:
         return any(is_firewall(each.bundle) and each.action in ("install", "update") for each in self.rollout.bundles)
 
     def _verdict(self, host: str, results: Results, finding: Finding) -> Verdict:
+        if finding.cuts_clients:
+            return "warns" if self._is_ignored(host, finding) else "blocks"
         # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
         if finding.blocks_firewall and self._changes_firewall and not self._is_ignored(host, finding):
             return "blocks"
@@ -114,9 +118,14 @@ def check(task: Task) -> Result:
 
 
 def compare_clocks(run: Run) -> None:
-    results = run.preflight.all()
-    for host, finding in skewed_clocks({host: each.clock for host, each in results.items() if each.clock}):
-        run.preflight.put(replace(results[host], findings=(*results[host].findings, finding)), host)
+    add_findings(run, skewed_clocks({host: each.clock for host, each in run.preflight.all().items() if each.clock}))
+
+
+def add_findings(run: Run, found: Iterable[tuple[str, Finding]]) -> None:
+    """For findings that one host can't determine alone. Skips the hosts on which preflight hasn't run."""
+    for host, finding in found:
+        if results := run.preflight.get(host):
+            run.preflight.put(replace(results, findings=(*results.findings, finding)), host)
 
 
 def check_again(task: Task) -> None:

@@ -142,13 +142,15 @@ def _survey(run: Run) -> Rollout:
     _require_handovers_possible(run, facts)
     blockers = "\n".join(filter(None, [_blockers(run, steps), clients.blocker(run, steps)]))
     warnings = _warnings(run, facts, found)
-    bundles = FirewallSurvey(run.project, facts, found, steps).staged(bundle_changes(run.project, facts, found))
+    firewalls = FirewallSurvey(run.project, facts, found, steps)
+    bundles = firewalls.staged(bundle_changes(run.project, facts, found))
     rollout = rollout_of(run, facts, found, steps, warnings, bundles)
     steps, backups = BackupSurvey(
         run.project, facts, steps, run.options, rollout.selected, run.controller.now()
     ).result()
     rollout = replace(rollout, steps=tuple(steps), backups=backups)
     preflight.compare_clocks(run)
+    preflight.add_findings(run, firewalls.cut_connections(bundles))
     verdicts = Preflight(run, rollout)
     refusal = verdicts.refusal()
     if (blockers or refusal) and not run.is_check_mode:

@@ -1,0 +1,48 @@
+// Adds health and leaders to the status from the hosts' files, by probing each service from its own host.
+import type { Node } from "../../compiler/model/cluster.ts";
+import { Slots } from "../../support/slots.ts";
+import { divergedServers } from "./diverged-servers.ts";
+import { healthProblems, roleProblems } from "./find-problems.ts";
+import { openHostConnection, type Relay } from "./host-connection.ts";
+import { maxConcurrency } from "./probe-cluster.ts";
+import { probeService } from "./probe-service.ts";
+import { withRegisteredLeaders } from "./registrations.ts";
+import type { LiveService } from "./service.ts";
+import { withSilentLeaders } from "./silent-leader.ts";
+import type { ClusterStatus, Problem, ServiceStatus } from "./status.ts";
+
+/** `relays` omits the hosts that couldn't be collected. Their services are already reported, and so are stopped ones. */
+export async function probeHosts(
+  { cluster, services: inspected, problems: drift }: ClusterStatus,
+  relays: ReadonlyMap<Node, Relay>,
+  milliseconds: number,
+): Promise<ClusterStatus> {
+  const probe = async (status: ServiceStatus): Promise<ServiceStatus> => {
+    const { node, desired, member, endpoint } = status.service;
+    const relay = relays.get(node);
+    if (relay === undefined || endpoint === undefined || status.probe.state === "down") return status;
+    const service: LiveService = {
+      ...status.service,
+      clientCertificates: [],
+      connectOnHost: (at) => openHostConnection(desired.name, at, relay),
+    };
+    // The files have all settings.
+    const asks = member.role.target.status.asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
+    return { ...status, service, probe: await probeService(service, milliseconds, asks) };
+  };
+  const slots = new Slots(maxConcurrency);
+  const probed = await Promise.all(inspected.map((status) => slots.run(() => probe(status))));
+  const services = withRegisteredLeaders(withSilentLeaders(probed));
+
+  const problems: Problem[] = services
+    .filter(({ service }) => service.connectOnHost !== undefined)
+    .flatMap((status) => healthProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const updated = new Map(inspected.map((status, index) => [status, services[index]]));
+  for (const problem of drift) {
+    const status = problem.status && updated.get(problem.status);
+    problems.push({ ...problem, ...(status && { status }) });
+  }
+  const { problems: ofRoles, agents } = roleProblems(cluster, services);
+  problems.push(...ofRoles, ...(await divergedServers(services, milliseconds)));
+  return { cluster, from: "both", services, problems, agents };
+}

@@ -1,0 +1,32 @@
+// The health checks of `status --ssh`, for services on loopback addresses. A local shell takes the place of each host.
+import { spawn } from "node:child_process";
+import { buffer, text } from "node:stream/consumers";
+import { plain } from "../../../src/compiler/diagnostics/palette.ts";
+import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import type { Relay } from "../../../src/operations/status/host-connection.ts";
+import { printStatus } from "../../../src/operations/status/print-status.ts";
+import { probeHosts } from "../../../src/operations/status/probe-hosts.ts";
+import { emptyProbeResult } from "../../../src/operations/status/probe-service.ts";
+import { servicesOf } from "../../../src/operations/status/service.ts";
+import { analysisOf } from "../../helpers/analyze.ts";
+
+/** `records` replaces the hosts' /var/lib/mesosc. */
+export async function healthOnHosts(source: string, records = "/nonexistent"): Promise<string> {
+  const { checked: cluster } = analysisOf(source);
+  if (cluster === undefined) throw new Error("the cluster file has errors");
+  const relay: Relay = async (code) => {
+    const shell = spawn("bash", ["-s"]);
+    shell.stdin.end(hostScript("relay").replace("/var/lib/mesosc", records) + code);
+    const [stdout, stderr] = await Promise.all([buffer(shell.stdout), text(shell.stderr)]);
+    return { stdout, stderr };
+  };
+  const inSync = { probe: { ...emptyProbeResult, state: "unknown" }, notKnown: [], changes: [] } as const;
+  const services = servicesOf(cluster).map((service) => ({ ...inSync, service, record: service.desired }));
+  const relays = new Map(cluster.nodes.map((node) => [node, relay]));
+  const status = await probeHosts(
+    { cluster, from: "files", services, problems: [], agents: undefined },
+    relays,
+    60_000,
+  );
+  return printStatus(status, plain).replaceAll(/ +/g, " ");
+}
