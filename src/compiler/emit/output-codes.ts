@@ -142,10 +142,10 @@ export const stateOtherCluster: OutputCode<{ path: string; line: number; found: 
   title: "state file of another cluster",
   why: `Each line of the state file, such as out.deployed, names the cluster that the service belongs to. A plan made from the state of a different cluster would stop that cluster's services. Ignoring the file is not safe either: if the cluster was renamed, its running servers would be treated as new.
 
-Give each cluster its own output directory; the state file is named after that directory. After renaming a cluster, compile with --force, which uses the state file despite the name, and run the playbook with -e mesosc_adopt=all, which updates the name.`,
+Give each cluster its own output directory; the state file is named after that directory. After renaming a cluster, run \`mesosc apply --set adopt=all\`. With Ansible, compile with --force, which uses the state file despite the name, and run the playbook with -e mesosc_adopt=all, which updates the name.`,
   message: ({ path, line, found, cluster }) => `${path}:${line}: the state belongs to cluster ${found}, not ${cluster}`,
   help: () =>
-    "use a separate output directory for each cluster; if you renamed the cluster, compile with --force and roll out with -e mesosc_adopt=all",
+    "use a separate output directory for each cluster; if you renamed the cluster, run `mesosc apply --set adopt=all`, or compile with --force and roll out with -e mesosc_adopt=all",
 };
 
 export const stateUnreadable: OutputCode<{ path: string; reason: string }> = {

@@ -57,7 +57,7 @@ async function run(shell: Shell, { operands: [given], flags }: Call): Promise<Ex
   rejectOutputOfBase(output, analysis);
   const variables = variablesOf(flags, cluster);
   // A renamed cluster adopts its hosts, and keeps its state file.
-  if (!variables["adopt"]) requireOwnOutput(output, cluster);
+  if (variables["adopt"] !== "all") requireOwnOutput(output, cluster);
   const nodes = selectedNodes(repeated(flags, "node"), analysis);
   const isDryRun = flags["dryRun"] === true;
   const request: DeployRequest = {

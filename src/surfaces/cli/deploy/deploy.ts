@@ -93,6 +93,7 @@ interface Attempt {
   readonly exitCode?: ExitCode;
 }
 
+const healthLabel = "Current state of";
 /** Each review can discover hosts that only the next one reads. */
 const maxReviews = 5;
 /** A wrapper such as npx forwards the Ctrl-C that the terminal has already sent. */
@@ -213,13 +214,18 @@ class Deployment {
       display.status("");
       const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
       if (end.outcome !== "failed" && end.outcome !== "refused") return end;
-      // The health that the run saw last may precede its failure or its rollback.
-      display.status("Reading the state of the cluster…");
-      const { review } = end.outcome === "failed" ? await this.#start() : result;
-      return this.#explained({ ...result, end }, review?.health ?? []);
+      const health = end.outcome === "failed" ? await this.#healthAfter(end) : result.review?.health;
+      return this.#explained({ ...result, end }, health ?? []);
     } finally {
       for (const signal of stopSignals) process.off(signal, onSignal);
     }
+  }
+
+  /** The executor reports the health only after a failed step for a service. */
+  async #healthAfter({ summary }: EndEvent): Promise<readonly string[]> {
+    if (summary.some((line) => line.startsWith(healthLabel))) return [];
+    this.#request.display.status("Reading the state of the cluster…");
+    return (await this.#start()).review?.health ?? ["the cluster: unknown; `mesosc status --ssh` reads it"];
   }
 
   #interrupt(signal: NodeJS.Signals): void {
@@ -242,10 +248,9 @@ class Deployment {
 
   /** Completes the cause of a failure with the state of the cluster and the next command. */
   #explained(result: RunResult, health: readonly string[]): EndEvent {
-    const unknown = result.end.outcome === "failed" ? ["unknown; `mesosc status --ssh` reads it"] : [];
     return withLines(result.end, [
       ...connectionLines(result),
-      ...(health.length > 0 ? health : unknown).map((line) => `State: ${line}`),
+      ...health.map((line) => `${healthLabel} ${line}`),
       `Next: resolve the problem above, and run the same \`mesosc ${this.#request.command}\` command again.`,
     ]);
   }

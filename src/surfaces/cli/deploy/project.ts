@@ -114,8 +114,10 @@ export class Project {
     const isTar = first !== undefined && entryOf(...first)?.["tar"] !== undefined;
     const format = manifest?.common ? "ansible" : isTar ? "tar" : "tree";
     const files = outputIn(format, generate(cluster), cluster, previous, analysis);
+    // The cluster was renamed.
+    const mode = manifest !== undefined && manifest.cluster !== cluster.name ? "force" : "careful";
     const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
-    if ((await writeOutput(quiet, { cluster: files, directory, nodes: undefined }, "careful")) === 0) {
+    if ((await writeOutput(quiet, { cluster: files, directory, nodes: undefined }, mode)) === 0) {
       if (format === "ansible") recordSources(root, analysis);
       return [];
     }

@@ -77,7 +77,7 @@ export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: c
   const found = compiled.manifest?.cluster ?? cluster;
   if (found === cluster) return;
   const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster });
-  const help = "give each cluster its own output directory with -o; after a rename, run `mesosc compile --force`";
+  const help = "give each cluster its own output directory with -o; after a rename, run `mesosc apply --set adopt=all`";
   throw new OutputError({ ...problem, help });
 }
 

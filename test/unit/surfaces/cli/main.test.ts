@@ -25,7 +25,7 @@ test("a misspelled command gets a suggestion", async () => {
 test.each([
   ["validate", "check"],
   ["diff", "plan"],
-  ["apply", "compile"],
+  ["deploy", "apply"],
 ])("%s, which other tools have, suggests %s", async (name, command) => {
   expect((await mesosc([name])).messages).toBe(`mesosc: unknown command ${name}\n  did you mean \`${command}\`?\n`);
 });

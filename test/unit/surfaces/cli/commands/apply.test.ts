@@ -165,19 +165,28 @@ test.each(["tree", "tar", "ansible"])("leaves the output directory up to date in
   expect(await run(`compile --format ${format} --check`)).toMatchObject({ exitCode: 0 });
 });
 
+test("uses another cluster's state file only after a declared rename", async () => {
+  const { run, write } = project();
+  await run("apply --yes");
+  write("c.mesos", source().replace("cluster c", "cluster d"));
+  expect((await run("apply --yes --set adopt=z1")).messages).toContain("`mesosc apply --set adopt=all`");
+  expect(await run("apply --yes --set adopt=all")).toMatchObject({ exitCode: 0 });
+  expect(await run("compile --check")).toMatchObject({ exitCode: 0 });
+});
+
 test("ends a failure with the state after it, and prints the hosts' text as text", async () => {
   const text = "a\u001b[2J\rb";
   const drift = [{ hosts: [text], subject: text, file: text, change: text }];
   const first = review({ lastChange: text, health: [text], warnings: [text], drift, steps: [{ ...step, text }] });
-  const runs = [first, [action("failed", text, text), endEvent("failed", text)], review({ health: ["2 of 3"] })];
+  const runs = [first, [action("failed", text, text), endEvent("failed", text)], review({ health: ["z: 2 of 3"] })];
   const { results, exitCode } = await project().run("apply --yes", runs);
   expect(results).not.toMatch(/(?!\n)\p{Cc}/u);
-  expect(results).toMatch(/a␛\[2J␍b\nState: 2 of 3\nNext: .*`mesosc apply`.*\n$/);
+  expect(results).toMatch(/a␛\[2J␍b\nCurrent state of z: 2 of 3\nNext: .*`mesosc apply`.*\n$/);
   expect(exitCode).toBe(1);
 });
 
 test("reports a crash of the executor", async () => {
-  expect((await project().run("apply --yes", [review()])).results).toMatch(/exit code 3.*State: unknown/s);
+  expect((await project().run("apply --yes", [review()])).results).toMatch(/exit code 3.*the cluster: unknown/s);
 });
 
 test("prints events that match the schema", async () => {
