@@ -31,6 +31,8 @@ flavours:
       - *upstart-override
       - { path: "/etc/systemd/system/{service}.service", link: /dev/null, when: systemd }
     overrides:
+      # Ubuntu's `service` passes commands on to a job with the same name, even a manual one.
+      - { paths: ["/etc/init/{service}.conf"], when: upstart }
       - paths:
           - /etc/systemd/system/{service}.service.d/*.conf
           - /run/systemd/system/{service}.service.d/*.conf

@@ -26,6 +26,7 @@ ACTIONS = {
     "drain": ("stop", "replace"),
     "hand_over": ("copy",),
     "take_over": ("copy",),
+    "enable_at_boot": ("enable",),
     "back_up": ("backup",),
     "deliver": DELIVERS,
     # If closing ports cuts a member off, these two undo it.

@@ -156,6 +156,10 @@ class Shell:
         self.require_space(4)
         self.service.deployed, self.service.owner = self.files, owner
 
+    def do_enable_at_boot(self, name: str) -> Waiting[None]:
+        yield from self.open_under_lock()
+        self.host.disabled = [each for each in self.host.disabled if each != name]
+
     # predecessor.sh and handover.sh
 
     def has_predecessor(self, service: Service) -> bool:
@@ -262,6 +266,8 @@ class Shell:
                 self.lines.append(f"drifted {service.name}")
         else:
             self.lines.append(f"same {service.name}")
+            if service.name in self.host.disabled:
+                self.lines.append(f"disabled {service.name}")
             if deployed.facts_digest == facts_digest:
                 return True
             self.lines.append(f"outdated {service.name}")
@@ -293,13 +299,13 @@ class Shell:
                 f"temporary-rules {name} {each}" for each in re.findall("# rules (.*)", bundle.temporary_rules)
             ]
 
-    def open_bundle(self) -> Waiting[None]:
+    def open_under_lock(self) -> Waiting[None]:
         yield from self.open_records()
         if not self.holds_lock():
             raise ExitError(2, "This run has lost its lock: another run has taken over. Nothing was changed here.")
 
     def do_deliver(self, owner: str) -> Waiting[None]:
-        yield from self.open_bundle()
+        yield from self.open_under_lock()
         yield from self.replace_bundle(owner)
 
     def replace_bundle(self, owner: str) -> Waiting[None]:
@@ -316,7 +322,7 @@ class Shell:
         host.drifted_bundles = [each for each in host.drifted_bundles if each != name]
 
     def do_remove_bundle(self, name: str) -> Waiting[None]:
-        yield from self.open_bundle()
+        yield from self.open_under_lock()
         if name in self.host.bundles:
             self.host.bundles[name].is_interrupted = True
             self.require_space(4)
@@ -330,7 +336,7 @@ class Shell:
     # firewall.sh
 
     def do_open_ports(self, name: str, owner: str) -> Waiting[None]:
-        yield from self.open_bundle()
+        yield from self.open_under_lock()
         self.require_space(4)
         if self.host.rejects_bundles:
             raise ExitError(4, "Its new rules can't be loaded.")
@@ -343,7 +349,7 @@ class Shell:
             self.reload_rules(name)
 
     def do_close_ports(self, name: str) -> Waiting[None]:
-        yield from self.open_bundle()
+        yield from self.open_under_lock()
         self.host.bundles[name].temporary_rules = ""
         self.reload_rules(name)
 
@@ -355,7 +361,7 @@ class Shell:
     # backup.sh
 
     def do_back_up(self) -> Waiting[None]:
-        yield from self.open_bundle()
+        yield from self.open_under_lock()
         service = self.service
         is_current = service.is_healthy and not service.process.is_overloaded
         is_only_voter_down = not self.files.peers and not service.is_up

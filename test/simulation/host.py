@@ -235,6 +235,8 @@ class Host:
     has_lost_data: bool = False
     lacks_software: list[str] = field(default_factory=list)
     """The services that exit when they start. A running process is unaffected."""
+    disabled: list[str] = field(default_factory=list)
+    """The services that `gather` reports as not enabled at boot."""
     outcomes: dict[str, str] = field(default_factory=dict)
     """The outcomes of preflight tests, by name, in place of `ok`. Nothing else depends on them."""
     drifted_bundles: list[str] = field(default_factory=list)

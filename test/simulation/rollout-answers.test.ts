@@ -437,7 +437,19 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
   "a second stalled master rolls the step back": [
     [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 2 }],
-    { status: 2, ...matching(/has exited since its restart[^]*Rolled back/) },
+    { status: 2, ...matching(/^(?![^]*after the rollback)[^]*has exited since its restart[^]*Rolled back/) },
+  ],
+  "a rollback after which no master leads is reported": [
+    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 99 }],
+    { status: 2, ...saying("The cluster is not healthy after the rollback.") },
+  ],
+  "a service is enabled at boot without a restart": [
+    [deployed, { hosts: { z2: { disabled: ["zookeeper"] } } }],
+    { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },
+  ],
+  "a dry run only lists that": [
+    [deployed, { hosts: { z2: { disabled: ["zookeeper"] } }, check: true }, { check: true }],
+    { ...unchanged, ...saying("Would do: zookeeper: enable at boot on z2, without a restart") },
   ],
   "preflight names all findings at once, and changes nothing": [
     [deployed, { source: changed, hosts: { z1: broken, z2: unmounted, z3: broken } }],

@@ -1,7 +1,7 @@
 // Finds the files that would override a service's generated files, because its start script or init system also reads them.
 import { inVersionRange, type VersionRange, type Version } from "../catalog/version.ts";
 import { compileGlob } from "../link/names/glob.ts";
-import type { InitFlavor, LayoutFacts } from "../targets/target.ts";
+import type { InitFlavor, LayoutFacts, Platform } from "../targets/target.ts";
 import { initFiles } from "./init-files.ts";
 import type { InstalledService } from "./node-drafts.ts";
 import { fillPath, placeholdersKnown } from "./placeholders.ts";
@@ -20,7 +20,7 @@ export function overridesOf(daemon: InstalledService): readonly Override[] {
   const { layout, member, service } = daemon;
   const { init, initFlavor, version } = member;
   const own = [...daemonFiles(daemon), ...initFiles(member, service, "files")];
-  return overridesIn(layout, init.flavours[initFlavor], version)
+  return overridesIn(layout, init.flavours[initFlavor], version, member.node.platform)
     .flatMap(({ path, line }) => (placeholdersKnown(path, daemon) ? [{ path: fillPath(path, daemon), line }] : []))
     .filter(({ path }) => !own.some((file) => matchesPath(path, file.path)));
 }
@@ -30,6 +30,7 @@ export function overridesIn(
   { files, overrides = [] }: LayoutFacts,
   flavour: InitFlavor | undefined,
   version: Version | undefined,
+  platform: Platform | undefined,
 ): readonly Override[] {
   const isRead = (range: VersionRange): boolean => version === undefined || inVersionRange(range, version);
   const next = files
@@ -37,7 +38,10 @@ export function overridesIn(
     .flatMap(({ path, thenReads }) =>
       thenReads === undefined ? [] : [{ path: siblingPath(path, thenReads), line: undefined }],
     );
-  const others = [...overrides, ...(flavour?.overrides ?? [])].filter(isRead);
+  const ofInit = (flavour?.overrides ?? []).filter(
+    ({ when }) => when === undefined || Object.hasOwn(platform?.inits ?? {}, when),
+  );
+  const others = [...overrides, ...ofInit].filter(isRead);
   return [...next, ...others.flatMap(({ paths, line }) => paths.map((path) => ({ path, line })))];
 }
 

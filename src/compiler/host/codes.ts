@@ -153,10 +153,10 @@ framework marathon on m[1..2] { plugin_dir = "/root/plugins"  plugin_conf = "/ro
 export const platformMismatch = declare<Words>({
   code: "platform-mismatch",
   severity: "error",
-  title: "operating system or cgroups version differs from the cluster file",
-  why: `mesosc chooses init files, packages and defaults for the \`os\` and \`cgroups\` of a node, and checks the cluster file against them. On a different system, the files may not work and the checks may miss problems.
+  title: "operating system, init system or cgroups version differs from the cluster file",
+  why: `mesosc chooses init files, packages and defaults for the \`os\`, \`init\` and \`cgroups\` of a node, and checks the cluster file against them. On a different system, the files may not work and the checks may miss problems.
 
-The finding is an error if the daemon doesn't start with the host's cgroups version, and otherwise a warning.`,
+The finding is an error if the daemon doesn't start with the host's cgroups version, or if a rollout would install or move a service under an init system that the host doesn't run. Otherwise, it is a warning.`,
   bad: `
 cluster c { os = debian8 }`,
   good: ["debian8", "ubuntu16.04"],

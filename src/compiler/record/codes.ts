@@ -276,7 +276,7 @@ export const serviceDisabled = declare<{ readonly service: string; readonly node
   title: "service disabled at boot",
   why: `According to the host's files, nothing starts this service at boot. It may be running now, but it won't come back after a reboot. It was disabled or masked, or it was never installed.
 
-Run \`mesosc apply\`, which enables the service, or run \`systemctl enable SERVICE\` on the host.`,
+Run \`mesosc apply\`, which enables the service. If its files are in sync, that needs no restart.`,
   bad: "agents on a*",
   good: ["a*", "a*  # mesosc: allow service-disabled a2 gets a new disk"],
   message: ({ service, node }) => `${service} on ${node} doesn't start at boot`,

@@ -20,7 +20,7 @@ export const hostScriptParts = {
     ...partsIn("lib", "mounts processes sockets addresses services requests tools"),
     ...partsIn(
       "rollout",
-      "init predecessor launchers handover logs credentials health masters lock history probe gather",
+      "init boot predecessor launchers handover logs credentials health masters lock history probe gather",
     ),
     ...partsIn("rollout", "files data move compare await retire backup change rollback bundles firewall"),
     ...partsIn("rollout", "restore-epoch restore-stage restore commands"),

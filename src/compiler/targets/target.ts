@@ -354,6 +354,8 @@ export interface InitFile
 export interface InitOverride extends VersionRange, Pick<OverrideFacts, "line"> {
   /** Shell globs. */
   readonly paths: NonEmpty<AbsoluteGlob>;
+  /** Remove the files only if the platform also has this init system. */
+  readonly when?: NonEmptyString;
 }
 
 /** An application that uses ZooKeeper without being part of the cluster, such as Kafka. */

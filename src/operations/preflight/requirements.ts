@@ -23,7 +23,7 @@ import {
   type ServiceRequirement,
 } from "./requirement.ts";
 import { softwareRequirements } from "./software.ts";
-import { cgroupsRequirements, systemRequirements } from "./system.ts";
+import { cgroupsRequirements, initRequirements, systemRequirements } from "./system.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
 import { portsOf } from "../../compiler/model/network/ports.ts";
@@ -45,6 +45,7 @@ const ofService = [
   portRequirements,
   peerRequirements,
   cgroupsRequirements,
+  initRequirements,
   backupRequirements,
 ];
 

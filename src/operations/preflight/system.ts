@@ -1,4 +1,4 @@
-// Requires enough memory, the declared operating system and cgroups version, and a clock that agrees with the others.
+// Requires enough memory, the declared operating system, init system and cgroups version, and a clock that agrees with the others.
 import { clockSkewed, memoryInsufficient, platformMismatch } from "../../compiler/host/codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
@@ -58,6 +58,23 @@ function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
 function heapOf(member: Member): number {
   const sizes = jvmArguments(member).map((word) => memoryIn(String(word)));
   return sizes.findLast((size) => size?.name === "-Xmx")?.megabytes ?? 0;
+}
+
+/** Every init system runs SysV scripts, so those require nothing. */
+export function initRequirements({ member, deployed }: ServiceContext): readonly ServiceRequirement[] {
+  const { name } = member.init;
+  if (name !== "systemd" && name !== "upstart") return [];
+  const isChange = deployed?.init !== undefined && deployed.init !== name;
+  // An image that is being built has no init system yet.
+  const others = ["systemd", "upstart", "sysvinit", ...(isChange ? ["none"] : [])].filter((actual) => actual !== name);
+  const entries = others.map((actual) => {
+    const message = actual === "none" ? `the host doesn't run ${name}` : `the host runs ${actual}, not ${name}`;
+    const remedy = `set \`os\` and \`init\` to match the host, or boot it with ${name}`;
+    // If the service is already deployed like this, its package's script runs it.
+    return [actual, failure(platformMismatch, deployed === undefined || isChange, message, remedy)] as const;
+  });
+  const claim = `the host runs ${name}`;
+  return [{ test: "init", arguments: [], claim, failures: Object.fromEntries(entries), span: member.node.span }];
 }
 
 const cgroupsVersions: readonly Cgroups[] = ["v1", "hybrid", "v2"];

@@ -24,7 +24,7 @@ export function collectedDigests(
   const digests = new Map<string, string>();
   const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
   for (const service of tree.services) {
-    const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path));
+    const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path) && !isBootLink(path));
     const results = files.map((file) => compareFile(file, collected));
     if (results.includes("different") || overridden.includes(service.name)) digests.set(service.name, otherFiles);
     else if (!results.includes("missing")) digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
@@ -53,13 +53,18 @@ export function driftedOn(
     if (deployed === undefined) return [];
     return serviceFiles(tree, service).flatMap(({ path }) => {
       // tar escapes other characters.
-      if (rewritten.includes(path) || /[^ -~]|\\/.test(path)) return [];
+      if (rewritten.includes(path) || isBootLink(path) || /[^ -~]|\\/.test(path)) return [];
       const name = path.slice(1);
       const isMissing = !deployed.includes(name) || drift.some((line) => line.startsWith(`tar: ${name}: `));
       const isModified = drift.some((line) => line.startsWith(`${name}: `));
       return isMissing || isModified ? { service: service.name, path, isMissing } : [];
     });
   });
+}
+
+/** The system rewrites these links, so only their effect is checked, as in targets/runtime/host/rollout/boot.sh. */
+function isBootLink(path: string): boolean {
+  return /\/(?:rc\d\.d\/[SK]\d\d[^/]+|[^/]+\.wants\/[^/]+\.service)$/.test(path);
 }
 
 export function isCollected(path: string, collected: NodeFiles): boolean {

@@ -154,7 +154,8 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
   const { predecessor } = status.record;
   if (predecessor !== undefined)
     yield diagnose(serviceUnmanaged, member.span, { ...names, predecessor: describePredecessor(predecessor) });
-  if (status.next === undefined) yield diagnose(serviceDisabled, member.span, names);
+  const isUnlisted = status.record.init === "sysv" && host.unlisted.includes(desired.name);
+  if (status.next === undefined || isUnlisted) yield diagnose(serviceDisabled, member.span, names);
   yield* differencesIn(status);
   for (const { service, path } of host.outdated) {
     if (service !== desired.name) continue;

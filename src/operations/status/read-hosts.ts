@@ -1,5 +1,6 @@
 // Reads the deployed state of a cluster from the hosts' own files: collector archives, or a backup.
 import { createNodeFiles, type FileStore, type NodeFiles } from "../hosts/files/node-files.ts";
+import { unlistedScripts } from "../hosts/init/sysv.ts";
 import { runningProcesses } from "../hosts/processes/processes.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { generateNode } from "../../compiler/generate/generate.ts";
@@ -35,6 +36,8 @@ export interface CollectedHost {
   /** Files that take precedence over a service's generated files. */
   readonly winning: readonly (OverridingFile & { readonly service: string })[];
   readonly drifted: readonly DriftedFile[];
+  /** See `unlistedScripts`. */
+  readonly unlisted: readonly string[];
   /** See `collectedDigests`. */
   readonly files: FileDigests;
   readonly bundles: CollectedBundles;
@@ -96,6 +99,7 @@ export async function readHosts(
       outdated: outdatedFiles(host),
       winning,
       drifted,
+      unlisted: unlistedScripts(files),
       files:
         node === undefined || tree === undefined ? new Map() : collectedDigests(cluster, node, tree, files, overridden),
       bundles: collectedBundles(cluster.name, tree, files),

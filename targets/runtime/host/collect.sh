@@ -363,6 +363,7 @@ done
 cd / || exit 1
 set -- etc/hosts etc/hostname etc/os-release usr/lib/os-release etc/lsb-release etc/redhat-release etc/debian_version \
   etc/systemd/system/*.wants etc/rc[0-9].d etc/rc.d/rc[0-9].d
+! has_boot_list || set -- "$@" etc/init.d/.depend.start
 for name in mesos marathon chronos zookeeper m3s; do set -- "$@" "etc/$name"*; done
 for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc/services" | sort -u); do
   set -- "$@" "etc/default/$name"* "etc/sysconfig/$name"* "etc/alternatives/$name"* \

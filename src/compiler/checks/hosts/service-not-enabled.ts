@@ -9,10 +9,10 @@ export default declareCheck({
   code: "service-not-enabled",
   severity: "information",
   title: "services not enabled at boot",
-  why: `mesosc writes the scripts in /etc/init.d and the links in /etc/rc2.d to /etc/rc5.d. That is not enough for Debian, which starts the services listed in /etc/init.d/.depend.start. \`update-rc.d\` adds a service to that file. Run it once on each node, after the files are installed. Until then, you can start the services manually, but they don't start at boot.`,
+  why: `mesosc writes the scripts in /etc/init.d and the links in /etc/rc2.d to /etc/rc5.d. That is not enough for Debian, which starts the services listed in /etc/init.d/.depend.start. \`update-rc.d\` adds a service to that file. \`mesosc apply\` and the playbook run it for you. If you install the files in another way, run it once on each node afterward.`,
   bad: `
 cluster c { os = debian12  init = sysv }
-        ^ enable the services once on each node`,
+        ^ a rollout enables the services`,
   good: ["  init = sysv", ""],
   *run({ roles, span }) {
     const members = membersOf(roles);
@@ -25,8 +25,8 @@ cluster c { os = debian12  init = sysv }
       yield {
         span,
         message: `${formatList(services)} ${isOne ? "does" : "do"} not start at boot with ${group[0].init.title} until enabled`,
-        label: "enable the services once on each node",
-        help: `after the first rollout, run on each node that has ${isOne ? "it" : "them"}:\n${commands.join("\n")}`,
+        label: "a rollout enables the services",
+        help: `if you install the files without \`mesosc apply\` or the playbook, run on each node that has ${isOne ? "it" : "them"}:\n${commands.join("\n")}`,
       };
     }
   },

@@ -23,7 +23,8 @@ export function overridingFiles(
     // These options were imported, and mesosc writes them to the same files.
     const isImported = (path: string): boolean =>
       files.seen.has(path) && folders.some((folder) => path.startsWith(folder));
-    const overrides = overridesIn(layout, flavorOf(daemon, targets, platform), undefined).map(({ path, line }) => ({
+    const flavor = flavorOf(daemon, targets, platform);
+    const overrides = overridesIn(layout, flavor, undefined, platform).map(({ path, line }) => ({
       path: fillNames(path, daemon).replaceAll("{prefix}", prefix),
       line,
     }));

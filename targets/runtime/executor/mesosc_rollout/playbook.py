@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from . import finish_tasks
 from .restore import restore_tasks
 from .run import Run, Scope
-from .steps import bundle_tasks, schedule, step_tasks
+from .steps import boot, bundle_tasks, recovery, schedule, step_tasks
 from .steps.checkpoint import Checkpoint
 from .steps.turn import Batch
 from .survey import prepare, start_tasks
@@ -42,6 +42,7 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "gather_calls": lambda run, _: _calls(start_tasks.gather_calls(run)),
     "prepare_hosts": lambda run, _: prepare.hosts(run),
     "opening_hosts": lambda run, _: bundle_tasks.hosts(run, is_early=True),
+    "enabling_hosts": lambda run, _: boot.hosts(run),
     "checkpoint_hosts": lambda run, index: Checkpoint(run, index).hosts(),
     "checkpoint_calls": lambda run, index: _calls(Checkpoint(run, index).calls()),
     "step_hosts": schedule.hosts_for,
@@ -50,6 +51,8 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "step_calls": lambda run, index: _calls(Batch(run, index).calls()),
     "step_title": lambda run, index: [step_tasks.title(run, index)],
     "is_halted": lambda run, index: [run.is_halted(index)],
+    "recovery_hosts": lambda run, _: recovery.hosts(run),
+    "recovery_calls": lambda run, _: _calls(recovery.calls(run)),
     "restore_hosts": restore_tasks.hosts,
     "bundle_hosts": lambda run, _: bundle_tasks.hosts(run),
     "release_calls": lambda run, _: _calls(finish_tasks.release_calls(run)),

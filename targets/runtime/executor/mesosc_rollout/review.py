@@ -68,13 +68,13 @@ def service_entries(run: Run) -> list[Entry]:
     return result
 
 
-def find(run: Run, step: int | BundleChange | None) -> tuple[int, str]:
+def find(run: Run, step: int | BundleChange | Entry | None) -> tuple[int, str]:
     """The number and the subject of a step in the list."""
     for number, entry in enumerate(entries(run), 1):
         if isinstance(step, BundleChange):
             if (entry.subject, entry.action) == (step.name, step.action) and step.host in entry.hosts:
                 return number, entry.subject
-        elif step is not None and entry.index == step:
+        elif step is not None and step in (entry, entry.index):
             return number, entry.subject
     return 0, ""
 

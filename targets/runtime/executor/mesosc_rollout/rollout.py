@@ -10,7 +10,7 @@ from .errors import RolloutError
 from .restore import restore_tasks
 from .run import ROLLBACK
 from .runner import Runner
-from .steps import bundle_tasks, schedule, step_tasks
+from .steps import boot, bundle_tasks, recovery, schedule, step_tasks
 from .steps.checkpoint import Checkpoint
 from .steps.turn import Batch
 from .survey import prepare, start_tasks
@@ -26,6 +26,7 @@ def roll_out(runner: Runner) -> None:
             if runner.scope.is_restore:
                 _restore(runner)
             else:
+                _enable_at_boot(runner)
                 _take_steps(runner)
             _update_bundles(runner, is_early=False)
     with runner.noting_errors():
@@ -71,6 +72,7 @@ def _take_steps(runner: Runner) -> None:
         if runner.run().interrupted.get():
             break
     _take_step(runner, ROLLBACK)
+    _check_rollback(runner)
 
 
 def _take_step(runner: Runner, index: int) -> None:
@@ -99,6 +101,29 @@ def _check_health(runner: Runner, index: int) -> None:
         runner.on_each("check", hosts, index)
         result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
         action.end("", result, is_done=not runner.run().has_failed)
+
+
+def _check_rollback(runner: Runner) -> None:
+    if hosts := tuple(recovery.hosts(runner.run())):
+        failures = len(runner.run().failures.names())
+        action = runner.begin(ROLLBACK, [""], "wait until the services are healthy after the rollback", is_check=True)
+        runner.on_each("check_rollback", hosts)
+        runner.in_order(recovery.calls(runner.run()), hosts)
+        is_healthy = len(runner.run().failures.names()) == failures
+        action.end("", {} if is_healthy else {"msg": ["FAILED", recovery.UNHEALTHY]}, is_done=is_healthy)
+
+
+def _enable_at_boot(runner: Runner) -> None:
+    hosts, entries = tuple(boot.hosts(runner.run())), boot.entries(runner.run())
+
+    def enable(host: str) -> None:
+        actions = [runner.begin(each, [host], f"enable on {host}") for each in entries if host in each.hosts]
+        result = runner.perform("enable", host, hosts)
+        for action in actions:
+            action.end(host, result)
+
+    if hosts:
+        runner.driver.in_parallel(enable, hosts)
 
 
 def _restore(runner: Runner) -> None:

@@ -143,6 +143,8 @@ class Run:
         self.released: Table[bool] = Table(store, "released")
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step, and the service."""
+        self.rolled_back: Table[bool] = Table(store, "rolled-back")
+        """The hosts whose service was healthy before the failed step, and has its previous files again."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
         self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
         """The overwritten files that mesosc didn't write, by host and service."""

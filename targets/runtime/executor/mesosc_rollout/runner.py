@@ -114,7 +114,7 @@ class Runner:
         return True
 
     def begin(
-        self, step: int | BundleChange | None, hosts: Sequence[str], text: str, *, is_check: bool = False
+        self, step: int | BundleChange | review.Entry | None, hosts: Sequence[str], text: str, *, is_check: bool = False
     ) -> Action:
         run = self.run()
         phase: ActionEventPhase = "verify" if is_check else "rollback" if step == ROLLBACK else "step"

@@ -7,7 +7,7 @@ from .hosts.report import Report
 from .review import health_lines
 from .run import ROLLBACK, Run
 from .state import clients, deployed
-from .steps import backup_tasks, schedule
+from .steps import backup_tasks, boot, schedule
 from .steps.bundles import around, describe_done, describe_planned
 from .survey.preflight import Preflight
 from .wording import listed
@@ -79,7 +79,7 @@ def _pause_reason(run: Run, pending: list[int]) -> str:
 
 
 def _completed(run: Run) -> list[str]:
-    lines = []
+    lines = boot.describe_done(run)
     for index in [*range(len(run.rollout.steps)), ROLLBACK]:
         step, done = run.step(index), run.done(index).all()
         if done:

@@ -8,7 +8,7 @@ from . import finish_tasks
 from .errors import RolloutError, UnreachableError
 from .mesos import drain, registration
 from .restore import restore_summary, restore_survey, restore_tasks
-from .steps import bundle_tasks, checkpoint, step_tasks, turn
+from .steps import boot, bundle_tasks, checkpoint, recovery, step_tasks, turn
 from .survey import preflight, prepare, start_tasks
 from .task import Result, Task
 
@@ -21,6 +21,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "survey": start_tasks.survey,
     "prepare": prepare.prepare,
     "open_ports": lambda task: bundle_tasks.update(task, is_early=True),
+    "enable": boot.enable,
 }
 IN_STEPS: dict[str, Function] = {
     "probe": turn.probe,
@@ -41,6 +42,8 @@ BETWEEN_STEPS: dict[str, Function] = {
 }
 AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
 AT_THE_END: dict[str, Function] = {
+    "check_rollback": recovery.check,
+    "watch_rollback": recovery.watch,
     "release": finish_tasks.release,
     "note_release": finish_tasks.note_release,
     "report": finish_tasks.report,

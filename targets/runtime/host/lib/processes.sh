@@ -7,6 +7,11 @@ has_systemd() {
   [ -d /run/systemd/system ]
 }
 
+# Whether the host boots only the SysV scripts that insserv has listed, as Debian does without systemd.
+has_boot_list() {
+  ! has_systemd && [ -s /etc/init.d/.depend.start ] && [ ! -e /etc/init.d/.legacy-bootordering ]
+}
+
 # unit_of PID [direct]: prints the name of the system service whose cgroup contains the process, at any depth.
 #
 # With `direct`, it prints the service that gave the process its settings: a user's service counts too, but a nested cgroup doesn't.

@@ -4,9 +4,15 @@
 # `su` keeps the PATH of an ordinary user.
 PATH=$PATH:/usr/sbin:/sbin
 
-# `service` doesn't support upstart jobs on every system.
+has_upstart() {
+  initctl version >/dev/null 2>&1
+}
+
+# The files in place select the init system, so this is also right after a rollback or an interrupted change. With `init = sysv`,
+# a rollout removes the package's job, or replaces it with a placeholder. `service` doesn't support jobs on every system.
 has_job() {
-  [ -e "/etc/init/$service.conf" ] && initctl version >/dev/null 2>&1
+  [ -e "/etc/init/$service.conf" ] && has_upstart || return
+  ! { has_own_script && grep -qF '"switched off by mesosc"' "/etc/init/$service.conf"; }
 }
 
 # Prints `running` with the PID if there is one, `restarting` if the init system is about to start it again, `stopped` or `unknown`.

@@ -1,4 +1,4 @@
-# Tests of memory, cgroups, the operating system and the clock.
+# Tests of memory, cgroups, the operating system, the init system and the clock.
 
 # memory MEGABYTES: less SIZE
 test_memory() {
@@ -22,6 +22,17 @@ test_cgroups() {
     $2 == "/sys/fs/cgroup" { top = $3 }
     END { print top == "cgroup2" ? "v2" : has1 && has2 ? "hybrid" : has1 ? "v1" : has2 ? "v2" : "none" }
   ' /proc/self/mounts) && outcome "$found"
+}
+
+# init: systemd, upstart, sysvinit, none
+test_init() {
+  if has_systemd; then outcome systemd
+  elif has_upstart; then outcome upstart
+  # Other users can reach upstart only through D-Bus.
+  elif [ $EUID != 0 ] && command -v initctl >/dev/null; then needs_root
+  elif [ -p /run/initctl ] || [ -p /dev/initctl ]; then outcome sysvinit
+  else outcome none
+  fi
 }
 
 # system NAME...: other TITLE

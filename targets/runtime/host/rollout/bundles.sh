@@ -35,7 +35,7 @@ run_hook() {
   timeout "${2:-60}" bash -c "$1" 2>&1 9>&- </dev/null || { echo "\`$1\` failed with exit status $?."; return 1; }
 }
 
-open_bundle() {
+open_under_lock() {
   trap '' HUP PIPE
   open_records
   holds_lock || { echo "This run has lost its lock: another run has taken over. Nothing was changed here."; exit 2; }
@@ -43,7 +43,7 @@ open_bundle() {
 
 # Puts the new files in place and activates them, or restores the previous ones. The exit status is as for `change`.
 deliver() {
-  open_bundle
+  open_under_lock
   replace_bundle "$1"
 }
 
@@ -117,7 +117,7 @@ removed_lines() {
 
 remove_bundle() {
   local problem service=$1 work=$1.change resumed=""
-  open_bundle
+  open_under_lock
   [ ! -e "$work" ] || resumed=yes
   problem=$(end_bundle 2>&1) && return
   explain "${service#bundle@} is still on this host, because it could not be removed:" "$problem"

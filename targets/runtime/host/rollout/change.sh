@@ -135,6 +135,7 @@ foreign_files() {
   store "$work/there" existing_files "$work/all" && mapfile -t paths <"$work/there" || return
   for path in "${paths[@]}"; do
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
+    ! is_boot_link "$path" || continue
     is_same "/$path" "$work/known/$service.tar/$path" || is_same "/$path" "$work/known/new/$service.tar/$path" ||
       printf '%s\n' "$path" || return
   done
@@ -149,6 +150,7 @@ put_in_place() {
   local result
   # The new definition may not find a process that a different script started.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
+  ! changes_init || stop_and_wait || return
   if [ "${fresh-}" != True ] || { [ -e "$work/emptied" ] && [ "${resync-}" != True ]; }; then
     place_and_move "new/$service.tar" "$now" "$directories" || return
     # An interrupted run may have left data in the previous location.
@@ -238,7 +240,7 @@ restart_cleanly() {
 finish() {
   local revertible=""
   if is_healthy "$before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
-  inherit_boot_start
+  register_or_warn
   if write_data_id && keep_replaced && keep_records && commit_records && mv -T "$work" "$service.undo"; then
     each_part print_moved_aside "$former" "$directories" | sort -u
     describe_handover

@@ -98,7 +98,8 @@ lines() {
 
 lines_of() {
   local line content
-  if [ -L "$1" ]; then echo "$1 → $(readlink "$1")"
+  if is_boot_link "${1#/}" && grep -qsxF -e "${1#/}" "$records/$service.files" && starts_at_boot; then grep -sF -e "$1 → " "$records/$service.lines"
+  elif [ -L "$1" ]; then echo "$1 → $(readlink "$1")"
   elif [ ! -f "$1" ]; then return
   elif grep -qxF "$1: (not shown)" <<<"$new"; then
     archive | tar -xO "${1#/}" | cmp -s - "$1" && echo "$1: (not shown)" || echo "$1: (a different secret)"

@@ -30,8 +30,13 @@ contents() (
 # the new ones. Files come before their directories.
 own_paths() (
   set -o pipefail
-  { print "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files; } | sort -ru
+  { print "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files && own_links; } | sort -ru
 )
+
+# The links to a package's script stay, unless a generated script replaces it.
+own_links() {
+  if has_own_script || [[ $(<"$work/new.files") == *rc3.d/S[0-9][0-9]"$service"* ]]; then runlevel_links; fi
+}
 
 exists() {
   [ -e "/$1" ] || [ -L "/$1" ]

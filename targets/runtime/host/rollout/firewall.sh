@@ -49,7 +49,7 @@ established_connections() {
 # Reads the temporary rules from standard input. With an owner, it also delivers the bundle.
 open_ports() {
   local problem service=$1 owner=${2-} work=$1.change resumed=""
-  open_bundle
+  open_under_lock
   if ! problem=$(store_temporary_rules 2>&1); then
     rm -f "new/$service.nft"
     explain "${service#bundle@} was not changed, because its new rules can't be loaded:" "$problem"
@@ -71,7 +71,7 @@ synced_copy() {
 
 close_ports() {
   local service=$1
-  open_bundle
+  open_under_lock
   rm -f "$(temporary_rules)" && sync && reload_rules
 }
 

@@ -47,6 +47,7 @@ as_deployed() {
 #   left SERVICE                    it is still here, and leaves the cluster
 #   obstacle TEXT                   why a predecessor can't be stopped (predecessor.sh)
 #   outdated SERVICE                its files are in sync, but its stored facts or its owner are not
+#   disabled SERVICE                its files are in sync, but it doesn't start at boot (boot.sh)
 #   deployed JSON                   its deployed configuration, if that differs from the cluster file
 #   pending JSON                    the configuration of an interrupted change
 #   record SERVICE OWNER            it was rolled out here; early versions of mesosc stored no owner
@@ -126,6 +127,7 @@ compare_with_project() {
   elif [ -e "$records/$1.paused" ] && ! is_running; then echo "changed $1"
   else
     echo "same $1"
+    starts_at_boot || echo "disabled $1"
     if [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then same="$same$1 "; else echo "outdated $1"; fi
   fi
 }
@@ -168,6 +170,7 @@ drifted_files() {
     path=${line#tar: }
     path=${path%%: *}
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
+    ! is_boot_link "$path" || continue
     # Existing directories keep their mode and owner.
     case $known in *$'\n'"${path%/}/"$'\n'*) [ ! -d "/$path" ] || continue ;; esac
     case $known in *$'\n'"$path"$'\n'* | *$'\n'"$path/"$'\n'*) echo "$path" && differs=yes ;; esac

@@ -277,13 +277,6 @@ restore_limits() {
   done
 }
 
-# The predecessor no longer starts at boot, and some systems run a SysV script only after it has been registered.
-inherit_boot_start() {
-  has_predecessor && [ -e "$records/$service.predecessor/changed" ] && has_own_script || return 0
-  { update-rc.d "$service" defaults || chkconfig --add "$service"; } >/dev/null 2>&1 ||
-    echo "Warning: $service couldn't be enabled, so it doesn't start at boot. Enable its init script."
-}
-
 # Prints what was done, and what is left for the operator.
 describe_handover() {
   local file

@@ -206,7 +206,7 @@ deploy_planned_files() {
   # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
   for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$restoring/" || exit 4; done
   read_beginning
-  inherit_boot_start
+  register_or_warn
   keep_replaced || exit 4
   problem=$(commit_records 2>&1 && rm "$work/former.tar" 2>&1 && rm -rf "$work" 2>&1) || fail_restore "$records can't be written:" "$problem"
 }

@@ -43,6 +43,7 @@ roll_back() {
   fi
   has_predecessor || ! changes_user || as_deployed chown_data
   [ "$before" = paused ] || enable_predecessor
+  register_or_warn
   for other in $stopped; do service=$other restart; done
   case $before in
     new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;

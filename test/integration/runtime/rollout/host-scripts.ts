@@ -11,7 +11,8 @@ export const joinedScripts = hostScript("rollout");
 /**
  * `roll SERVICE FILE…` rolls out a service with these files below /etc/t, `pack` only builds its script,
  * /programs/SERVICE.sh, `gather SERVICE` compares it with the host, and `now` prints the current files. A path that
- * ends with `/` is a directory of options. Services start unless the file /broken exists.
+ * ends with `/` is a directory of options. Services start unless the file /broken exists. `tree=DIRECTORY` adds the
+ * files in its etc/.
  */
 const prelude = `
 cp "$1" "$root/node.sh"
@@ -47,6 +48,7 @@ pack() {
   (cd /made && grep -r '' etc/t | sed 's|^|/|; s|:|: |' >"var/lib/mesosc/$service.lines")
   (cd /made && tar --no-recursion -cf "/programs/$service.tar" \${with_lines:+var/lib/mesosc/$service.lines} \\
     $(find etc/t -mindepth 1 -type f | sort) $(for file; do case $file in */) echo "etc/t/$file" ;; esac; done))
+  [ -z "\${tree-}" ] || (cd "$tree" && tar -rf "/programs/$service.tar" $(find etc ! -type d | sort))
   {
     printf '%s\\n' "service=$service" program=mesos-master "winning='\${winning-}'" "user=\${user-root}" \\
       "directories='\${directories-}'" "data='\${data-}'" "record='{\\"release\\":\\"\${release-1.0.0}\\"\${settings-}}'" \\

@@ -412,3 +412,12 @@ describe("behind a firewall", () => {
     expect(calls(derive(five, { node: "zk1", deployed }), "connect")).toContain("10.0.0.2 3888 5");
   });
 });
+
+test("a service is installed or moved only under an init system that the host runs", () => {
+  const after = (source: string) => derive(ensemble(), { deployed: recordOf(checked(source).cluster) });
+  expect(severityOf(derive(ensemble()), "init", "sysvinit")).toBe("error");
+  expect(severityOf(derive(ensemble()), "init", "systemd")).toBeUndefined();
+  expect(severityOf(after(ensemble()), "init", "sysvinit")).toBe("warning");
+  expect(severityOf(after(ensemble("init = sysv")), "init", "none")).toBe("error");
+  expect(calls(derive(ensemble("init = sysv")), "init")).toEqual([]);
+});

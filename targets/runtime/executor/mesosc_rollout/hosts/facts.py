@@ -74,6 +74,8 @@ class Facts:
     """The services that a rollout has removed."""
     outdated: frozenset[str] = frozenset()
     """The services whose files are in sync, but whose stored facts are not."""
+    disabled: frozenset[str] = frozenset()
+    """The services whose files are in sync, but that don't start at boot."""
     owners: Mapping[str, str] = field(default_factory=dict)
     """The cluster of each service that was rolled out here. Early versions of mesosc stored none."""
     records: Mapping[str, Record] = field(default_factory=dict)
@@ -143,6 +145,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         leaving=names("left"),
         ended=names("ended"),
         outdated=names("outdated"),
+        disabled=names("disabled"),
         owners={service: " ".join(owner) for service, *owner in words("record")},
         records=deployed,
         pending=pending,

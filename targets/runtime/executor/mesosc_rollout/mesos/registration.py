@@ -55,13 +55,13 @@ def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster
 
 def read_clock(task: Task) -> Result:
     """Registrations from before the restart don't count."""
-    _clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
+    clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
     return {}
 
 
 def await_registered(task: Task, index: int | None = None) -> Result:
     run, index = task.run, task.step if index is None else index
-    step, since = run.step(index), _clock(run).get() or 0
+    step, since = run.step(index), clock(run).get() or 0
     finished = run.done(index).all()
     done = {host: finished[host] for host in schedule.last_batch(run, index)}
     absent, leader, deadline = list(done), "", _deadline(run, step, list(done.values()))
@@ -72,7 +72,7 @@ def await_registered(task: Task, index: int | None = None) -> Result:
             return {}
         # A new leader hasn't begun to count their absence.
         if leader not in ("", roster.leader):
-            deadline = max(deadline, roster.time + _allowance(run, step))
+            deadline = max(deadline, roster.time + allowance(run, step))
         if roster.time >= deadline:
             break
         leader = roster.leader
@@ -85,7 +85,7 @@ def _is_registered(done: Done, roster: Roster, since: int) -> bool:
     return agent is not None and agent.is_present and agent.registered >= since
 
 
-def _allowance(run: Run, step: Step) -> int:
+def allowance(run: Run, step: Step) -> int:
     """An agent that can't reach the masters appears unresponsive to them. A new agent has no tasks to lose."""
     group = run.plan.group(step.group)
     limit = group.silent_deadline if step.kind.restarts_in_place else 0
@@ -94,10 +94,10 @@ def _allowance(run: Run, step: Step) -> int:
 
 def _deadline(run: Run, step: Step, batch: list[Done]) -> float:
     last = max(batch, key=lambda each: each.time)
-    return max(min(each.began for each in batch) + _allowance(run, step), last.time + REGISTRATION_SECONDS)
+    return max(min(each.began for each in batch) + allowance(run, step), last.time + REGISTRATION_SECONDS)
 
 
-def _clock(run: Run) -> Table[int]:
+def clock(run: Run) -> Table[int]:
     return Table(run.store, "clock")
 
 

@@ -159,10 +159,29 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     messages = [line for line in reply.lines if line and not line.startswith(("report ", "backup "))]
     if any(line.endswith(f"The backup of {step.service} has failed.") for line in messages):
         messages.append(backup_tasks.skip_advice(host.name))
+    was_undone = reply.status == ROLLED_BACK and permit.status in HEALTHY and step.kind.restarts_in_place
+    if was_undone or (is_rollback and reply.status == 0):
+        _note_rollback(task, batch, began)
     if reply.status != 0 or report is None:
         unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
         raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
     return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
+
+
+def _note_rollback(task: Task, batch: Batch, began: float) -> None:
+    """An agent that the masters have given up on can register again, so its health doesn't show that its tasks were lost."""
+    run, host = task.run, task.host.name
+    run.rolled_back.put(True, host)
+    failed = run.failed_step() if batch.step.kind.undoes else None
+    change = None if failed is None else run.done(failed).get(host)
+    # The deadline of a restart is half of what the masters tolerate.
+    seconds, limit = run.controller.now() - (change.began if change else began), 2 * batch.group.silent_deadline
+    if batch.group.registers and 0 < limit < seconds:
+        warning = (
+            f"{batch.step.service} on {host} was unhealthy for {seconds:.0f} s. The masters wait about {limit} s "
+            "for an agent that doesn't answer, so check whether it has lost its tasks."
+        )
+        run.warnings.put(warning, f"{host} rollback")
 
 
 def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:

@@ -15,6 +15,7 @@ from ..plan import Step
 from ..restore import after_restore
 from ..run import Rollout, Run
 from ..state import clients, deployed, history, state_file
+from ..steps import boot
 from ..steps.backups import BackupSurvey
 from ..steps.bundles import BundleChange, bundle_changes
 from ..steps.firewall import FirewallSurvey
@@ -86,7 +87,7 @@ def survey(task: Task) -> Result:
         stale = history.standing(run).reverts if run.scope.is_review else ""
         raise RolloutError(f"{stale}\n{error}\nNothing was changed.".lstrip()) from error
     run.survey.put(rollout)
-    review.record(run, review.service_entries(run))
+    review.record(run, [*boot.plan(run), *review.service_entries(run)])
     todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     notes = [*clients.planned_lines(run), *warnings]

@@ -11,7 +11,7 @@ test("Debian with SysV scripts needs update-rc.d", () => {
     "zookeeper and mesos-master do not start at boot with SysV scripts until enabled",
   ]);
   expect(help("service-not-enabled", text)).toBe(
-    "after the first rollout, run on each node that has them:\nupdate-rc.d zookeeper defaults\nupdate-rc.d mesos-master defaults",
+    "if you install the files without `mesosc apply` or the playbook, run on each node that has them:\nupdate-rc.d zookeeper defaults\nupdate-rc.d mesos-master defaults",
   );
 });
 

@@ -1,0 +1,56 @@
+"""Enables the deployed services that wouldn't start at boot. A step that starts a service enables it too."""
+
+from __future__ import annotations
+
+from .. import review
+from ..run import Run
+from ..store import Table
+from ..task import Result, Task
+from ..wording import listed
+
+
+def plan(run: Run) -> list[review.Entry]:
+    started = {(host, step.service) for step in run.rollout.steps if step.starts_service for host in step.hosts}
+    facts, selected = run.facts.all(), set(run.rollout.selected)
+    found: dict[str, list[str]] = {}
+    for group in [group for group in run.plan.groups if {"all", group.service} & set(run.scope.tags)]:
+        for host in group.members:
+            if (
+                host in selected
+                and host in facts
+                and group.service in facts[host].disabled
+                and (host, group.service) not in started
+            ):
+                found.setdefault(group.service, []).append(host)
+    return [
+        review.Entry("enable", service, tuple(own), f"{service}: enable at boot on {listed(own)}, without a restart")
+        for service, own in found.items()
+    ]
+
+
+def entries(run: Run) -> list[review.Entry]:
+    return [entry for entry in review.entries(run) if entry.action == "enable"]
+
+
+def hosts(run: Run) -> list[str]:
+    """Usually none."""
+    if run.is_check_mode or run.has_failed:
+        return []
+    return list(dict.fromkeys(host for entry in entries(run) for host in entry.hosts))
+
+
+def enable(task: Task) -> Result:
+    host = task.host
+    for service in [entry.subject for entry in entries(task.run) if host.name in entry.hosts]:
+        host.checked(host.call("", "enable_at_boot", service), f"Enabling {service} failed")
+        _enabled(task.run, service).put(True, host.name)
+    return {"changed": True}
+
+
+def describe_done(run: Run) -> list[str]:
+    done = {entry.subject: sorted(_enabled(run, entry.subject).names()) for entry in entries(run)}
+    return [f"Enabled {service} at boot on {listed(own)}." for service, own in done.items() if own]
+
+
+def _enabled(run: Run, service: str) -> Table[bool]:
+    return Table(run.store, f"enabled-{service}")

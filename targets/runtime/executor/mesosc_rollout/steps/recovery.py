@@ -1,0 +1,90 @@
+"""The health check after a rollback. As after a step, the services must stay healthy, and the leading master must list them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ..errors import RolloutError
+from ..gate import relapse
+from ..mesos import registration
+from ..mesos.goal import Goal, goal_after
+from ..mesos.roster import NoRoster, Roster
+from ..mesos.watch import watchers
+from ..run import Run
+from ..task import Call, Result, Task
+from . import schedule
+from .turn import ELECTION_SECONDS
+
+UNHEALTHY = "The cluster is not healthy after the rollback."
+
+
+def hosts(run: Run) -> list[str]:
+    return sorted(run.rolled_back.names())
+
+
+def calls(run: Run) -> list[Call]:
+    """The calls that follow the checks of the hosts that were rolled back: the other members, and then a master."""
+    group = run.plan.group(run.step(_failed_step(run)).group)
+    excluded = {*hosts(run), *schedule.joining_hosts(run, group.name)}
+    others = [host for host in group.voters if host not in excluded and _was_healthy(run, host, group.service)]
+    masters = [host for host in watchers(run) if _was_healthy(run, host, run.plan.masters.service)]
+    return [*(Call("check_rollback", host) for host in others), *(Call("watch_rollback", host) for host in masters[:1])]
+
+
+def check(task: Task) -> Result:
+    run, host = task.run, task.host
+    group = run.plan.group(run.step(_failed_step(run)).group)
+    first = report = host.probe(group.service, ELECTION_SECONDS)
+    if first.is_serving and host.name in hosts(run):
+        run.controller.sleep(group.stable_seconds)
+        report = host.probe(group.service, ELECTION_SECONDS)
+    if problem := relapse(host.name, first if first.is_serving else None, report):
+        raise RolloutError(f"{UNHEALTHY} {group.service}: {problem}.")
+    return {}
+
+
+def watch(task: Task) -> Result:
+    run, goal = task.run, _goal(task.run)
+    problems: list[str] = []
+    for _ in run.polls(goal.patience) if goal.requires_leader else ():
+        roster = task.host.roster("agents", "frameworks")
+        problems = (
+            [roster.message] if isinstance(roster, NoRoster) else goal.problems(_without_stale_agents(run, roster))
+        )
+        if not problems or (isinstance(roster, NoRoster) and roster.is_lasting):
+            break
+    if problems:
+        raise RolloutError(" ".join([UNHEALTHY, *problems]))
+    return {}
+
+
+def _goal(run: Run) -> Goal:
+    index = _failed_step(run)
+    step = run.step(index)
+    if not registration.registrar_for(run, step):
+        # Without a leader before the step, the previous files can't be expected to yield one.
+        return goal_after(run, index, run.options.timeout, is_last=False) if run.roster.get() else Goal(None)
+    # An agent keeps its tasks only under its previous ID.
+    reports = {host: run.report(host, step.service) for host in hosts(run)}
+    agents = {report.identity: host for host, report in reports.items() if report and report.identity}
+    return Goal(None, registration.allowance(run, step), requires_leader=bool(agents), agents=agents)
+
+
+def _without_stale_agents(run: Run, roster: Roster) -> Roster:
+    """Registrations from before the restart of an agent don't count."""
+    if not registration.registrar_for(run, run.step(_failed_step(run))):
+        return roster
+    since = registration.clock(run).get() or 0
+    return replace(roster, agents={key: agent for key, agent in roster.agents.items() if agent.registered >= since})
+
+
+def _failed_step(run: Run) -> int:
+    index = run.failed_step()
+    if index is None:
+        raise RolloutError("No step was rolled back.")
+    return index
+
+
+def _was_healthy(run: Run, host: str, service: str) -> bool:
+    report = run.report(host, service)
+    return report is not None and report.is_serving is True
