@@ -62,7 +62,7 @@ MUTATIONS: dict[str, Disable] = {
     **{rule.__name__: _without_rule(rule) for rule in gate.RULES},
     "checkpoint": lambda: patch.object(checkpoint, "_problem", lambda *_: None),
     "agents_are_back": lambda: patch.object(goal, "_missing_agents", lambda *_: []),
-    "registration_deadline": lambda: patch.object(registration, "_allowance", lambda run, _: run.options.timeout),
+    "registration_deadline": lambda: patch.object(registration, "allowance", lambda run, _: run.options.timeout),
     "drain": lambda: patch.object(drain, "_await_drained", lambda _, ids: list(ids)),
     "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
     "handover": lambda: patch.object(host.Host, "_common", _without_imports),
