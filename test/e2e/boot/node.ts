@@ -1,4 +1,4 @@
-// A node that boots with its own network, root directory and systemd.
+// A node that boots with its own network, root directory and init system.
 import { spawn, type ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ export interface Node {
   readonly address: string;
   /** Boots the node, with the files of the previous boot if there was one. Resolves at `multi-user.target`. */
   boot(): Promise<void>;
-  /** Shuts the node down properly. */
+  /** Shuts the node down properly. Requires systemd. */
   stop(): Promise<void>;
   /** Kills the node, like a power failure. */
   cut(): Promise<void>;
@@ -37,16 +37,16 @@ const secondsToStop = 40;
 
 // Only the processes of this node see the overlay, so it disappears with them.
 const bootRoot = `set -eu
-layers=$1 name=$2 id=$3
-shift 3
+layers=$1 name=$2 id=$3 init=$4
+shift 4
 for group; do echo 0 >"$group/cgroup.procs"; done
 # Every node has only cgroup v2, regardless of the test host.
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 mount -t overlay mesosc-boot -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$layers/root"
 # nft needs the capability for the node's own network namespace.
-exec systemd-nspawn --quiet --boot --register=no --keep-unit --machine="$name" --uuid="$id" \
+exec systemd-nspawn --quiet --register=no --keep-unit --machine="$name" --uuid="$id" \
   --network-namespace-path="/run/netns/$name" --resolv-conf=off --timezone=off --link-journal=no \
-  --capability=CAP_NET_ADMIN --console=pipe --directory="$layers/root"`;
+  --capability=CAP_NET_ADMIN --console=pipe --directory="$layers/root" "$init"`;
 
 /** Creates nodes from compiled trees, each with its address on the bridge of the lab, without booting them. */
 export async function makeNodes<Name extends string>(
@@ -83,7 +83,7 @@ async function makeNode(
     return (await runInBackground(["journalctl", `--directory=${folder}`, "--no-pager", "--quiet", ...of])).stdout;
   };
   const enter = (): readonly string[] => {
-    const init = systemdOf(running().pid);
+    const init = initOf(running().pid);
     return init === undefined ? [] : ["nsenter", "--target", String(init), "--all", "--"];
   };
   const run = (...command: readonly string[]): Promise<RunResult> => {
@@ -94,7 +94,7 @@ async function makeNode(
   const end = async (signal: "SIGKILL" | number): Promise<void> => {
     const ending = running();
     const ended = once(ending, "close");
-    const init = systemdOf(ending.pid);
+    const init = initOf(ending.pid);
     if (init === undefined) throw new Error(`${name} has no init to end`);
     const seconds = scaledSeconds(secondsToStop);
     const timeout = setTimeout(() => process.kill(init, "SIGKILL"), seconds * 1000);
@@ -112,13 +112,15 @@ async function makeNode(
     run,
     journal,
     proc() {
-      const init = machine !== undefined && isRunning(machine) ? systemdOf(machine.pid) : undefined;
+      const init = machine !== undefined && isRunning(machine) ? initOf(machine.pid) : undefined;
       return init === undefined ? undefined : `/proc/${init}`;
     },
     async boot() {
       const [program = "", ...enter] = lab.enter;
       const script = ["unshare", "--mount", "sh", "-c", bootRoot, "boot", join(lab.folder, name), name, machineId];
-      const booting = spawn(program, [...enter, ...script, ...groups], { stdio: ["ignore", "pipe", "pipe"] });
+      const booting = spawn(program, [...enter, ...script, trees.init ?? "--boot", ...groups], {
+        stdio: ["ignore", "pipe", "pipe"],
+      });
       machine = booting;
       const output: string[] = [];
       booting.stdout.on("data", (data: Buffer) => output.push(data.toString()));
@@ -128,6 +130,8 @@ async function makeNode(
         async () => {
           if (!isRunning(booting))
             throw new Error(`${name} ended while it booted: ${output.join("")}\n${await journal()}`);
+          if (trees.init !== undefined)
+            return { seen: output.join(""), reached: (await run("test", "-e", "/run/booted")).status === 0 };
           const { stdout, stderr } = await run("systemctl", "is-active", "multi-user.target");
           return { seen: stdout + stderr, reached: stdout === "active\n" };
         },
@@ -156,14 +160,14 @@ export async function makeNetwork(lab: Lab, name: string, address: string): Prom
   }
 }
 
-/** The PID of a node's systemd: the first process of the innermost PID namespace below a process. */
-function systemdOf(id: number | undefined): number | undefined {
+/** The PID of a node's init: the first process of the innermost PID namespace below a process. */
+function initOf(id: number | undefined): number | undefined {
   try {
     const namespaces = /^NSpid:\s*(.*)$/m.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1]?.split("\t") ?? [];
     if (namespaces.length >= 3 && namespaces.at(-1) === "1") return id;
     const children = readFileSync(`/proc/${id}/task/${id}/children`, "utf8").trim();
     for (const child of children === "" ? [] : children.split(" ")) {
-      const found = systemdOf(Number(child));
+      const found = initOf(Number(child));
       if (found !== undefined) return found;
     }
   } catch {

@@ -11,8 +11,10 @@ printf '%s\\n' "$1" >/etc/ssh/keys-of-the-test
 mkdir -p /run/sshd
 # The test host's .bashrc would slow down every root shell.
 rm -f /root/.bashrc
+sshd=/usr/sbin/sshd
+[ ! -d /run/systemd/system ] || sshd="systemd-run --quiet --unit=ssh-of-the-test $sshd -D"
 # The default key exchange costs each client a third of a second.
-systemd-run --quiet --unit=ssh-of-the-test /usr/sbin/sshd -D -f /dev/null -h /etc/ssh/ssh_host_ed25519_key \
+$sshd -f /dev/null -h /etc/ssh/ssh_host_ed25519_key \
   -o AuthorizedKeysFile=/etc/ssh/keys-of-the-test -o PermitRootLogin=prohibit-password -o StrictModes=no -o MaxSessions=100 \
   -o KexAlgorithms=curve25519-sha256`;
 

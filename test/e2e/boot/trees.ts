@@ -13,6 +13,8 @@ export interface Owned {
 export interface Trees {
   /** Contains a directory for each node, by name. */
   readonly folder: string;
+  /** The first process of the nodes, in place of systemd. It has to create /run/booted. */
+  readonly init?: string;
   /** The files and links of a node, from the manifest. */
   files(node: string): readonly Owned[];
 }
