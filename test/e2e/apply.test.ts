@@ -100,9 +100,9 @@ ensemble main on zk* {
   });
 
   it("rolls back a failure, and ends with its cause, the state of the cluster and the next command", async () => {
-    declare('heap = 160MB  options = ["-Xss1k"]');
+    declare('heap = 160MB  options = ["-Dzookeeper.serverCnxnFactory=Missing"]');
     const screen = await onTerminal(`${apply} --yes`, session).end();
-    expect(screen).toMatch(/✗.*stack size.*Rolled back.*Current state of zookeeper: 3 of 3 healthy.*\nNext: .*exit 1/s);
+    expect(screen).toMatch(/✗.*Missing.*Rolled back.*Current state of zookeeper: 3 of 3 healthy.*\nNext: .*exit 1/s);
   });
 
   it("finishes the current action after Ctrl-C, and resumes", async () => {
@@ -131,7 +131,9 @@ ensemble main on zk* {
     const terminal = onTerminal(`mesosc restore zk1:${archive} --ssh-config "$SSH_CONFIG"`, session);
     await terminal.until("type its name");
     terminal.type("main\n");
-    expect(await terminal.end()).toMatch(/✓ 1.*exit 0/s);
+    const screen = await terminal.end();
+    expect(screen).toMatch(/✓ 1.*exit 0/s);
+    expect(screen.match(/^Steps/gm)).toHaveLength(1);
     expect(await run(`${apply} --yes`)).toMatch(/3 of 3 healthy.*No changes.*exit 0/s);
     expect(readdirSync(temporary).filter((name) => name.startsWith("mesosc-"))).toEqual([]);
   });

@@ -8,7 +8,7 @@ import type { PlanEvent } from "./apply-json.ts";
 const consentLabels = { downtime: "Downtime", "data-loss": "Data loss", revert: "Revert" } as const;
 
 /** Without steps, the summary follows at once, and has the warnings. */
-export function printReview(plan: PlanEvent, palette: Palette, { listsSteps = true } = {}): string {
+export function printReview(plan: PlanEvent, palette: Palette): string {
   const lastChange = plan.lastChange === "" ? "" : ` Last change: ${plan.lastChange}.`;
   const heading = [`Read ${pluralize(plan.hosts, "host")}.${lastChange}`, ...plan.connectionErrors, ...plan.health].map(
     visible,
@@ -26,7 +26,7 @@ export function printReview(plan: PlanEvent, palette: Palette, { listsSteps = tr
   return `${paragraphs([
     heading,
     textTable(plan.changes).map(visible),
-    section([palette.strong("Steps")], listsSteps ? steps.map(visible) : []),
+    section([palette.strong("Steps")], steps.map(visible)),
     section([palette.strong("Clients")], plan.clients.map(item)),
     section([palette.strong("Manual actions outside the cluster file")], plan.outside.map(item)),
     [...new Set([...reviewNotes(plan), ...consents])].map((line) => palette.warning(visible(line))),

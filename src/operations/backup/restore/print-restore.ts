@@ -6,7 +6,8 @@ import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo, formatSize } from "../amounts.ts";
 import type { RestoreJson } from "./restore-json.ts";
 
-export function printRestore(restore: RestoreJson, palette: Palette): string {
+/** A review of the hosts lists the steps itself, and omits those that have nothing to do. */
+export function printRestore(restore: RestoreJson, palette: Palette, { precedesReview = false } = {}): string {
   const { cluster, ensemble, backup, steps, clients } = restore;
   const origin = restore.clone ? ` of ensemble ${backup.ensemble} in cluster ${backup.cluster}` : "";
   const facts = [
@@ -24,10 +25,10 @@ export function printRestore(restore: RestoreJson, palette: Palette): string {
   );
   const restarts = clients.map(({ service, nodes, effect }) => `${service} on ${joinNames(nodes)}: ${effect}`);
   const declared = (restore.declaredClients ?? []).map(({ name, action }) => `${name}: ${action}`);
+  const stepLines = [palette.strong("Steps:"), ...indented(steps.map(({ text }, index) => `${index + 1}. ${text}`))];
   const paragraphs = [
     [palette.strong(`Restore ensemble ${ensemble} in cluster ${cluster}:`), ...indented(alignColumns(facts))],
-    [palette.strong("Steps:"), ...indented(steps.map(({ text }, index) => `${index + 1}. ${text}`))],
-    [...warnings, restore.downtime],
+    ...(precedesReview ? [warnings] : [stepLines, [...warnings, restore.downtime]]),
     [
       ...(restarts.length === 0 ? [] : ["Afterwards, restart these services:", ...indented(restarts)]),
       ...(declared.length === 0 ? [] : ["Afterwards, restart the declared clients:", ...indented(declared)]),

@@ -22,7 +22,6 @@ const frameMilliseconds = 100;
 export class TextDisplay implements Display {
   readonly #stream: Stream;
   readonly #isLive: boolean;
-  readonly #printedSteps: readonly string[];
   readonly #running = new Map<string, { readonly event: ActionEvent; readonly since: number }>();
   #widths: readonly number[] = [];
   /** The summary doesn't repeat the plan's warnings. */
@@ -31,9 +30,7 @@ export class TextDisplay implements Display {
   #hasLiveLine = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** If the command has printed steps already, the plan lists its own only if they differ. */
-  constructor(stream: Stream, terminalKind: string | undefined, printedSteps: readonly string[] = []) {
-    this.#printedSteps = printedSteps;
+  constructor(stream: Stream, terminalKind: string | undefined) {
     this.#stream = stream;
     this.#isLive = stream.terminal === "terminal" && terminalKind !== "dumb";
   }
@@ -57,8 +54,7 @@ export class TextDisplay implements Display {
     this.#widths = [String(steps.length).length, widest([...subjects, "cluster"]), widest(hosts)];
     this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
     this.status("");
-    const listsSteps = steps.flatMap(({ text, details }) => [text, ...details]).join() !== this.#printedSteps.join();
-    this.#stream.write(printReview(plan, this.#stream.palette, { listsSteps }));
+    this.#stream.write(printReview(plan, this.#stream.palette));
   }
 
   #showAction(event: ActionEvent): void {

@@ -126,9 +126,13 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
 
     const json = restoreJson(cluster.name, plan, backupJson(operand, bytes, backup.metadata, Date.now()));
     const isJson = single(flags, "format") === "json";
-    shell.results.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printRestore(json, shell.results.palette));
-    shell.messages.write("\n");
+    const print = (options: { readonly precedesReview: boolean }): void => {
+      const { results, messages } = shell;
+      results.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printRestore(json, results.palette, options));
+      messages.write("\n");
+    };
     if (isDryRun) {
+      print({ precedesReview: false });
       shell.messages.write("This was a dry run: nothing was changed.\n");
       return 0;
     }
@@ -136,8 +140,9 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
     const output = await openOutputDirectory(shell, flags, file, { force: false });
     requireOwnOutput(output, cluster);
     const request = { analysis, cluster, ensemble, plan, archive: { path, sha256, bytes }, output, ssh, flags };
-    if (ansibleArguments.length > 0 || dependsOnAnsible(request, shell))
-      return restoreWithAnsible(request, ansibleArguments, shell);
+    const usesAnsible = ansibleArguments.length > 0 || dependsOnAnsible(request, shell);
+    print({ precedesReview: !usesAnsible && ("confirm" in flags || shell.ask !== undefined) });
+    if (usesAnsible) return restoreWithAnsible(request, ansibleArguments, shell);
     return restoreOverSsh(request, variables, shell);
   });
 }
@@ -151,14 +156,13 @@ async function restoreOverSsh(
   // A prompt follows the review, which can add steps.
   if (ask === undefined && !(await isConfirmed(plan.ensemble, flags, shell))) return 1;
   const stream = single(flags, "format") === "json" ? shell.messages : shell.results;
-  const printedSteps = plan.steps.map(({ text }) => text);
   const request: DeployRequest = {
     command: "restore",
     start: { operation: "restore", variables },
     cluster,
     output,
     ssh,
-    display: new TextDisplay(stream, shell.environment["TERM"], printedSteps),
+    display: new TextDisplay(stream, shell.environment["TERM"]),
     isDryRun: false,
     ask,
     analyze: () => Promise.resolve(analysis),
