@@ -9,6 +9,11 @@ is_boot_link() {
   [[ $1 == etc/*rc[0-6].d/[SK][0-9][0-9]"$service" || $1 == etc/systemd/system/*.wants/"$service.service" ]]
 }
 
+# $1 has the paths of an archive.
+has_runlevel_links() {
+  [[ $1 == *rc3.d/S[0-9][0-9]"$service"* ]]
+}
+
 # Lists the links to the service's SysV script under their current names.
 runlevel_links() {
   local link directory=/etc

@@ -35,7 +35,7 @@ own_paths() (
 
 # The links to a package's script stay, unless a generated script replaces it.
 own_links() {
-  if has_own_script || [[ $(<"$work/new.files") == *rc3.d/S[0-9][0-9]"$service"* ]]; then runlevel_links; fi
+  if has_own_script || has_runlevel_links "$(<"$work/new.files")"; then runlevel_links; fi
 }
 
 exists() {

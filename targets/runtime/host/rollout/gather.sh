@@ -181,7 +181,11 @@ drifted_files() {
     return 1
   fi
   unmanaged_options "$2"
-  overriding_files
+  # After a change of `init`, the deployed files override the new ones, which isn't drift.
+  overriding_files | while IFS= read -r path; do
+    if is_boot_link "$path" && has_runlevel_links "$2"; then continue; fi
+    [[ $known == *$'\n'"$path"$'\n'* ]] || echo "$path"
+  done
 }
 
 # Lists the unmanaged files in the archive's directories, where every file is read as an option. $1 has the archive's paths.

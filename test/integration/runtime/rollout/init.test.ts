@@ -42,6 +42,11 @@ describe.skipIf(lacks("namespaces", "iproute2", "insserv"))("init systems", () =
       "stop/waiting /running-a\nstart/running\nstop/waiting /running-a",
     ],
     [
+      "the files of the previous one aren't drift",
+      "insserv; with sysv; winning=$'/etc/init/a.conf\\n/etc/rc?.d/S??a'; pack a port; bash /programs/a.sh drift",
+      "end",
+    ],
+    [
       "a rollback returns to the previous one",
       "with upstart; touch /broken; with sysv; running; ls /etc/rc3.d",
       "start/running",
