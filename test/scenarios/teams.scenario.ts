@@ -24,7 +24,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   const before = await pids(servers);
   const bob = run.clone("bob");
   assertSucceeded(await alice.run(`git init -q && ${commit}`));
-  assertSucceeded(await bob.run("rm prod.mesos out.deployed && git clone -q ../operator ."));
+  assertSucceeded(await bob.run("rm prod.mesos out.deployed && git init -q && git pull -q ../operator"));
 
   alice.write("prod.mesos", harmlessChange);
   assertSucceeded(await alice.run("mesosc compile --format ansible && mesosc compile && git checkout -q prod.mesos"));
@@ -34,7 +34,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   assertSucceeded(await alice.run(`${apply} && ${commit}`, { container: "laptop" }));
   for (const script of [apply, `mesosc compile --format ansible && ${playbook}`])
     await assertReports(bob, script, /stale.*@laptop,.*commit.*zookeeper-backup/s);
-  assertSucceeded(await bob.run(`git diff --exit-code && git pull -q && ${apply}`));
+  assertSucceeded(await bob.run(`git diff --exit-code && git pull -q ../operator && ${apply}`));
 
   for (const [index, release] of releases.entries()) {
     const old = run.clone(`old${index}`);
