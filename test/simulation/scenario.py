@@ -157,7 +157,7 @@ class Simulation:
             world.clock.sleep(25)
         first = self.operator.run(self._first_flags())
         # The steps after a stop for clients get faults too.
-        if not self.injected and "run this playbook again to resume" in first.output:
+        if not self.injected and "Reconfigure them, and " in first.output:
             first = self.operator.run(self._first_flags())
         self.first_points = list(world.points)
         self._await_rival()

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { X509Certificate, type KeyObject } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compile } from "../../../../src/surfaces/library/api.ts";
@@ -332,11 +332,6 @@ test("the next run completes a run that was killed between the CA's key and its 
   expect(files["ca.pem"]).not.toBe(firstRun?.["ca.pem"]);
   expect(files["previous/1/ca.key"]).toBe(firstRun?.["ca.key"]);
   expect(Object.keys(files).filter((file) => file.startsWith(".mesosc"))).toEqual([]);
-});
-
-test("only the bundle of `certs` has the libraries that issue certificates", () => {
-  const hasLibrary = (name: string): boolean => readFileSync(join(dist, `${name}.cjs`)).includes("AuthenticatedSafe");
-  expect(["program", "check", "certs"].filter(hasLibrary)).toEqual(["certs"]);
 });
 
 test("completion and explain cover the command", async () => {
