@@ -5,6 +5,7 @@ import { describeNotCompared } from "../plan/changes/hidden-values.ts";
 import type { Row } from "../plan/output/change-table.ts";
 import { rowsOf } from "../plan/output/print-plan.ts";
 import type { Plan } from "../plan/plan.ts";
+import { stepText } from "../plan/steps/step-text.ts";
 import type { ActionEvent, EndEvent, ReviewEvent } from "./protocol.ts";
 
 /** One line of the output: the plan, then the actions, and then the end. A refusal can come without a plan. */
@@ -36,10 +37,25 @@ export function planEvent(
     type: "plan",
     cluster,
     changes: [...(own === undefined ? [] : rowsOf(withoutDrift(own, review))), ...driftRows(review)],
-    outside: (own?.outside ?? []).map(({ service, text }) => `${service}: ${text}`),
+    clients: review.clients.map((text) => renumbered(text, plan, review)),
+    outside: (own?.outside ?? []).map(({ service, text }) => `${service}: ${renumbered(text, plan, review)}`),
     warnings: [...new Set([...review.warnings, ...describeNotCompared(own?.notCompared ?? [])])],
     connectionErrors,
   };
+}
+
+/**
+ * Advice for clients cites the planner's steps by number, but the review omits completed steps, and adds others. A step
+ * without exactly one counterpart in the review is cited by its sentence.
+ */
+export function renumbered(advice: string, plan: Plan | undefined, { steps }: Pick<ReviewEvent, "steps">): string {
+  return advice.replaceAll(/(?<=\b(?:before|during|after|from) )step (\d+)/g, (cited, number: string) => {
+    const planned = plan?.steps[Number(number) - 1];
+    if (planned === undefined) return cited;
+    const text = stepText(planned);
+    const [same, another] = steps.filter((step) => step.text === text);
+    return same !== undefined && another === undefined ? `step ${same.number}` : `the step "${text}"`;
+  });
 }
 
 /** The planner only records that files have drifted. The review has the details. */

@@ -1,5 +1,5 @@
 // `mesosc apply`: reads the hosts, shows the plan, and rolls it out after confirmation.
-import { Option } from "commander";
+import { Help, Option, type Command } from "commander";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { PlanEvent } from "../../../operations/deploy/apply-json.ts";
@@ -30,7 +30,7 @@ export const apply: CliCommand = {
       .addOption(repeatable("--set <name=value>", "set a rollout variable, such as pause=60"))
       .option("-o, --output <dir>", "output directory (default: out/)")
       .addOption(new Option("--format <format>", "output format").choices(["text", "json"]));
-    withSshFlags(command);
+    withBriefSshFlags(command);
     withClusterFlags(command);
     withExamples(command, {
       "mesosc apply --node zk1": "try a change on one node",
@@ -39,6 +39,17 @@ export const apply: CliCommand = {
   },
   run,
 };
+
+/** Keeps the help on one screen. The cluster file's `ssh` section makes these flags rare. */
+function withBriefSshFlags(command: Command): void {
+  const count = command.options.length;
+  withSshFlags(command);
+  const ssh = command.options.slice(count);
+  command.configureHelp({
+    visibleOptions: (own) => new Help().visibleOptions(own).filter((each) => !ssh.includes(each)),
+  });
+  command.addHelpText("after", "  --sudo, --ssh-user, …      the SSH flags of `mesosc preflight --help`");
+}
 
 async function run(shell: Shell, { operands: [given], flags }: Call): Promise<ExitCode> {
   const allowed = allowedConsents(flags);

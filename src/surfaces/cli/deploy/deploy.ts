@@ -10,7 +10,7 @@ import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
 import { ansibleProject } from "../../../operations/deploy/ansible-project.ts";
-import { planEvent, type PlanEvent } from "../../../operations/deploy/apply-json.ts";
+import { planEvent, renumbered, type PlanEvent } from "../../../operations/deploy/apply-json.ts";
 import type { ActionEvent, Decision, EndEvent, StartMessage } from "../../../operations/deploy/protocol.ts";
 import { planChange } from "../../../operations/plan/plan.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -145,8 +145,10 @@ class Deployment {
     if (plan.steps.length === 0) return { end: withLines(end, isDryRun ? [] : await this.#save()) };
     if (isDryRun) return { end: endEvent("finished", "This was a dry run: nothing was changed.") };
     const refusal = await this.#request.confirm(plan, this.#variables);
-    if (refusal === undefined) return { end: await this.#execute(review.approval) };
-    return { end: endEvent("refused", `Nothing was changed: ${refusal.reason}.`), exitCode: refusal.exitCode };
+    if (refusal !== undefined)
+      return { end: endEvent("refused", `Nothing was changed: ${refusal.reason}.`), exitCode: refusal.exitCode };
+    const executed = await this.#execute(review.approval);
+    return { end: { ...executed, summary: executed.summary.map((line) => renumbered(line, change?.plan, review)) } };
   }
 
   /** A review refreshes the copy of the state file from the hosts. If that changes it, the plan was based on an outdated state. */
