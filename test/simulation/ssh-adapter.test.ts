@@ -40,7 +40,7 @@ async function startAdapter() {
   const lines = createInterface({ input: python.stdout })[Symbol.asyncIterator]();
 
   async function run(start: Partial<StartMessage>, { interruptAt = "", heap = "" } = {}) {
-    send({ type: "start", project: join(folder, "out"), operation: "rollout", variables: {}, ...start });
+    send({ type: "start", project: join(folder, "out"), operation: "rollout", parallel: 100, variables: {}, ...start });
     const commands: string[] = [];
     const events: ExecutorEvent[] = [];
     for (;;) {
@@ -77,6 +77,14 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
     expect(await run({ approval }, { heap: "8g" })).toMatchObject({ outcome: "outdated" });
     const { summary } = await run({ approval }, { heap: "4g" });
     expect(summary).toContain("Replaced on z2, and archived there in /var/lib/mesosc/replaced: /etc/environment");
+  });
+
+  test("refuses a full restart with fewer connections than a quorum", async () => {
+    const { run } = await startAdapter();
+    const start = { parallel: 1, variables: { full_restart: "zookeeper" } };
+    const { summary, commands } = await run({ ...start, approval: (await run(start)).review?.approval ?? "" });
+    expect(summary.join("\n")).toContain("Add --parallel 2");
+    expect(commands).not.toContain("change");
   });
 
   test("runs only approved steps, and releases the lock after an interruption", async () => {

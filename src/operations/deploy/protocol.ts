@@ -14,6 +14,8 @@ export interface StartMessage {
   readonly operation: "rollout" | "restore";
   /** The `approval` of a review. Without one, the run is a review: it takes no lock, and changes no host. */
   readonly approval?: string;
+  /** How many hosts run a task at the same time. */
+  readonly parallel: number;
   /** The nodes that may change; by default, all. */
   readonly nodes?: readonly string[];
   /** The playbook's variables without the prefix `mesosc_`. Install commands are named `install.SERVICE`. */

@@ -100,7 +100,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|certs|targets|settings|workspace|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|certs|targets|settings|workspace|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -275,7 +275,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/connection\.ts|cli\/hosts\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

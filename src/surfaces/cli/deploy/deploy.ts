@@ -196,6 +196,7 @@ class Deployment {
     const start = {
       ...this.#request.start,
       project: project.directory,
+      parallel: this.#request.ssh.parallel,
       variables: { ...defaults, ...this.#variables },
     };
     return executor.run({ type: "start", ...start, ...(approval !== undefined && { approval }) }, onAction);

@@ -37,9 +37,6 @@ from mesosc_rollout.store import MemoryStore
 from mesosc_rollout.task import Result, Task
 from mesosc_rollout.tasks import perform
 
-THREADS = 64
-"""How many hosts run a task at the same time."""
-
 
 class Channel:
     """Standard input and output, which all threads share."""
@@ -123,6 +120,7 @@ class SshDriver:
         self.channel, self.project, self.store = channel, Project(start["project"]), MemoryStore()
         self.holder = Holder.of_process(os.getpid(), secrets.token_hex())
         self.variables = _playbook_variables(start["variables"])
+        self.parallel = start["parallel"]
         self.action: ActionEvent | None = None
 
     def new_run(self, scope: Scope) -> Run:
@@ -134,7 +132,7 @@ class SshDriver:
         return perform(name, Task(run, Host(run, host, connection), step, run.options, run.plan.inventory))
 
     def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
-        with ThreadPoolExecutor(THREADS) as threads:
+        with ThreadPoolExecutor(self.parallel) as threads:
             list(threads.map(function, hosts))
 
     def is_interrupted(self) -> bool:
@@ -182,7 +180,7 @@ def main() -> None:
     threading.Thread(target=channel.listen, daemon=True).start()
     while True:
         start = channel.starts.get()
-        scope = Scope(forks=THREADS, is_restore=start["operation"] == "restore")
+        scope = Scope(forks=start["parallel"], is_restore=start["operation"] == "restore")
         roll_out(Runner(SshDriver(channel, start), scope, start.get("nodes"), start.get("approval")))
 
 

@@ -32,7 +32,7 @@ APPLY = {
     "rollout": "run `mesosc apply`",
     "limit": "--node",
     "selection": "--node",
-    "forks": "that requires {argument} connections at once",
+    "forks": "add --parallel {argument}",
     "variable": "--set {argument}",
     "variable install": "--set install.SERVICE=COMMAND",
     "set": "--set {argument}={value}",

@@ -216,6 +216,7 @@ class StartMessage(_StartMessage):
     type: StartMessageType
     project: str
     operation: StartMessageOperation
+    parallel: int
     variables: dict[str, str]
 
 

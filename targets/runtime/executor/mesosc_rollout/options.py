@@ -43,7 +43,7 @@ VARIABLES = {
     "tries": Variable("count"),
     "unchecked": Variable("names", "Change {} without health checks?"),
     "unlock": Variable("flag", "Take over the lock?"),
-    "unsafe": Variable("flag", "Continue anyway, and accept downtime?"),
+    "unsafe": Variable("flag", "Continue anyway, at the risk of downtime, lost tasks or lost data?"),
 }
 PUBLIC = tuple(name for name, variable in VARIABLES.items() if variable.kind != "internal")
 
