@@ -21,7 +21,7 @@ export function memoryDisk(files: ReadonlyMap<string, string>): Disk {
   return {
     text,
     textOfAny: text,
-    beginning: (path) => files.get(path)?.slice(0, 256),
+    beginning: (path) => (kind(path) === undefined ? undefined : text(path).slice(0, 256)),
     identity: (path) => path,
     kind,
     entries(folder) {

@@ -20,7 +20,7 @@ function answers(disk: Disk, folder: string) {
   const found = (paths: readonly string[]) => paths.map((path) => path.slice(folder.length));
   return {
     text: disk.text(at("racks/a.mesos")),
-    beginnings: ["mesosc.json", "racks", "missing"].map((path) => disk.beginning(at(path))),
+    beginnings: ["mesosc.json", "missing"].map((path) => disk.beginning(at(path))),
     kinds: ["cluster.mesos", "racks", "missing"].map((path) => disk.kind(at(path))),
     entries: ["", "racks", "missing"].map((path) => disk.entries(at(path))),
     globs: ["racks/*.mesos", "racks/**/*.mesos", "{racks,other}/a.*", "./racks/[ab].mesos", "*.txt"].map((glob) =>
@@ -34,6 +34,8 @@ test("both disks return the same results", () => {
   const folder = temporaryFolder(files);
   const memory = memoryDisk(new Map(Object.entries(files).map(([path, text]) => [`/work/${path}`, text])));
   expect(answers(memory, "/work")).toEqual(answers(realDisk, folder));
+  expect(() => memory.beginning("/work/racks")).toThrow("it is a directory");
+  expect(() => realDisk.beginning(join(folder, "racks"))).toThrow("it is not a regular file");
 });
 
 test("errors for unreadable files state the reason", () => {

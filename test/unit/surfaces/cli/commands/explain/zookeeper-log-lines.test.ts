@@ -39,5 +39,5 @@ test.each([
   "java.io.IOException: Found null in /zk/version-2/currentEpoch",
   "java.lang.RuntimeException: Unable to run quorum server ",
 ])("%s leads to a resync", async (line) => {
-  expect((await mesosc(["explain", line])).results).toContain("mesosc_resync=");
+  expect((await mesosc(["explain", line])).results).toContain("--set resync=");
 });
