@@ -55,11 +55,18 @@ export function driftedOn(
       // tar escapes other characters.
       if (rewritten.includes(path) || isBootLink(path) || /[^ -~]|\\/.test(path)) return [];
       const name = path.slice(1);
-      const isMissing = !deployed.includes(name) || drift.some((line) => line.startsWith(`tar: ${name}: `));
+      // An older playbook removes the guard. Any other file that wasn't deployed may only spell out a default.
+      const wasRemoved = isOwnScript(path) && !deployed.includes(name);
+      const isMissing = wasRemoved || drift.some((line) => line.startsWith(`tar: ${name}: `));
       const isModified = drift.some((line) => line.startsWith(`${name}: `));
       return isMissing || isModified ? { service: service.name, path, isMissing } : [];
     });
   });
+}
+
+/** A file such as the start guard, which no comparison of settings covers. */
+export function isOwnScript(path: string): boolean {
+  return path.startsWith("/etc/mesosc/");
 }
 
 /** The system rewrites these links, so only their effect is checked, as in targets/runtime/host/rollout/boot.sh. */

@@ -25,6 +25,7 @@ import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.
 import { describePredecessor } from "../../compiler/record/predecessor.ts";
 import { emptyProbeResult, type ProbeResult } from "./probe-service.ts";
 import { collectedCertificates } from "./presented-certificates.ts";
+import { isOwnScript } from "./compare-files.ts";
 import { differencesIn } from "./find-problems.ts";
 import { backupProblems } from "./inspect-backups.ts";
 import type { CollectedHost, CollectedHosts } from "./read-hosts.ts";
@@ -170,13 +171,13 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
   yield* backupProblems(status);
 }
 
-/** A difference in the settings explains a difference in the files, and may have an `allow` comment. The guard has no settings. */
+/** A difference in the settings explains a difference in the files, and may have an `allow` comment. */
 function* fileProblems(
   { service: { node, desired, member }, next }: ServiceStatus,
   host: CollectedHost,
 ): Iterable<Diagnostic> {
   for (const { service, path, isMissing } of host.drifted) {
-    if (service !== desired.name || (next?.length !== 0 && !path.startsWith("/etc/mesosc/"))) continue;
+    if (service !== desired.name || (next?.length !== 0 && !isOwnScript(path))) continue;
     const problem = `${path} ${isMissing ? "is missing" : "was modified"}`;
     yield diagnose(fileDiffers, member.span, { service, node: node.name, problem });
   }

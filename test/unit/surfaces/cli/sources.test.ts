@@ -63,4 +63,6 @@ test.each([
   writeFileSync(join(deployed, "zookeeper.drift"), drift);
   const { exitCode, results } = await run("status c.mesos --from nodes --format json");
   expect([exitCode, results]).toEqual([1, expect.stringContaining(`/${guard} ${problem}`)]);
+  // Its settings are in sync, although the last rollout doesn't list it.
+  expect(results).not.toContain("zoo.cfg is missing");
 });
