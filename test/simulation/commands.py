@@ -242,7 +242,7 @@ class Shell:
         now = round(1000 * (self.clock.now + self.host.clock_offset))
         self.lines += [f"preflight begin {now}", f"preflight end {now}"]
         for index, requirement in enumerate(parse_requirements(self.command.input.lstrip())):
-            outcome = self.host.outcomes.get(requirement["test"], "ok")
+            outcome = self.host.outcomes.get(requirement["test"], "systemd" if requirement["test"] == "init" else "ok")
             is_executable = requirement["claim"].split(" ")[1:3] == ["can", "run"]
             if is_executable and requirement["service"] in self.host.lacks_software:
                 outcome = "missing"
