@@ -50,7 +50,7 @@ class AdviceTest(unittest.TestCase):
     def test_drivers_use_their_own_terms(self) -> None:
         text = f"[[Again]] with {offer('unsafe')}"
         self.assertEqual(render(text, PLAYBOOK, NOTHING), "Run the playbook again with -e mesosc_unsafe=true")
-        self.assertEqual(render(text, APPLY, NOTHING), "Run `mesosc apply` again with --allow downtime")
+        self.assertEqual(render(text, APPLY, NOTHING), "Run `mesosc apply` again with --set unsafe=true")
 
     def test_a_flag_keeps_the_names_of_this_run(self) -> None:
         options = Options({"mesosc_down": "a", "mesosc_resync": "z1"}.get)

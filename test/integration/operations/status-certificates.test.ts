@@ -30,7 +30,7 @@ type Shell = (script: string, exitCode?: number) => Promise<string>;
 async function openHost(declarations: string): Promise<{ folder: string; shell: Shell }> {
   const folder = temporaryFolder({
     "c.mesos": `cluster c { os = debian12 }\n${declarations}`,
-    ssh: "#!/bin/sh\nexec sh -s\n",
+    ssh: "#!/bin/sh\nexec bash -s\n",
   });
   chmodSync(join(folder, "ssh"), 0o755);
   const lab = await openLab("10.82.0.1");

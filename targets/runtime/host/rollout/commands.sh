@@ -93,7 +93,7 @@
 
 # A service's script starts with its facts, and ends with its archive.
 facts() {
-  sed '/^# End of the facts$/q' "$0" && older_playbook_guard
+  sed '/^# End of the facts$/q' "$0" && older_version_guard
 }
 
 archive() {

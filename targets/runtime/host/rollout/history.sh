@@ -21,16 +21,17 @@ updated_history() {
 list_history() {
   local file
   for file in history-*; do
+    # shellcheck disable=SC2016 # For sed, $ is the last line.
     if [ -e "$file" ] && [[ $file != *.part ]]; then sed -n '/^1 [^ ]* [^ ]* undone /!h; ${g; s/^./history &/p;}' "$file"; fi
   done
 }
 
 # The playbooks of 0.3 to 0.5 don't read the history, but they execute a service's stored facts before they change it. This code
 # makes them stop and release their lock. The only refusal that 0.3 and 0.4 accept from any host is about the inventory.
-older_playbook_guard() {
+older_version_guard() {
   # shellcheck disable=SC2016 # It runs later.
   echo 'declare -F list_history >/dev/null || case " ${FUNCNAME[*]-} " in
   *" look "*) echo "inventory requires-newer-mesosc" ;;
-  *" gather "*) echo "problem a newer mesosc has deployed this host. Upgrade mesosc, and compile again." ;;
+  *" gather "*) echo "problem a newer mesosc has deployed this host. Upgrade mesosc." ;;
 esac'
 }
