@@ -58,7 +58,7 @@ scenario("a reinstalled host gets its firewall first", { baseline: admitting(con
   const { z2 } = run.hosts;
   await shell(z2, reinstall);
   await untilServing(run, [run.hosts.z1, run.hosts.z3]);
-  await assertFinishes(run, admitting(controllerAddress), "-e mesosc_resync=z2");
+  await assertFinishes(run, admitting(controllerAddress), "--set resync=z2");
   // The start guard writes its marker just before the first start.
   await shell(
     z2,

@@ -1,5 +1,6 @@
 // Stale compiles, stale checkouts, and older versions of mesosc.
 import { assert } from "vitest";
+import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
 import { clusterFile, harmlessChange } from "./harness/cluster-files.ts";
@@ -13,13 +14,17 @@ const commit = "git add prod.mesos out.deployed && git -c user.name=a -c user.em
 /** The mesosc.js of released versions, separated by colons. */
 const releases = process.env["OLDER_MESOSC"]?.split(":") ?? [];
 
+// The lab gives every service this variable, which `status` would otherwise report as drift.
+const labSettings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
+const baseline = clusterFile({ settings: labSettings });
+
 async function assertReports(checkout: Checkout, script: string, message: RegExp): Promise<void> {
   const result = await checkout.run(script);
   assertFailed(result, script);
   assert.match(result.output, message);
 }
 
-scenario("a stale compile, a stale checkout and an older mesosc change nothing", {}, async (run) => {
+scenario("a stale compile, a stale checkout and an older mesosc change nothing", { baseline }, async (run) => {
   const { checkout: alice, hosts, servers } = run;
   const before = await pids(servers);
   const bob = run.clone("bob");
@@ -30,7 +35,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   assertSucceeded(await alice.run("mesosc compile --format ansible && mesosc compile && git checkout -q prod.mesos"));
   await assertReports(alice, playbook, /compiled files are stale/);
 
-  alice.write("prod.mesos", clusterFile({ settings: 'backup { to = "/var/backups/zookeeper" }' }));
+  alice.write("prod.mesos", clusterFile({ settings: `${labSettings}  backup { to = "/var/backups/zookeeper" }` }));
   assertSucceeded(await alice.run(`${apply} && ${commit}`, { container: "laptop" }));
   for (const script of [apply, `mesosc compile --format ansible && ${playbook}`])
     await assertReports(bob, script, /stale.*@laptop,.*commit.*zookeeper-backup/s);
