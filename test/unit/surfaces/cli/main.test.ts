@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
+import { temporaryFolder } from "../../../helpers/folder.ts";
 import { version } from "../../../../src/support/version.ts";
 
 test("mesosc without arguments prints help that lists every command", async () => {
@@ -82,7 +83,7 @@ test("both ways to request a command's help give the same output", async () => {
 test.each([["check"], ["compile"], ["compile", "x.mesos"], ["why"], ["completion"], ["completion", "tcsh"]])(
   "%s %s reports a missing or invalid argument",
   async (...words) => {
-    const { exitCode, results, messages } = await mesosc(words);
+    const { exitCode, results, messages } = await mesosc(words, { folder: temporaryFolder() });
     expect({ exitCode, results }).toEqual({ exitCode: 2, results: "" });
     expect(messages).toMatch(/^mesosc: /);
   },
