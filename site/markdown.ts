@@ -22,7 +22,10 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
   const marked = new Marked({
     renderer: {
       heading({ tokens, depth }) {
-        const id = anchorOf(plain(tokens));
+        const anchor = anchorOf(plain(tokens));
+        // As on GitHub, a repeated heading gets a number.
+        const repeats = headings.filter((earlier) => anchorOf(earlier.text) === anchor).length;
+        const id = repeats === 0 ? anchor : `${anchor}-${repeats}`;
         headings.push({ id, text: plain(tokens), depth });
         return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
@@ -54,7 +57,7 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
     summary: plain((paragraphs[0] as Tokens.Paragraph | undefined)?.tokens ?? []).replaceAll("\n", " "),
     html,
     headings: headings.filter(({ depth }) => depth === 2),
-    entries: entriesOf(tokens),
+    entries: entriesOf(tokens, headings),
   };
 }
 
@@ -64,12 +67,16 @@ export function pictureOf(file: string): string {
 }
 
 /** One for each heading, with the text below it. */
-function entriesOf(tokens: readonly { readonly type: string; readonly raw: string }[]): readonly Entry[] {
+function entriesOf(
+  tokens: readonly { readonly type: string; readonly raw: string }[],
+  headings: readonly Heading[],
+): readonly Entry[] {
   const entries: { title: string; id: string; text: string }[] = [];
   for (const token of tokens) {
-    const title = token.type === "heading" ? token.raw.replace(/^#+\s*|[`*]|\s+$/g, "") : undefined;
+    const heading = token.type === "heading" ? headings[entries.length] : undefined;
     const last = entries.at(-1);
-    if (title !== undefined) entries.push({ title, id: entries.length === 0 ? "" : anchorOf(title), text: "" });
+    if (heading !== undefined)
+      entries.push({ title: heading.text, id: entries.length === 0 ? "" : heading.id, text: "" });
     else if (last !== undefined) last.text += ` ${token.raw}`;
   }
   return entries;
