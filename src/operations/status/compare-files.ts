@@ -64,6 +64,12 @@ export function driftedOn(
   });
 }
 
+/** The services whose files the host failed to compare with its last rollout, for example because the record is damaged. */
+export function uncomparedServices(tree: NodeTree, collected: NodeFiles): readonly string[] {
+  const names = tree.services.map(({ name }) => name);
+  return names.filter((name) => /^failed$/m.test(collected.read(`/mesosc/deployed/${name}.drift`) ?? ""));
+}
+
 /** A file such as the start guard, which no comparison of settings covers. */
 export function isOwnScript(path: string): boolean {
   return path.startsWith("/etc/mesosc/");

@@ -176,6 +176,10 @@ function* fileProblems(
   { service: { node, desired, member }, next }: ServiceStatus,
   host: CollectedHost,
 ): Iterable<Diagnostic> {
+  if (host.uncompared.includes(desired.name)) {
+    const why = `tar couldn't compare its files with /var/lib/mesosc/${desired.name}.tar, the record of the last rollout`;
+    yield diagnose(statusUnknown, member.span, { service: desired.name, node: node.name, why });
+  }
   for (const { service, path, isMissing } of host.drifted) {
     if (service !== desired.name || (next?.length !== 0 && !isOwnScript(path))) continue;
     const problem = `${path} ${isMissing ? "is missing" : "was modified"}`;

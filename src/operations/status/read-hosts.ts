@@ -18,7 +18,7 @@ import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, FileDigests } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
-import { collectedDigests, driftedOn, type DriftedFile } from "./compare-files.ts";
+import { collectedDigests, driftedOn, uncomparedServices, type DriftedFile } from "./compare-files.ts";
 import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
 import { collectedChains, type CollectedChains } from "./presented-certificates.ts";
 import { hasAllProcesses } from "../hosts/processes/stopped-daemons.ts";
@@ -36,6 +36,8 @@ export interface CollectedHost {
   /** Files that take precedence over a service's generated files. */
   readonly winning: readonly (OverridingFile & { readonly service: string })[];
   readonly drifted: readonly DriftedFile[];
+  /** See `uncomparedServices`. */
+  readonly uncompared: readonly string[];
   /** See `unlistedScripts`. */
   readonly unlisted: readonly string[];
   /** See `collectedDigests`. */
@@ -99,6 +101,7 @@ export async function readHosts(
       outdated: outdatedFiles(host),
       winning,
       drifted,
+      uncompared: tree === undefined ? [] : uncomparedServices(tree, files),
       unlisted: unlistedScripts(files),
       files:
         node === undefined || tree === undefined ? new Map() : collectedDigests(cluster, node, tree, files, overridden),

@@ -287,7 +287,9 @@ for list in /var/lib/mesosc/*.files; do
   name=$(basename "$list" .files)
   case $name in bundle@* | '*') continue ;; esac
   mkdir -p deployed && cat "$list" >"deployed/$name.files"
-  LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 | grep -v ': Mod time differs$' >"deployed/$name.drift"
+  # The status is 1 if files differ.
+  { LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 || [ $? = 1 ] || echo failed; } |
+    grep -v ': Mod time differs$' >"deployed/$name.drift"
 done
 
 # The node-level files that the playbook has delivered: whether each bundle is in effect, and its record. Only root can read them.

@@ -50,9 +50,10 @@ test("a rewritten state file keeps its last deployment", async () => {
 const guard = "etc/mesosc/zookeeper-guard.sh";
 
 test.each([
-  ["an older version has removed", "", "", "is missing"],
-  ["was deleted", guard, `tar: ${guard}: Warning: Cannot stat: No such file or directory`, "is missing"],
-  ["has a different mode", guard, `${guard}: Mode differs`, "was modified"],
+  ["an older version has removed", "", "", `/${guard} is missing`],
+  ["was deleted", guard, `tar: ${guard}: Warning: Cannot stat: No such file or directory`, `/${guard} is missing`],
+  ["has a different mode", guard, `${guard}: Mode differs`, `/${guard} was modified`],
+  ["the host failed to compare", guard, "tar: Unexpected EOF in archive\nfailed", "tar couldn't compare its files"],
 ])("status reports a file that %s", async (_, listed, drift, problem) => {
   const { folder, run } = await compiled();
   await run("compile c.mesos -o nodes");
@@ -62,7 +63,7 @@ test.each([
   writeFileSync(join(deployed, "zookeeper.files"), listed);
   writeFileSync(join(deployed, "zookeeper.drift"), drift);
   const { exitCode, results } = await run("status c.mesos --from nodes --format json");
-  expect([exitCode, results]).toEqual([1, expect.stringContaining(`/${guard} ${problem}`)]);
+  expect([exitCode, results]).toEqual([1, expect.stringContaining(problem)]);
   // Its settings are in sync, although the last rollout doesn't list it.
   expect(results).not.toContain("zoo.cfg is missing");
 });
