@@ -28,6 +28,7 @@ const shared = {
 const lazyFunctions = {
   "fast-glob": ["sync"],
   "tar-stream": ["pack", "extract"],
+  "node:child_process": ["spawn", "spawnSync"],
   "node:module": ["createRequire"],
   "certificate-issuer.ts": ["issuerKeyOf"],
 };
@@ -49,32 +50,47 @@ const lazyModules = {
   },
 };
 
+/** Editors and Git hooks run `check` on every change, and it starts faster without the other commands. */
+const onlyCheck = {
+  name: "only check",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/(commands\/|hosts\/read-ahead-worker)/ }, ({ path }) =>
+      path.endsWith("/check.ts") ? undefined : { external: true },
+    );
+  },
+};
+
 /** Bundles the command line. Each command is evaluated when it is first imported. */
-async function buildProgram() {
+async function bundleCommands(name, ...plugins) {
   const { metafile } = await esbuild.build({
     ...shared,
     minify: true,
     entryPoints: ["src/surfaces/cli/mesosc.ts"],
     format: "cjs",
-    plugins: [lazyModules, compiledTargets, precompiledTemplates],
+    plugins: [...plugins, lazyModules, compiledTargets, precompiledTemplates],
     define: { "import.meta.dirname": "__dirname" },
     // The wrapper that Node puts around a CommonJS module, for the launcher.
     banner: { js: "(function (exports, require, module, __filename, __dirname) {" },
     footer: { js: "})" },
-    outfile: "dist/program.cjs",
+    outfile: `dist/${name}.cjs`,
   });
-  writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
-  copy(".config/launcher.cjs", "mesosc.js", 0o755);
-  await writeCodeCache();
   return metafile;
 }
 
-/** Compiles a cluster once, so that the cache has the functions that this calls. */
-async function writeCodeCache() {
-  const code = `const script = require("./dist/mesosc.js");
-    process.once("exit", () => require("fs").writeFileSync("dist/program.cache", script.createCachedData()));`;
-  await node("-e", code, "mesosc", "compile", "fixtures/walkthrough/cluster.mesos", "-o", "dist/out");
+async function buildProgram() {
+  const [metafile] = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
+  writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
+  copy(".config/launcher.cjs", "mesosc.js", 0o755);
+  await Promise.all([writeCodeCache("program", "compile", "-o", "dist/out"), writeCodeCache("check", "check")]);
   rmSync(join(dist, "out"), { recursive: true });
+  return metafile;
+}
+
+/** Runs a command once, so that the bundle's cache has the functions that it calls. */
+function writeCodeCache(name, ...command) {
+  const code = `const script = require("./dist/mesosc.js");
+    process.once("exit", () => require("fs").writeFileSync("dist/${name}.cache", script.createCachedData()));`;
+  return node("-e", code, "mesosc", ...command, "fixtures/walkthrough/cluster.mesos");
 }
 
 async function buildLibrary() {

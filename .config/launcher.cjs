@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Runs program.cjs with V8's code cache from the build. A different version of Node ignores the cache.
+// Runs a bundle with V8's code cache from the build. A different version of Node ignores the cache.
 "use strict";
 const { existsSync, readFileSync } = require("node:fs");
 const { Script } = require("node:vm");
@@ -7,15 +7,14 @@ const { Script } = require("node:vm");
 // Most commands end before optimized code has paid for its compilation, so V8 is set to optimize later, and without inlining.
 // Node 22 optimizes in smaller steps. The other two flags save garbage collections at startup, and memory in large compiles.
 if (process.version.startsWith("v20.")) {
-  // Every command loads this module, and Node's own code cache is valid only until a flag changes.
-  require("node:child_process");
   require("node:v8").setFlagsFromString(
     "--interrupt-budget=200000 --no-turbo-inlining --semi-space-growth-factor=16 --no-allocation-site-pretenuring",
   );
 }
 
-const filename = `${__dirname}/program.cjs`;
-const cache = `${__dirname}/program.cache`;
+const bundle = process.argv[2] === "check" && existsSync(`${__dirname}/check.cjs`) ? "check" : "program";
+const filename = `${__dirname}/${bundle}.cjs`;
+const cache = `${__dirname}/${bundle}.cache`;
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
 const script = new Script(readFileSync(filename, "latin1"), { filename, cachedData });
 // The build creates the cache from this export.
