@@ -229,11 +229,23 @@ is_new_host() {
 
 # If the port is still taken while the service is stopped, another process would answer the health check.
 restart_cleanly() {
+  local reason
   reload_and_stop
   since=$(log_position)
   if ! is_port_freed_within 5; then outcome="Its $(describe_port_holder), which is not part of the service."; return 1; fi
   if changes_user && ! chown_data; then outcome="The owner of its data could not be changed to $user."; return 1; fi
-  start_now >/dev/null 2>&1 || { outcome="It could not be started."; return 1; }
+  reason=$(start_or_explain) || { outcome="It could not be started.${reason:+ $reason}"; return 1; }
+}
+
+# A script that fails before it opens its log only prints the cause. That goes to a file, because a daemon could keep a pipe open.
+start_or_explain() {
+  local output status
+  if has_journal || ! output=$(mktemp 2>/dev/null); then start_now >/dev/null 2>&1; return; fi
+  start_now >"$output" 2>&1
+  status=$?
+  [ "$status" = 0 ] || tail -n 3 "$output" | hide_secrets
+  rm -f "$output"
+  return "$status"
 }
 
 # The service is healthy, so its new files become the target of future rollbacks.

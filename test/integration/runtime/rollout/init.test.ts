@@ -52,6 +52,11 @@ describe.skipIf(lacks("namespaces", "iproute2", "insserv"))("init systems", () =
       "start/running",
     ],
     [
+      "a failed start shows the message of the init system",
+      "sed -i 's/start) echo/start) echo No such job; exit 1; echo/' /usr/local/sbin/initctl; with upstart; grep -o 'It could.*' /changed",
+      "It could not be started. No such job",
+    ],
+    [
       "a stop doesn't wait for upstart's restart delay",
       "with upstart; touch /crashed; bash /programs/a.sh pause; cat /crashed /job",
       "stop/waiting",
