@@ -74,9 +74,22 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
     const { review } = await run({}, { heap: "4g" });
     expect(review).toMatchObject({ drift: [{ hosts: ["z2"], change: "-Xmx4g → -Xmx1g" }], steps: [{ hosts: ["z2"] }] });
     const approval = review?.approval ?? "";
-    expect(await run({ approval }, { heap: "8g" })).toMatchObject({ outcome: "outdated" });
+    expect(await run({ approval }, { heap: "8g" })).toMatchObject({
+      outcome: "outdated",
+      summary: expect.not.arrayContaining([expect.stringContaining("failed")]) as unknown,
+    });
     const { summary } = await run({ approval }, { heap: "4g" });
     expect(summary).toContain("Replaced on z2, and archived there in /var/lib/mesosc/replaced: /etc/environment");
+  });
+
+  test("takes over the lock on request, even without other steps", async () => {
+    const { run } = await startAdapter();
+    const variables = { unlock: "true" };
+    const { review } = await run({ variables });
+    expect(review?.steps).toMatchObject([{ action: "unlock" }]);
+    const { summary, commands } = await run({ variables, approval: review?.approval ?? "" });
+    expect(summary).toContain("Took over the lock on z1, z2 and z3.");
+    expect(commands.slice(-3)).toEqual(thrice("release"));
   });
 
   test("refuses a full restart with fewer connections than a quorum", async () => {

@@ -75,6 +75,7 @@ class Case:
             tuple(event.get("limit", ())),
             tuple(event.get("tags", ())),
             check=event.get("check", False),
+            is_reviewed=event.get("isReviewed", False),
         )
         run = (Apply if event.get("isApply") else Invocation)(
             name, world, self.projects[name], holder_for(name, world), flags

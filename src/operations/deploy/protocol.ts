@@ -77,6 +77,8 @@ export interface ReviewEvent {
   readonly warnings: readonly string[];
   /** The caller must obtain these before it passes `approval` on. */
   readonly consents: readonly Consent[];
+  /** How to refer to each step of `mesosc plan`, whose numbers differ. */
+  readonly citations: readonly string[];
   readonly approval: string;
 }
 
@@ -119,6 +121,7 @@ export interface ActionEvent {
   readonly subject: string;
   /** "" for `verify`. */
   readonly host: string;
+  /** "" if a finished action has nothing to report. */
   readonly text: string;
   /** Further messages from the host. */
   readonly details: readonly string[];

@@ -117,7 +117,9 @@ export class Executor {
     });
     failures.delete(name);
     if (result.kind === "failure") {
-      failures.set(name, result.help === undefined ? result.reason : `${result.reason}; ${result.help}`);
+      // Without the address, the hosts that reject the same user share a line.
+      const reason = result.reason.replace(`@${destination}: `, ": ");
+      failures.set(name, result.help === undefined ? reason : `${reason}; ${result.help}`);
       return this.#send({ type: "reply", id, failure: result.reason });
     }
     const { status, stdout, stderr } =

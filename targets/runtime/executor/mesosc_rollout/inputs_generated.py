@@ -21,6 +21,7 @@ class PlaybookStepNeeds(TypedDict):
 
 
 class PlaybookStep(TypedDict):
+    number: int
     text: str
     textForOne: str
     source: str
@@ -43,12 +44,19 @@ class PlaybookStep(TypedDict):
     installs: list[str]
 
 
+class OutlineStep(TypedDict):
+    action: str
+    subject: str
+    text: str
+
+
 PlaybookClientChangeConfirm = Literal["", "later", "start"]
 
 
 class PlaybookClientChange(TypedDict):
     client: str
-    text: str
+    timing: str
+    action: str
     reminder: str
     stop: int
     confirm: PlaybookClientChangeConfirm
@@ -96,6 +104,7 @@ class PlanFile(_PlanFile):
     left: dict[str, str]
     isKnown: bool
     steps: list[PlaybookStep]
+    outline: list[OutlineStep]
     change: str
     registrar: str
     mayDisconnect: bool
@@ -297,6 +306,7 @@ class ReviewEvent(TypedDict):
     clients: list[str]
     warnings: list[str]
     consents: list[Consent]
+    citations: list[str]
     approval: str
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from .inputs_generated import PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
+from .inputs_generated import OutlineStep, PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
 from .kinds import KINDS, Action, Kind
 
 
@@ -14,6 +14,8 @@ class Step:
     action: Action
     text: str = ""
     text_for_one: str = ""
+    number: int = 0
+    """In `mesosc plan`; 0 for a step that it doesn't have."""
     wait: PlaybookStepWait = "each"
     service: str = ""
     group: str = ""
@@ -71,6 +73,7 @@ class Step:
     def parse(step: PlaybookStep) -> Step:
         return Step(
             action=step["action"],
+            number=step["number"],
             text=step["text"],
             text_for_one=step["textForOne"],
             wait=step["wait"],
@@ -170,6 +173,7 @@ class Plan:
     """By node: facts about its imported services, which only the scripts read."""
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
+    outline: Sequence[OutlineStep]
     client_changes: tuple[PlaybookClientChange, ...] = ()
     mesosc: str = ""
 
@@ -205,5 +209,6 @@ class Plan:
             imported=plan["imported"],
             steps=tuple(map(Step.parse, plan["steps"])),
             groups=tuple(map(Group.parse, plan["groups"])),
+            outline=plan["outline"],
             client_changes=tuple(plan.get("clientChanges", ())),
         )
