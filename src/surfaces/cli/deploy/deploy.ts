@@ -201,7 +201,8 @@ class Deployment {
       parallel: this.#request.ssh.parallel,
       variables: { ...defaults, ...this.#variables },
     };
-    return executor.run({ type: "start", ...start, ...(approval !== undefined && { approval }) }, onAction);
+    const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
+    return executor.run({ type: "start", ...start, ...approved }, onAction);
   }
 
   async #execute(approval: string): Promise<EndEvent> {

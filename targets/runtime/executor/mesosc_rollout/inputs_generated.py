@@ -218,6 +218,7 @@ StartMessageOperation = Literal["restore", "rollout"]
 
 class _StartMessage(TypedDict, total=False):
     approval: str
+    followsReview: bool
     nodes: list[str]
 
 
@@ -247,7 +248,12 @@ class ReplyMessage(_ReplyMessage):
 RunRequestType = Literal["run"]
 
 
-class RunRequest(TypedDict):
+class _RunRequest(TypedDict, total=False):
+    script: str
+    scriptInput: str
+
+
+class RunRequest(_RunRequest):
     type: RunRequestType
     input: str
     id: int

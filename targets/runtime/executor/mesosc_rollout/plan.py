@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from .inputs_generated import OutlineStep, PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
 from .kinds import KINDS, Action, Kind
@@ -44,6 +45,11 @@ class Step:
     is_full_restart: bool = False
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
+
+    @cached_property
+    def host_set(self) -> frozenset[str]:
+        """For lookups that are repeated for each host."""
+        return frozenset(self.hosts)
 
     @property
     def kind(self) -> Kind:
