@@ -21,7 +21,6 @@ class PlaybookStepNeeds(TypedDict):
 
 
 class PlaybookStep(TypedDict):
-    number: int
     text: str
     textForOne: str
     source: str
@@ -44,19 +43,12 @@ class PlaybookStep(TypedDict):
     installs: list[str]
 
 
-class OutlineStep(TypedDict):
-    action: str
-    subject: str
-    text: str
-
-
 PlaybookClientChangeConfirm = Literal["", "later", "start"]
 
 
 class PlaybookClientChange(TypedDict):
     client: str
-    timing: str
-    action: str
+    text: str
     reminder: str
     stop: int
     confirm: PlaybookClientChangeConfirm
@@ -104,7 +96,6 @@ class PlanFile(_PlanFile):
     left: dict[str, str]
     isKnown: bool
     steps: list[PlaybookStep]
-    outline: list[OutlineStep]
     change: str
     registrar: str
     mayDisconnect: bool
@@ -218,7 +209,6 @@ StartMessageOperation = Literal["restore", "rollout"]
 
 class _StartMessage(TypedDict, total=False):
     approval: str
-    followsReview: bool
     nodes: list[str]
 
 
@@ -248,12 +238,7 @@ class ReplyMessage(_ReplyMessage):
 RunRequestType = Literal["run"]
 
 
-class _RunRequest(TypedDict, total=False):
-    script: str
-    scriptInput: str
-
-
-class RunRequest(_RunRequest):
+class RunRequest(TypedDict):
     type: RunRequestType
     input: str
     id: int
@@ -312,7 +297,6 @@ class ReviewEvent(TypedDict):
     clients: list[str]
     warnings: list[str]
     consents: list[Consent]
-    citations: list[str]
     approval: str
 
 

@@ -5,10 +5,10 @@
 
 # Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its state.
 await() {
-  local first now polls=0 started=$SECONDS
+  local first now started=$SECONDS
   first=$(daemon_process)
   while :; do
-    if [ $((polls += 1)) -le 10 ]; then sleep 0.1; else sleep 0.3; fi
+    sleep 0.1
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
     if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi
@@ -79,7 +79,7 @@ runs_planned_version() {
 
 # Prints the version without the package's suffix.
 print_version() {
-  [[ ! ${record-} =~ .*\"release\":\"([0-9.]+) ]] || echo "${BASH_REMATCH[1]}"
+  sed -nE 's/.*"release":"([0-9.]+).*/\1/p' <<<"${record-}"
 }
 
 describe() {

@@ -93,10 +93,7 @@ is_empty() {
 }
 
 is_sole() {
-  local answer
-  [ -n "${sole-}" ] || return
-  answer=$(query "${sole_page:-$request}")
-  matches "$sole"
+  [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(query "${sole_page:-$request}")"
 }
 
 # The ID of a running agent.
@@ -113,5 +110,5 @@ bare_identity() {
 
 # Whether the service responds to a client's request. The request and the response are binary, so both are in hexadecimal.
 is_served() {
-  [ -z "${client_sends-}" ] || [[ $(send_bytes "$client_sends") =~ $client_gets ]]
+  [ -z "${client_sends-}" ] || grep -qE -e "$client_gets" <<<"$(send_bytes "$client_sends")"
 }
