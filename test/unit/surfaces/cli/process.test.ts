@@ -108,7 +108,7 @@ test("a corrupt code cache is harmless", () => {
   const folder = temporaryFolder({ "c.mesos": validCluster });
   const project = join(import.meta.dirname, "../../../..");
   spawnSync("cp", ["-r", join(project, "dist"), join(project, "targets"), folder]);
-  spawnSync("bash", ["-c", "echo damaged > dist/program.cache"], { cwd: folder });
+  spawnSync("bash", ["-c", "echo damaged | tee dist/*.cache"], { cwd: folder });
   expect(spawnSync(process.execPath, ["dist/mesosc.js", "check", "c.mesos"], { cwd: folder }).status).toBe(0);
 });
 
