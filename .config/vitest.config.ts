@@ -4,12 +4,15 @@ import { join } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
 import { waitTimeout } from "../test/helpers/timeouts.ts";
+import { nativeSources } from "./native-sources.ts";
 
 /** The slowest files, in starting order. If one of them started late, the run would end with idle cores. */
 const slowFiles = [
+  /\/e2e\/(ensemble|mesos|frameworks|imported)\./,
+  // This file never waits, so it uses the cores while the first four do.
+  /\/simulation\/rollout\./,
   /\/e2e\//,
-  /\/vscode\.test/,
-  /\/git-install\./,
+  /\/(vscode|git-install|rollout-answers|runtime-linters|sources|mutations|corpus)\.test/,
   /\/test\/(integration|simulation)\//,
   /\/test\/unit\/(system|project|editors)\//,
   /\/(round-trip|every-value|built|certificates|own-ca|order)\.test/,
@@ -45,6 +48,8 @@ const modes: Readonly<Record<string, ViteUserConfig["test"]>> = {
 
 export default defineConfig(({ mode }) => ({
   root: join(import.meta.dirname, ".."),
+  // Watch mode needs the sources in Vitest's module graph.
+  plugins: process.argv.includes("run") ? [nativeSources] : [],
   test: {
     include: ["test/**/*.test.ts"],
     globalSetup: ["test/helpers/global-setup.ts"],
@@ -54,10 +59,18 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: SlowestFirst },
     // Each worker loads the sources once, so a test must leave modules and globals unchanged.
     isolate: false,
-    // Keeps the transformed sources between runs, which saves about five seconds per run.
+    // Keeps the transformed tests between runs.
     experimental: { fsModuleCache: true },
-    // Most optimized code doesn't run long enough in a worker to repay its compilation.
-    execArgv: ["--no-turbo-inlining", ...(process.version.startsWith("v20.") ? ["--interrupt-budget=1000000"] : [])],
+    execArgv: [
+      // Fewer garbage collections, which neither discard compiled functions nor compete with other workers for a core.
+      "--min-semi-space-size=64",
+      "--max-semi-space-size=64",
+      "--no-flush-bytecode",
+      "--single-threaded-gc",
+      // Most optimized code doesn't run long enough in a worker to repay its compilation.
+      "--no-turbo-inlining",
+      ...(process.version.startsWith("v20.") ? ["--interrupt-budget=1000000"] : []),
+    ],
     // test/helpers/suites.ts has the timeouts of tests and hooks.
     expect: { requireAssertions: true, poll: { timeout: waitTimeout } },
     reporters: [mode === "basic" ? "minimal" : "default", ...(process.env["NO_SKIP"] === "1" ? [failOnSkip] : [])],

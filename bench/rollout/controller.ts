@@ -3,8 +3,19 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Lab } from "../../test/e2e/boot/lab.ts";
+import { runInBackground } from "../../test/e2e/boot/run-in-background.ts";
+
+/** In milliseconds. On a few cores, deploying a hundred hosts can take longer than a test may. */
+const scriptTimeout = 30 * 60_000;
 
 const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+
+export const roundCount = Number(process.env["ROUNDS"] ?? 3);
+
+/** A part can take minutes, so it reports its progress on standard error. */
+export function printProgress(text: string): void {
+  console.error(`[${process.uptime().toFixed(0)} s] ${text}`);
+}
 
 /** The scripts that roll out prod.mesos. */
 export interface Driver {
@@ -16,7 +27,9 @@ export interface Driver {
 
 export function applyDriver(mesosc: string): Driver {
   const run = `"${process.execPath}" "${mesosc}" apply prod.mesos --yes --ssh-config ssh_config --deadline 600`;
-  return { deploy: run, run, restart: `${run} --set restart=zookeeper` };
+  // The deployment isn't measured, and the default key exchange costs more CPU time than a host command.
+  const deploy = `${run} --ssh-option KexAlgorithms=curve25519-sha256`;
+  return { deploy, run, restart: `${run} --set restart=zookeeper` };
 }
 
 export function playbookDriver(mesosc: string): Driver {
@@ -61,16 +74,9 @@ export function openController(lab: Lab): Controller {
       `ANSIBLE_SSH_CONTROL_PATH_DIR=/run/ssh-${++runCount}`,
     ];
     const start = performance.now();
-    const { status, stdout, stderr } = await lab.run(
-      "env",
-      "-C",
-      folder,
-      "-u",
-      "PYTHONDONTWRITEBYTECODE",
-      ...variables,
-      "bash",
-      "-ec",
-      script,
+    const { status, stdout, stderr } = await runInBackground(
+      [...lab.enter, "env", "-C", folder, "-u", "PYTHONDONTWRITEBYTECODE", ...variables, "bash", "-ec", script],
+      scriptTimeout,
     );
     if (status !== 0) throw new Error(`${script}\nexited with ${status}:\n${stdout}${stderr}`);
     return (performance.now() - start) / 1000;
@@ -78,6 +84,7 @@ export function openController(lab: Lab): Controller {
 
   async function deploy(driver: Driver, clusterFile: string): Promise<void> {
     writeFileSync(join(folder, "prod.mesos"), clusterFile);
+    printProgress("deploying the cluster");
     await time(driver.deploy);
   }
 

@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { closeLabs, openLab, type Lab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees, versionsInUse } from "../../test/e2e/boot/packages.ts";
-import { openController, sshTrue } from "./controller.ts";
-import { startLightHost } from "./light-host.ts";
+import { openController, roundCount, sshTrue } from "./controller.ts";
+import { startLightHosts } from "./light-host.ts";
 
 export const hostCount = Number(process.env["HOSTS"] ?? 100);
 
@@ -15,7 +15,6 @@ export interface Times {
   readonly hosts: number;
 }
 
-const roundCount = 3;
 const network = "10.84.0";
 
 const clusterFile = `cluster bench {
@@ -39,8 +38,11 @@ export async function measurePreflight(mesosc: string): Promise<{ preflight: Tim
   );
   const key = join(controller.folder, "key");
   await controller.time('ssh-keygen -q -t ed25519 -N "" -f key');
-  for (const number of numbers)
-    await startLightHost(lab, trees, { name: `h${number}`, address: `${network}.${number}`, key });
+  await startLightHosts(
+    lab,
+    trees,
+    numbers.map((number) => ({ name: `h${number}`, address: `${network}.${number}`, key })),
+  );
   writeFileSync(join(controller.folder, "prod.mesos"), clusterFile);
 
   async function measure(command: string): Promise<Times> {

@@ -5,7 +5,7 @@ import { mainProcess } from "../../test/e2e/boot/services.ts";
 import { serveSsh } from "../../test/e2e/boot/ssh.ts";
 import { blankTrees } from "../../test/e2e/boot/trees.ts";
 import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
-import { openController, type Driver } from "./controller.ts";
+import { openController, roundCount, type Driver } from "./controller.ts";
 
 /** The durations of one round, in seconds. */
 export interface Round {
@@ -13,7 +13,6 @@ export interface Round {
   readonly loop: number;
 }
 
-const roundCount = 3;
 const addresses = { z1: "10.82.0.1", z2: "10.82.0.2", z3: "10.82.0.3" };
 
 const clusterFile = `cluster bench { os = debian12 }

@@ -3,12 +3,20 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees } from "../../test/e2e/boot/packages.ts";
-import { applyDriver, openController, playbookDriver, sshTrue, type Controller, type Driver } from "./controller.ts";
-import { startLightHost } from "./light-host.ts";
+import {
+  applyDriver,
+  openController,
+  printProgress,
+  roundCount,
+  playbookDriver,
+  sshTrue,
+  type Controller,
+  type Driver,
+} from "./controller.ts";
+import { startLightHosts } from "./light-host.ts";
 
 export const agentCount = Number(process.env["AGENTS"] ?? 100);
 
-const roundCount = 3;
 const network = "10.83.0";
 
 const clusterFile = `cluster bench {
@@ -34,7 +42,12 @@ async function deployAgents(driver: Driver): Promise<Controller> {
   const trees = await packagedTrees(lab, [...hosts.keys()]);
   await controller.time('ssh-keygen -q -t ed25519 -N "" -f key');
   const key = join(controller.folder, "key");
-  for (const [name, address] of hosts) await startLightHost(lab, trees, { name, address, key });
+  printProgress(`starting ${hosts.size} hosts`);
+  await startLightHosts(
+    lab,
+    trees,
+    [...hosts].map(([name, address]) => ({ name, address, key })),
+  );
   await controller.deploy(driver, clusterFile);
   return controller;
 }
@@ -51,11 +64,13 @@ export async function measureUnchangedApply(mesosc: string): Promise<ApplyResult
   const read = (file: string): string => readFileSync(join(controller.folder, file), "utf8");
   const rounds = [];
   while (rounds.length < roundCount) {
+    printProgress(`round ${rounds.length + 1} of ${roundCount}`);
     const ssh = await controller.time(sshTrue(network, agentCount + 1));
     rounds.push({ ssh, apply: await controller.time(`set -o pipefail; ${driver.run} | tee log`) });
     if (!new RegExp(`^Read ${agentCount + 1} hosts[^]*^No changes`, "m").test(read("log")))
       throw new Error(`the run had changes, or skipped a host:\n${read("log")}`);
   }
+  printProgress("measuring memory");
   // Sampling takes CPU time, so it has a run of its own.
   await controller.time(`"${process.execPath}" "${import.meta.dirname}/peak-memory.mjs" ${driver.run} >peak`);
   await closeLabs();

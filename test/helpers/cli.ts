@@ -1,9 +1,13 @@
 // Runs mesosc in the test process, and captures its output.
+import { mkdtempSync } from "node:fs";
+import { join } from "node:path";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
 import { main } from "../../src/surfaces/cli/main.ts";
 import type { ExitCode, Shell, Stream } from "../../src/surfaces/cli/shell.ts";
+import { currentRun } from "./test-run.ts";
 
 export interface RunOptions {
+  /** The working directory; by default, a new empty one. */
   readonly folder?: string;
   readonly environment?: Shell["environment"];
   readonly input?: string;
@@ -18,11 +22,16 @@ export interface Outcome {
 
 export async function mesosc(
   words: readonly string[],
-  { folder = "/", environment = {}, input = "", ask }: RunOptions = {},
+  { folder = emptyFolder(), environment = {}, input = "", ask }: RunOptions = {},
 ): Promise<Outcome> {
   const [results, messages] = [capturedStream(), capturedStream()];
   const exitCode = await main(words, { results, messages, folder, environment, readStandardInput: () => input, ask });
   return { exitCode, results: results.text(), messages: messages.text() };
+}
+
+/** It stays until the run ends, because commands also run outside of tests. */
+function emptyFolder(): string {
+  return mkdtempSync(join(currentRun().folders[1], "empty-"));
 }
 
 function capturedStream(): Stream & { text(): string } {

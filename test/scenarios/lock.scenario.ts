@@ -3,7 +3,6 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
 import { brokenChange, clusterFile, harmlessChange, ignorePreflight } from "./harness/cluster-files.ts";
-import { playbook } from "./harness/driver.ts";
 import { firstToStop, pids, shell } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
 
@@ -33,11 +32,7 @@ scenario("a colleague takes the lock from a run in progress", {}, async (run) =>
   const job = run.checkout.rollOut(clusterFile(), slowRestart());
   const { first, others } = await firstToStop(run.servers);
   await untilServing(run, [first]);
-  // Unlike `apply`, the playbook takes the lock even if it has no steps.
-  const takeover = await colleague.rollOut(clusterFile(), "--set unlock=true", {
-    container: "laptop",
-    driver: playbook,
-  });
+  const takeover = await colleague.rollOut(clusterFile(), "--set unlock=true", { container: "laptop" });
   const result = await job;
   await assertUntouched(others, before);
   assertFailed(result, "the run that lost its lock");

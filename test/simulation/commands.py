@@ -205,7 +205,8 @@ class Shell:
 
     def do_gather(self, *words: str) -> Waiting[None]:
         host, say = self.host, self.lines.append
-        if self.holder and self.take_lock() and (yield from self.is_busy(60)):
+        waits = self._is_set("is_review") or (self.holder and self.take_lock())
+        if waits and (yield from self.is_busy(60)):
             say("problem an earlier run is still changing a service. Try again when it has finished.")
         if self._is_set("with_preflight"):
             self.do_preflight()

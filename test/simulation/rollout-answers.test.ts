@@ -36,6 +36,8 @@ interface Event {
   readonly historyEdit?: readonly [from: string, to: string];
   /** Uses the loop of `mesosc apply` instead of the playbook. */
   readonly isApply?: boolean;
+  /** With `isApply`: a review without the lock comes first. */
+  readonly isReviewed?: boolean;
 }
 
 interface Result {
@@ -229,6 +231,10 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
       ...matching(/has paused[^]*solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
     },
   ],
+  "a review cites its own step numbers, and quotes a completed step": [
+    [...switchedPort, { isApply: true }],
+    matching(/solr must change after the step "c-firewall.*" and before step 1,/),
+  ],
   "a client's old port closes after the confirmation": [
     [...switchedPort, confirmed],
     { ...unchanged, bundles: all.map((host) => `close_ports ${host}`) },
@@ -365,6 +371,10 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "the lock of a colleague's run is respected": [
     [deployed, killed, bob],
     refused("alice:1 has been rolling out since"),
+  ],
+  "a review waits for the change of a killed run": [
+    [deployed, { source: changed, killedAt: 17 }, { isApply: true, isReviewed: true }],
+    { status: 0, changed: ["change z1", "change z3"] },
   ],
   "that lock expires": [[deployed, killed, { ...bob, after: 700 }], restarted],
   "mesosc_unlock takes it over": [[deployed, killed, { ...bob, variables: { mesosc_unlock: true } }], restarted],

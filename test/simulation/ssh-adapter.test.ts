@@ -42,15 +42,17 @@ async function startAdapter() {
   async function run(start: Partial<StartMessage>, { interruptAt = "", heap = "" } = {}) {
     send({ type: "start", project: join(folder, "out"), operation: "rollout", parallel: 100, variables: {}, ...start });
     const commands: string[] = [];
+    let preflights = 0;
     const events: ExecutorEvent[] = [];
     for (;;) {
       const message = JSON.parse(String((await lines.next()).value)) as FromExecutor;
       if (message.type === "end")
-        return { ...message, commands, review: events.find((each) => each.type === "review") };
+        return { ...message, commands, preflights, review: events.find((each) => each.type === "review") };
       if (message.type === "review" || message.type === "action") events.push(message);
       if (message.type !== "run") continue;
       const command = /bash "\$file" (\w+)/.exec(Buffer.from(message.input, "base64").toString())?.[1] ?? "";
       commands.push(command);
+      if (atob(message.scriptInput ?? "").includes("requirements()")) preflights++;
       if (command === interruptAt) send({ type: "interrupt" });
       send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command, heap), stderr: "" });
     }
@@ -74,9 +76,34 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
     const { review } = await run({}, { heap: "4g" });
     expect(review).toMatchObject({ drift: [{ hosts: ["z2"], change: "-Xmx4g → -Xmx1g" }], steps: [{ hosts: ["z2"] }] });
     const approval = review?.approval ?? "";
-    expect(await run({ approval }, { heap: "8g" })).toMatchObject({ outcome: "outdated" });
+    expect(await run({ approval }, { heap: "8g" })).toMatchObject({
+      outcome: "outdated",
+      summary: expect.not.arrayContaining([expect.stringContaining("failed")]) as unknown,
+    });
     const { summary } = await run({ approval }, { heap: "4g" });
     expect(summary).toContain("Replaced on z2, and archived there in /var/lib/mesosc/replaced: /etc/environment");
+  });
+
+  test("takes over the lock on request, even without other steps", async () => {
+    const { run } = await startAdapter();
+    const variables = { unlock: "true" };
+    const { review } = await run({ variables });
+    expect(review?.steps).toMatchObject([{ action: "unlock" }]);
+    const { summary, commands } = await run({ variables, approval: review?.approval ?? "" });
+    expect(summary).toContain("Took over the lock on z1, z2 and z3.");
+    expect(commands.slice(-3)).toEqual(thrice("release"));
+  });
+
+  test("repeats preflight under the lock, unless the run follows its review without a prompt", async () => {
+    const { run } = await startAdapter();
+    const variables = { restart: "zookeeper" };
+    for (const followsReview of [true, false]) {
+      const { review } = await run({ variables });
+      const start = { variables, followsReview, approval: review?.approval ?? "" };
+      expect(review?.warnings.join("\n")).toContain("the script gave no result");
+      expect(await run(start)).toMatchObject({ outcome: "finished", preflights: followsReview ? 0 : 3, review });
+      expect(await run(start)).toMatchObject({ preflights: 3 });
+    }
   });
 
   test("refuses a full restart with fewer connections than a quorum", async () => {

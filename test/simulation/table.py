@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import errno
+import shutil
 import subprocess
 from contextlib import nullcontext
+from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -17,7 +19,7 @@ from mesosc_rollout.state.records import Record
 from . import firewall
 from .ansible import Flags, Invocation
 from .apply import Apply
-from .compiler import LoadedProject, compile_in
+from .compiler import Compiled, LoadedProject, compile_cached, compile_in
 from .operators import holder_for
 from .world import World
 
@@ -47,6 +49,15 @@ class Case:
         self.folder, self.world = folder, World(nodes)
         self.projects: dict[str, LoadedProject] = {}
 
+    def _compile(self, name: str, source: str, state: str) -> Compiled:
+        if state or name in self.projects:
+            return compile_in(self.folder / name, source, state)
+        # Most cases start with the same cluster file, so a new checkout is a copy.
+        original = self.folder.with_name(f"{name}-{sha256(source.encode()).hexdigest()}")
+        compiled = compile_cached(original, source, state)
+        shutil.copytree(original, self.folder / name, symlinks=True)
+        return compiled
+
     def play(self, event: dict[str, Any]) -> dict[str, object]:
         """`Event` in rollout-answers.test.ts describes the fields."""
         name, world = event.get("by", "alice"), self.world
@@ -55,9 +66,7 @@ class Case:
                 self.projects[event.get("stateOf", name)].state if name in self.projects or "stateOf" in event else ""
             )
             state = state.replace(*event.get("stateEdit", ("", "")))
-            self.projects[name] = LoadedProject(
-                self.folder / name / "out", compile_in(self.folder / name, event["source"], state)
-            )
+            self.projects[name] = LoadedProject(self.folder / name / "out", self._compile(name, event["source"], state))
         if "shell" in event:
             subprocess.run(
                 ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
@@ -75,6 +84,7 @@ class Case:
             tuple(event.get("limit", ())),
             tuple(event.get("tags", ())),
             check=event.get("check", False),
+            is_reviewed=event.get("isReviewed", False),
         )
         run = (Apply if event.get("isApply") else Invocation)(
             name, world, self.projects[name], holder_for(name, world), flags

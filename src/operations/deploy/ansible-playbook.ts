@@ -31,11 +31,12 @@ interface Slot {
 const rollback = "-1";
 
 export function playbookView(plan: PlaybookPlan, bundles: readonly string[] = []): PlaybookView {
-  const planned = plan.steps.map(({ action, service, group, text }): Slot => {
-    if (action !== "backup") return { service, name: text };
-    const { protects = [] } = plan.groups.find(({ name }) => name === group) ?? {};
-    const precedes = plan.groups.filter(({ name }) => protects.includes(name)).map((each) => each.service);
-    return { service, name: text, precedes };
+  const planned = plan.steps.map(({ action, service, group, number, text }): Slot => {
+    const name = number === 0 ? text : `step ${number} of ${plan.outline.length}: ${text}`;
+    if (action !== "backup") return { service, name };
+    const { protects = [] } = plan.groups.find((each) => each.name === group) ?? {};
+    const precedes = plan.groups.filter((each) => protects.includes(each.name)).map((each) => each.service);
+    return { service, name, precedes };
   });
   const slots = [...planned, ...spareSlots(plan)];
   const services = yamlList(new Set(slots.map(({ service }) => service)));

@@ -5,14 +5,14 @@ import { describeNotCompared } from "../plan/changes/hidden-values.ts";
 import type { Row } from "../plan/output/change-table.ts";
 import { rowsOf } from "../plan/output/print-plan.ts";
 import type { Plan } from "../plan/plan.ts";
-import { stepText } from "../plan/steps/step-text.ts";
+import { manualActionText } from "../plan/steps/citations.ts";
 import type { ActionEvent, EndEvent, ReviewEvent } from "./protocol.ts";
 
 /** One line of the output: the plan, then the actions, and then the end. A refusal can come without a plan. */
 export type ApplyJson = PlanEvent | ActionEvent | EndEvent;
 
 /** Everything that the run will do. */
-export interface PlanEvent extends Omit<ReviewEvent, "type" | "approval"> {
+export interface PlanEvent extends Omit<ReviewEvent, "type" | "approval" | "citations"> {
   readonly type: "plan";
   readonly cluster: string;
   /** The rows of the table of changes, including drift. */
@@ -30,32 +30,18 @@ export function planEvent(
   plan: Plan | undefined,
   connectionErrors: readonly string[],
 ): PlanEvent {
-  const { approval: _, ...facts } = review;
+  const { approval: _, citations, ...facts } = review;
+  const cite = (number: number): string => citations[number - 1] ?? "the rollout";
   const own = review.steps.length === 0 ? undefined : plan;
   return {
     ...facts,
     type: "plan",
     cluster,
     changes: [...(own === undefined ? [] : rowsOf(withoutDrift(own, review))), ...driftRows(review)],
-    clients: review.clients.map((text) => renumbered(text, plan, review)),
-    outside: (own?.outside ?? []).map(({ service, text }) => `${service}: ${renumbered(text, plan, review)}`),
+    outside: (own?.outside ?? []).map((each) => `${each.service}: ${manualActionText(each, cite)}`),
     warnings: [...new Set([...review.warnings, ...describeNotCompared(own?.notCompared ?? [])])],
     connectionErrors,
   };
-}
-
-/**
- * Advice for clients cites the planner's steps by number, but the review omits completed steps, and adds others. A step
- * without exactly one counterpart in the review is cited by its sentence.
- */
-export function renumbered(advice: string, plan: Plan | undefined, { steps }: Pick<ReviewEvent, "steps">): string {
-  return advice.replaceAll(/(?<=\b(?:before|during|after|from) )step (\d+)/g, (cited, number: string) => {
-    const planned = plan?.steps[Number(number) - 1];
-    if (planned === undefined) return cited;
-    const text = stepText(planned);
-    const [same, another] = steps.filter((step) => step.text === text);
-    return same !== undefined && another === undefined ? `step ${same.number}` : `the step "${text}"`;
-  });
 }
 
 /** The planner only records that files have drifted. The review has the details. */

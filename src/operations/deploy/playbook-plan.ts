@@ -4,7 +4,7 @@ import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { backupStepsOn } from "../plan/steps/backup-steps.ts";
 import { backupFacts, changeId, type BackupFacts } from "./playbook-backups.ts";
 import { watchedOwnSettings, watchedSettings } from "../plan/strategy/transition-rules.ts";
-import { clientChangeText, reminderText } from "../plan/clients/client-change.ts";
+import { reminderText, timingText } from "../plan/clients/client-change.ts";
 import { groupOf } from "../plan/groups.ts";
 import { importedFacts } from "./imported-facts.ts";
 import { blockingDecisions, type Plan } from "../plan/plan.ts";
@@ -22,6 +22,8 @@ export interface PlaybookPlan {
   /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the playbook uses the steps in `groups`. */
   readonly isKnown: boolean;
   readonly steps: readonly PlaybookStep[];
+  /** All steps of `mesosc plan`, including those for node-level files. */
+  readonly outline: readonly OutlineStep[];
   /** See `changeId`. */
   readonly change: string;
   /** The group whose leader lists the registered agents; "" if there is none. */
@@ -38,10 +40,18 @@ export interface PlaybookPlan {
   readonly groups: readonly PlaybookGroup[];
 }
 
+interface OutlineStep {
+  readonly action: string;
+  readonly subject: string;
+  readonly text: string;
+}
+
 interface PlaybookStep extends Pick<
   Step,
   "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"
 > {
+  /** The position in `outline`, from 1; 0 for a step planned in advance. */
+  readonly number: number;
   /** The sentence that `mesosc plan` prints. */
   readonly text: string;
   /** For a step planned in advance: the sentence if it applies to only one node. */
@@ -69,8 +79,9 @@ interface PlaybookStep extends Pick<
 
 interface PlaybookClientChange {
   readonly client: string;
-  /** What `mesosc plan` prints after the client's name. */
-  readonly text: string;
+  /** A format string, whose arguments are the steps in `outline`: `must change before {0}`. */
+  readonly timing: string;
+  readonly action: string;
   /** See `reminderText`. */
   readonly reminder: string;
   /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
@@ -115,6 +126,7 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     registrar: masters?.id ?? "",
     mayDisconnect: mayDisconnect(plan),
     steps: plan === undefined ? possibleBackups(groups) : plannedSteps(plan),
+    outline: (plan?.steps ?? []).map((step) => ({ action: step.action, subject: step.service, text: stepText(step) })),
     change: changeId(groups),
     problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
     ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
@@ -126,10 +138,11 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
 function plannedSteps({ steps, strategies, changes }: Plan): readonly PlaybookStep[] {
   return steps.flatMap((step, index) => {
     if (kindOf(step).isNodeLevel) return [];
-    const text = `step ${String(index + 1)} of ${String(steps.length)}: ${stepText(step)}`;
+    const text = stepText(step);
     const phases = strategies.get(step.group)?.phases ?? [];
     return {
       ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
+      number: index + 1,
       files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
       identityFiles: identityFiles(step, changes),
     };
@@ -142,12 +155,13 @@ function clientChanges({ clients, steps }: Plan): readonly PlaybookClientChange[
     own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
   );
   return clients.map((change) => {
-    const { client, urgency, after, before = 0 } = change;
+    const { client, action, urgency, after, before = 0 } = change;
     const stop = stops.get(change) ?? 0;
     const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
     const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
     const confirm = urgency === "must" && after < before ? when : "";
-    return { client, text: clientChangeText(change), reminder: reminderText(change), stop, confirm, blocks };
+    const timing = timingText(change, (number) => `{${number - 1}}`);
+    return { client, timing, action, reminder: reminderText(change), stop, confirm, blocks };
   });
 }
 
@@ -222,6 +236,7 @@ function playbookStep(step: AdvanceStep, previous: Step | undefined): PlaybookSt
   // After a copy, the new members have the data that they need.
   const startsEmpty = step.rollout.data !== undefined && previous?.from === undefined;
   return {
+    number: 0,
     text,
     textForOne,
     action,

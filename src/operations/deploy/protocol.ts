@@ -14,6 +14,8 @@ export interface StartMessage {
   readonly operation: "rollout" | "restore";
   /** The `approval` of a review. Without one, the run is a review: it takes no lock, and changes no host. */
   readonly approval?: string;
+  /** No prompt lies between the review and this run, so the review's preflight results still apply. */
+  readonly followsReview?: boolean;
   /** How many hosts run a task at the same time. */
   readonly parallel: number;
   /** The nodes that may change; by default, all. */
@@ -41,6 +43,10 @@ export interface RunRequest extends HostRequest {
   readonly type: "run";
   /** In Base64. */
   readonly input: string;
+  /** The path of a file that follows `input`. Scripts are large, and many hosts get the same one. */
+  readonly script?: string;
+  /** Follows the script. In Base64. */
+  readonly scriptInput?: string;
 }
 
 /** Copies a file to the host. The `stdout` of the reply is the path of the copy, which the executor removes. */
@@ -77,6 +83,8 @@ export interface ReviewEvent {
   readonly warnings: readonly string[];
   /** The caller must obtain these before it passes `approval` on. */
   readonly consents: readonly Consent[];
+  /** How to refer to each step of `mesosc plan`, whose numbers differ. */
+  readonly citations: readonly string[];
   readonly approval: string;
 }
 
@@ -119,6 +127,7 @@ export interface ActionEvent {
   readonly subject: string;
   /** "" for `verify`. */
   readonly host: string;
+  /** "" if a finished action has nothing to report. */
   readonly text: string;
   /** Further messages from the host. */
   readonly details: readonly string[];

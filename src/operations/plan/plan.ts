@@ -29,7 +29,7 @@ import { groupOf, groupOfMember } from "./groups.ts";
 import { bootEntryActions, unsupervisedActions, withHandovers } from "./steps/handovers.ts";
 import { withMovedServers } from "./changes/moved-servers.ts";
 import { orderSteps } from "./order/order.ts";
-import type { ManualAction, Risk, Step } from "./steps/step.ts";
+import type { TimedAction, Risk, Step } from "./steps/step.ts";
 import { manualActions } from "./manual-actions.ts";
 import { nodesOf, type PlannedChange } from "./changes/planned-change.ts";
 import { separateData } from "./changes/separate-data.ts";
@@ -61,7 +61,7 @@ export interface Plan {
   /** The changes to declared clients, in the order of their declarations. */
   readonly clients: readonly ClientChange[];
   /** Manual actions outside the cluster file. */
-  readonly outside: readonly ManualAction[];
+  readonly outside: readonly TimedAction[];
   /** The diagnostics that the operator has to review. All but data moves block the playbook; see `blockingDecisions`. */
   readonly decisions: readonly Diagnostic[];
   readonly notCompared: readonly NotCompared[];

@@ -1,6 +1,7 @@
 // The entry point: connects the command line to Node's streams and exits with the command's exit code.
-import { fstatSync, readFileSync, statSync, writeSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import type * as Readline from "node:readline";
+import type * as Tty from "node:tty";
 import { colored, plain } from "../../compiler/diagnostics/palette.ts";
 import { decodeText } from "../../compiler/text/decode.ts";
 import { nodeModule } from "../../support/node-module.ts";
@@ -25,15 +26,26 @@ function streamOf(descriptor: 1 | 2): Stream {
   };
 }
 
-// Accessing `process.stdout` loads Node's network and terminal modules, so rule out files and pipes first.
-function isTerminal(descriptor: 0 | 1 | 2): boolean {
+/** Node's network and terminal modules are slow to load, so callers rule out files and pipes first. */
+function isDevice(descriptor: number): boolean {
   try {
     const status = fstatSync(descriptor);
-    if (!status.isCharacterDevice() || status.rdev === statSync("/dev/null", { throwIfNoEntry: false })?.rdev)
-      return false;
-    return process[(["stdin", "stdout", "stderr"] as const)[descriptor]].isTTY;
+    return status.isCharacterDevice() && status.rdev !== statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
   } catch {
     return false;
+  }
+}
+
+function isTerminal(descriptor: number): boolean {
+  return isDevice(descriptor) && (nodeModule("node:tty") as typeof Tty).isatty(descriptor);
+}
+
+/** Node restores the settings of its terminals when it exits, and aborts if one has hung up. */
+function dropLostTerminals(): void {
+  if (process.platform === "win32") return;
+  for (const descriptor of [0, 1, 2].filter((each) => isDevice(each) && !isTerminal(each))) {
+    closeSync(descriptor);
+    openSync("/dev/null", "r+");
   }
 }
 
@@ -59,7 +71,8 @@ function writeAll(descriptor: number, text: string): "written" | "closed" {
 let input: string | undefined;
 // A real command line can't contain NUL, so this argument marks a worker thread (see read-ahead.ts).
 if (process.argv[2] === "\0") void import("./hosts/read-ahead-worker.ts").then(({ serve }) => serve());
-else
+else {
+  process.once("exit", dropLostTerminals);
   void main(process.argv.slice(2), {
     results: streamOf(1),
     messages: streamOf(2),
@@ -77,6 +90,7 @@ else
     // All output has been written. Exiting explicitly skips Node's heap teardown.
     process.exit(code);
   });
+}
 
 function readInput(): Buffer {
   const bytes = readFileSync(0);

@@ -86,7 +86,9 @@ export async function startE2eCluster<Name extends string>(
   };
 }
 
-/** The actions that the output of `apply` reports as started, such as `2 zookeeper zk1`. Health checks have no host. */
+/** The actions that the output of `apply` reports as done or failed, such as `2 zookeeper zk1`. Health checks have no host. */
 export function actionsIn(output: string): readonly string[] {
-  return Array.from(output.matchAll(/^started (\d+) +(\S+) +(\S+) {2}/gm), (found) => found.slice(1).join(" "));
+  return Array.from(output.matchAll(/^(?:done|failed) +(\d+) +(\S+) +(\S+)(?: {2}|$)/gm), (found) =>
+    found.slice(1).join(" "),
+  );
 }

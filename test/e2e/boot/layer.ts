@@ -41,11 +41,19 @@ export function fillLayer(layer: string, { tree, files, node, machineId, hosts }
   // This directory makes the journal persistent.
   write("/var/log/journal/.keep", "");
   write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava}"\n`);
-  for (const unit of testHostUnits()) {
-    const mask = join("/etc/systemd/system", unit);
+  const masks = [
+    ...Array.from(testHostUnits(), (unit) => join("/etc/systemd/system", unit)),
+    ...unusedGenerators().map((name) => join("/etc/systemd/system-generators", name)),
+  ];
+  for (const mask of masks) {
     makeFolders(layer, mask);
     if (!exists(join(layer, mask))) symlinkSync("/dev/null", join(layer, mask));
   }
+}
+
+/** Each `daemon-reload` runs all generators. Only those for init scripts and mounts affect a node's services. */
+function unusedGenerators(): string[] {
+  return listed("/lib/systemd/system-generators").filter((name) => !/^systemd-(sysv|rc-local|fstab)-/.test(name));
 }
 
 /** The test host's services, which the node must not start: nodes share only its executables. */

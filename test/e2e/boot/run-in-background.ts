@@ -13,7 +13,7 @@ const environment = {
 };
 
 /** Runs a command without input. */
-export function runInBackground([program = "", ...args]: readonly string[]): Promise<RunResult> {
+export function runInBackground([program = "", ...args]: readonly string[], timeout = waitTimeout): Promise<RunResult> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, { env: environment, stdio: ["ignore", "pipe", "pipe"] });
     const output = { stdout: "", stderr: "" };
@@ -24,7 +24,7 @@ export function runInBackground([program = "", ...args]: readonly string[]): Pro
       // Processes started by nsenter can outlive it until the lab is closed, and keep these streams open.
       child.stdout.destroy();
       child.stderr.destroy();
-    }, waitTimeout);
+    }, timeout);
     child.on("error", reject);
     child.on("close", (status) => {
       clearTimeout(late);

@@ -28,7 +28,8 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
     "--disallow-any-explicit",
     "--ignore-missing-imports",
     "--no-site-packages",
-    "--cache-dir=/dev/null",
+    // The three runs share the results for the standard library and the executor.
+    `--cache-dir=${temporaryFolder()}`,
   ];
   for (const plugin of ["action_plugins/mesosc.py", "lookup_plugins/mesosc.py", "../ssh/__main__.py"]) {
     const { stdout } = run("env", [

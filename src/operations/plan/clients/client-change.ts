@@ -1,4 +1,6 @@
 // A change to a declared client, and the steps between which it has to happen.
+import { citeStep } from "../steps/citations.ts";
+
 export interface ClientChange {
   /** The name in its `client` declaration. */
   readonly client: string;
@@ -39,16 +41,16 @@ export function reminderText(change: Finding): string {
   return clientChangeText({ ...change, after: 0, before: before === undefined ? undefined : 0 });
 }
 
-function timingText({ urgency, after, before }: Finding): string {
+export function timingText({ urgency, after, before }: Finding, cite = citeStep): string {
   const verb = urgency === "verify" ? "may have to change" : `${urgency} change`;
-  if (before === undefined) return after === 0 ? verb : `${verb} after step ${after}`;
+  if (before === undefined) return after === 0 ? verb : `${verb} after ${cite(after)}`;
   if (after < before) {
-    const window = after === 0 ? `before step ${before}` : `after step ${after} and before step ${before}`;
+    const window = after === 0 ? `before ${cite(before)}` : `after ${cite(after)} and before ${cite(before)}`;
     return `${verb} ${window}${urgency === "must" ? ", or it is cut off" : ""}`;
   }
-  const when = after === 0 ? "now" : `${after === before ? "during" : "after"} step ${after}`;
+  const when = after === 0 ? "now" : `${after === before ? "during" : "after"} ${cite(after)}`;
   if (urgency !== "must") return `${verb} ${when}`;
-  return `${verb} ${when}, and is cut off ${before > 0 && before < after ? `from step ${before} ` : ""}until it does`;
+  return `${verb} ${when}, and is cut off ${before > 0 && before < after ? `from ${cite(before)} ` : ""}until it does`;
 }
 
 /** Whether some settings work in a state; undefined if that is unknown. */

@@ -7,7 +7,7 @@ import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
 import { kindOf } from "../steps/step-kinds.ts";
-import type { ManualAction, Step } from "../steps/step.ts";
+import type { TimedAction, Step } from "../steps/step.ts";
 import { caChange, proofChange } from "./authentication.ts";
 import type { ClientChange, Finding } from "./client-change.ts";
 import { addressChange, endpointsOf, isVoter, likelyTls, type Purpose } from "./endpoints.ts";
@@ -26,7 +26,7 @@ export interface ClientPlan {
   /** The rollout's steps, with their stops for clients. */
   readonly steps: readonly Step[];
   /** For clients that aren't declared. */
-  readonly outside: readonly ManualAction[];
+  readonly outside: readonly TimedAction[];
 }
 
 interface RoleName {
@@ -129,11 +129,11 @@ function alertChanges(
   return [{ subject: "alerts", urgency: "should", after: steps.length, action }];
 }
 
-function staleListActions(timeline: Timeline): readonly ManualAction[] {
+function staleListActions(timeline: Timeline): readonly TimedAction[] {
   const [stale, [server]] = [staleList(timeline), timeline.last];
   return stale === undefined || server === undefined
     ? []
-    : [{ service: server.service.name, text: staleListText(stale) }];
+    : [{ service: server.service.name, text: staleListText(stale), before: stale.step }];
 }
 
 /** Each stop is as late as possible, so that it serves the most clients. A change that can precede step 1 needs none. */
@@ -163,7 +163,7 @@ function withStops(steps: readonly Step[], changes: readonly ClientChange[]): re
 function blockedSourceActions(
   bundles: readonly BundleChange[],
   deployed: readonly NodeRecord[],
-): readonly ManualAction[] {
+): readonly TimedAction[] {
   const changes = bundles.filter(isFirewall);
   const service = changes[0]?.name;
   if (service === undefined) return [];

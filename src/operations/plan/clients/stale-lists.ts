@@ -28,11 +28,11 @@ export function staleList({ states, first, last }: Timeline): StaleList | undefi
 }
 
 /** For the clients that the cluster file doesn't declare. */
-export function staleListText({ step, isCertain, leaving, remaining }: StaleList): string {
+export function staleListText({ isCertain, leaving, remaining }: StaleList): string {
   const reason = isCertain
     ? `stopping ${leaving} removes the last server of an earlier list, and cuts off the clients that still have that list`
     : `stopping ${leaving} cuts off a client if that is the last server in its list, as after several replacements`;
-  return `before step ${step}, make sure that every client lists one of ${remaining}: ${reason}`;
+  return `make sure that every client lists one of ${remaining}: ${reason}`;
 }
 
 function joined({ service }: Server): number {

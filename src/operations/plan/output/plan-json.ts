@@ -3,6 +3,7 @@ import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import { printSettingName } from "../../../compiler/record/setting-name.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
+import { manualActionText } from "../steps/citations.ts";
 import { clientChangeText, type ClientChange } from "../clients/client-change.ts";
 import { withHiddenValues } from "../changes/hidden-values.ts";
 import type { ManualAction, Risk, Step } from "../steps/step.ts";
@@ -119,7 +120,7 @@ export function planJson({ nodes, changes, bundles, steps, clients, outside, dec
     ...(bundles.length > 0 && { bundles: bundles.map(bundleJson) }),
     steps: steps.map(stepJson),
     ...(clients.length > 0 && { clients: clients.map((each) => ({ ...each, text: clientChangeText(each) })) }),
-    outside,
+    outside: outside.map((each) => ({ service: each.service, text: manualActionText(each) })),
     decisions: decisions.map((each) => ({ code: each.code.code, message: messageOf(each) })),
     ...(secrets.length > 0 && { notCompared: secrets }),
   };

@@ -7,6 +7,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";
 import { bundleRows } from "../changes/bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
+import { manualActionText } from "../steps/citations.ts";
 import { clientChangeText } from "../clients/client-change.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { planJson } from "./plan-json.ts";
@@ -33,7 +34,7 @@ export function printPlan(plan: Plan, format: (typeof planFormats)[number]): str
 /** Omits the blockers, which are printed before the plan as diagnostics. */
 function printText(plan: Plan): string {
   const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);
-  const outside = plan.outside.map(({ service, text }) => `   -  ${service}: ${text}`);
+  const outside = plan.outside.map((each) => `   -  ${each.service}: ${manualActionText(each)}`);
   return paragraphs([
     textTable(rowsOf(plan)),
     section(["Steps"], steps),
@@ -86,7 +87,7 @@ export function textTable(rows: readonly Row[]): Lines {
 
 function printMarkdown(plan: Plan): string {
   const steps = plan.steps.map((step, index) => `${String(index + 1)}. ${stepText(step, asCode)}`);
-  const outside = plan.outside.map(({ service, text }) => `- ${codeSpan(service)}: ${text}`);
+  const outside = plan.outside.map((each) => `- ${codeSpan(each.service)}: ${manualActionText(each)}`);
   return paragraphs([
     ...markdownDecisions(plan),
     section(["### Changes", ""], markdownTable(rowsOf(plan))),

@@ -87,3 +87,8 @@ export interface ManualAction {
   /** `clients of the API need the new port`. */
   readonly text: string;
 }
+
+export interface TimedAction extends ManualAction {
+  /** The step that the action has to precede, from 1. */
+  readonly before?: number;
+}

@@ -10,7 +10,7 @@ import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
 import { ansibleProject } from "../../../operations/deploy/ansible-project.ts";
-import { planEvent, renumbered, type PlanEvent } from "../../../operations/deploy/apply-json.ts";
+import { planEvent, type PlanEvent } from "../../../operations/deploy/apply-json.ts";
 import type { ActionEvent, Decision, EndEvent, StartMessage } from "../../../operations/deploy/protocol.ts";
 import { planChange } from "../../../operations/plan/plan.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -104,6 +104,7 @@ class Deployment {
   readonly #context: Context;
   readonly #variables: Record<string, string>;
   #planned: (Planned & { readonly state: string }) | undefined;
+  #printed: Analysis | undefined;
   #interruptedAt: number | undefined;
 
   constructor(request: DeployRequest, context: Context) {
@@ -120,6 +121,7 @@ class Deployment {
       const decision = await this.#decide(end.decisions);
       if (decision === undefined) return exitCode;
       this.#variables[decision.variable] = decision.value;
+      this.#context.shell.messages.write("\n");
     }
   }
 
@@ -130,7 +132,8 @@ class Deployment {
     const { analysis, previous } = await this.#plan();
     // A restore has its own steps, and may downgrade or replace all servers.
     const change = start.operation === "restore" ? undefined : previous;
-    if (start.operation !== "restore") printDiagnostics(shell, analysis);
+    if (start.operation !== "restore" && analysis !== this.#printed) printDiagnostics(shell, analysis);
+    this.#printed = analysis;
     if (analysis.checked === undefined) return { end: withLines(invalidCluster, connectionLines(result)) };
     if (change !== undefined)
       shell.messages.write(
@@ -147,8 +150,7 @@ class Deployment {
     const refusal = await this.#request.confirm(plan, this.#variables);
     if (refusal !== undefined)
       return { end: endEvent("refused", `Nothing was changed: ${refusal.reason}.`), exitCode: refusal.exitCode };
-    const executed = await this.#execute(review.approval);
-    return { end: { ...executed, summary: executed.summary.map((line) => renumbered(line, change?.plan, review)) } };
+    return { end: await this.#execute(review.approval) };
   }
 
   /** A review refreshes the copy of the state file from the hosts. If that changes it, the plan was based on an outdated state. */
@@ -199,7 +201,8 @@ class Deployment {
       parallel: this.#request.ssh.parallel,
       variables: { ...defaults, ...this.#variables },
     };
-    return executor.run({ type: "start", ...start, ...(approval !== undefined && { approval }) }, onAction);
+    const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
+    return executor.run({ type: "start", ...start, ...approved }, onAction);
   }
 
   async #execute(approval: string): Promise<EndEvent> {

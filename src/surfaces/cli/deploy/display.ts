@@ -63,8 +63,8 @@ export class TextDisplay implements Display {
     // The summary has the details of a failure.
     const details = state === "failed" ? [] : event.details.map((line) => visible(line.trim()));
     this.#needsGap = true;
-    if (!this.#isLive) return this.#print([[`${state.padEnd(7)} ${this.#describe(event)}`, ...details].join(" | ")]);
     const key = [phase, step, subject, host].join(" ");
+    if (!this.#isLive) return this.#log(key, event, details);
     if (state === "started") this.#running.set(key, { event, since: Date.now() });
     else if (state === "waiting") {
       // The message concerns the whole batch.
@@ -78,6 +78,20 @@ export class TextDisplay implements Display {
     this.#timer ??= setInterval(() => this.#animate(), frameMilliseconds).unref();
   }
 
+  /** A batch has one line for its start, and a health check has none. */
+  #log(key: string, event: ActionEvent, details: readonly string[]): void {
+    const { state, phase, step } = event;
+    const isOutcome = state === "done" || state === "failed";
+    if (isOutcome) this.#running.delete(key);
+    if (state === "started") {
+      const isAnnounced = [...this.#running.values()].some((each) => each.event.step === step);
+      this.#running.set(key, { event, since: Date.now() });
+      if (isAnnounced || phase === "verify") return;
+    }
+    const text = this.#describe(isOutcome ? event : { ...event, host: "" });
+    this.#print([[`${state.padEnd(7)} ${text}`, ...details].join(" | ")]);
+  }
+
   #showEnd({ summary }: EndEvent): void {
     this.status("");
     this.#running.clear();
@@ -89,10 +103,11 @@ export class TextDisplay implements Display {
 
   #describe({ phase, step, subject, host, text }: ActionEvent): string {
     const cells = [step === 0 ? "" : String(step), subject || "cluster", host];
-    const predicate = host !== "" && text.startsWith(`${host} is `) ? text.slice(host.length + 1) : text;
+    const prefix = [`${host} `, `${host}: `].find((each) => text.startsWith(each)) ?? "";
+    const predicate = text.slice(prefix.length);
     const label = { step: "", verify: "health check: ", rollback: "rollback: " }[phase];
     return visible(
-      [...cells.map((cell, index) => cell.padEnd(this.#widths[index] ?? 0)), label + predicate].join("  "),
+      [...cells.map((cell, index) => cell.padEnd(this.#widths[index] ?? 0)), label + predicate].join("  ").trimEnd(),
     );
   }
 

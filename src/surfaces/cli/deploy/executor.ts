@@ -1,6 +1,6 @@
 // Runs the Python executor, and carries its commands to the hosts.
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
-import { accessSync, constants } from "node:fs";
+import { accessSync, constants, readFileSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
@@ -62,6 +62,8 @@ export class Executor {
   readonly #closed: Promise<unknown>;
   readonly #sessions: Sessions;
   #stderr = "";
+  /** Consecutive commands usually have the same script. */
+  #script: { readonly path: string; readonly content: Buffer } | undefined;
 
   /** Python has no terminal, so Ctrl-C doesn't reach it. It exits when its input closes. */
   constructor(python: string, sessions: Sessions, { folder, environment }: Shell) {
@@ -78,6 +80,7 @@ export class Executor {
   async run(start: StartMessage, onAction: (event: ActionEvent) => void): Promise<RunResult> {
     const failures = new Map<string, string>();
     let review: ReviewEvent | undefined;
+    this.#script = undefined;
     this.#send(start);
     for (;;) {
       const { value: line } = await this.#lines.next();
@@ -107,22 +110,30 @@ export class Executor {
   /** Every request gets a reply, even after a local error, so that the executor can release the lock. */
   async #serve(request: RunRequest | UploadRequest, failures: Map<string, string>): Promise<void> {
     const { id, host: name, address: destination, seconds } = request;
-    const pending =
+    const perform = async () =>
       request.type === "run"
-        ? this.#sessions.run({ name, destination, seconds, input: Buffer.from(request.input, "base64") })
+        ? this.#sessions.run({ name, destination, seconds, input: this.#inputOf(request) })
         : this.#sessions.upload({ name, destination, seconds, file: request.file });
-    const result = await pending.catch((error: unknown) => {
+    const result = await perform().catch((error: unknown) => {
       const { message, help } = error as UsageError;
       return { kind: "failure", reason: message, help } as const;
     });
     failures.delete(name);
     if (result.kind === "failure") {
-      failures.set(name, result.help === undefined ? result.reason : `${result.reason}; ${result.help}`);
+      // Without the address, the hosts that reject the same user share a line.
+      const reason = result.reason.replace(`@${destination}: `, ": ");
+      failures.set(name, result.help === undefined ? reason : `${reason}; ${result.help}`);
       return this.#send({ type: "reply", id, failure: result.reason });
     }
     const { status, stdout, stderr } =
       result.kind === "output" ? result : { status: 0, stdout: result.path, stderr: "" };
     this.#send({ type: "reply", id, status, stdout: stdout.toString(), stderr });
+  }
+
+  #inputOf({ input, script: path, scriptInput = "" }: RunRequest): readonly Buffer[] {
+    if (path === undefined) return [Buffer.from(input, "base64")];
+    if (this.#script?.path !== path) this.#script = { path, content: readFileSync(path) };
+    return [Buffer.from(input, "base64"), this.#script.content, Buffer.from(scriptInput, "base64")];
   }
 
   async #unexpectedEnd(): Promise<EndEvent> {

@@ -5,6 +5,7 @@ import type { Writable } from "node:stream";
 import { maxArchiveSize } from "../../../support/limits.ts";
 import { Slots } from "../../../support/slots.ts";
 import type { Shell } from "../shell.ts";
+import { base64Chunks } from "./base64-chunks.ts";
 import { checkHost, lastLine, lostConnection, type Failure } from "./ssh-failure.ts";
 import type { SshSettings } from "./ssh-flags.ts";
 import { logIn, startMarker, type RemoteHost } from "./ssh-login.ts";
@@ -31,7 +32,7 @@ export interface Upload {
 
 export interface Sessions {
   /** Runs `bash -s` with this input, at most once. After a failure, it is unknown whether the command ran, or still runs. */
-  run(request: Request & { readonly input: Buffer }): Promise<SessionOutput | RemoteFailure>;
+  run(request: Request & { readonly input: Buffer | readonly Buffer[] }): Promise<SessionOutput | RemoteFailure>;
   /** Copies a file to a private temporary file, which the host deletes when the connection ends. */
   upload(request: Request & { readonly file: string }): Promise<Upload | RemoteFailure>;
   close(): Promise<void>;
@@ -162,8 +163,14 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
   return {
     run: (request) =>
       slots.run(async () => {
-        const encoded = request.input.toString("base64");
-        const reply = await call(request, "run", encoded.length, (input) => input.write(encoded));
+        const chunks = base64Chunks([request.input].flat());
+        const size = chunks.reduce((sum, { length }) => sum + length, 0);
+        const send = (input: Writable): void => {
+          input.cork();
+          for (const chunk of chunks) input.write(chunk);
+          input.uncork();
+        };
+        const reply = await call(request, "run", size, send);
         const result = typeof reply === "string" ? outputIn(Buffer.from(reply, "base64"), token) : reply;
         return "reason" in result ? remoteFailure(request, result) : result;
       }),

@@ -25,7 +25,8 @@ from shlex import quote
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
 
 from mesosc_rollout.errors import RolloutError, UnreachableError
-from mesosc_rollout.hosts.connection import Command, Reply, shell_input
+from mesosc_rollout.hosts.connection import Command, Reply, loader
+from mesosc_rollout.hosts.findings import Results
 from mesosc_rollout.hosts.host import COMMAND_SECONDS, Host
 from mesosc_rollout.hosts.lock import Holder
 from mesosc_rollout.inputs_generated import ActionEvent, ReplyMessage, RunRequest, StartMessage, UploadRequest
@@ -81,13 +82,16 @@ class Channel:
 @dataclass(frozen=True)
 class SshConnection:
     channel: Channel
-    read: Callable[[str], bytes]
+    directory: Path
     host: str
     address: str
 
     def run(self, command: Command) -> Reply:
         if not command.upload:
-            return self._bash(shell_input(command, self.read(command.script)), command.seconds)
+            script = self.directory / command.script
+            request = self._request(loader(command, script.stat().st_size), command.seconds)
+            request["script"], request["scriptInput"] = str(script), base64.b64encode(command.input).decode()
+            return self._bash(request)
         file = self._upload(command.upload, command.seconds)
         reply = self.run(replace(command, words=(*command.words, file), upload=""))
         with suppress(UnreachableError):
@@ -96,13 +100,15 @@ class SshConnection:
 
     def shell(self, line: str, seconds: float) -> Reply:
         """The subshell keeps the status 255, which ssh uses for its own failures, from looking like a lost connection."""
-        return self._bash(f"(eval {quote(line)}) </dev/null; exit $(($? == 255 ? 254 : $?))\n".encode(), seconds)
+        code = f"(eval {quote(line)}) </dev/null; exit $(($? == 255 ? 254 : $?))\n"
+        return self._bash(self._request(code.encode(), seconds))
 
-    def _bash(self, script: bytes, seconds: float) -> Reply:
-        number, encoded = next(self.channel.ids), base64.b64encode(script).decode()
-        reply = self.channel.ask(
-            RunRequest(type="run", id=number, host=self.host, address=self.address, seconds=int(seconds), input=encoded)
-        )
+    def _request(self, code: bytes, seconds: float) -> RunRequest:
+        number, text = next(self.channel.ids), base64.b64encode(code).decode()
+        return RunRequest(type="run", id=number, host=self.host, address=self.address, seconds=int(seconds), input=text)
+
+    def _bash(self, request: RunRequest) -> Reply:
+        reply = self.channel.ask(request)
         return Reply(reply["status"], (*reply["stdout"].splitlines(), *reply["stderr"].splitlines()))
 
     def _upload(self, file: str, seconds: float) -> str:
@@ -128,7 +134,7 @@ class SshDriver:
 
     def perform(self, name: str, host: str, step: int, scope: Scope) -> Result:
         run = self.new_run(scope)
-        connection = SshConnection(self.channel, self.read, host, run.plan.address(host))
+        connection = SshConnection(self.channel, self.project.directory, host, run.plan.address(host))
         return perform(name, Task(run, Host(run, host, connection), step, run.options, run.plan.inventory))
 
     def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
@@ -178,10 +184,15 @@ def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     channel = Channel()
     threading.Thread(target=channel.listen, daemon=True).start()
+    reviewed: dict[str, Results] = {}
     while True:
         start = channel.starts.get()
         scope = Scope(forks=start["parallel"], is_restore=start["operation"] == "restore")
-        roll_out(Runner(SshDriver(channel, start), scope, start.get("nodes"), start.get("approval")))
+        runner = Runner(SshDriver(channel, start), scope, start.get("nodes"), start.get("approval"))
+        for host, results in reviewed.items() if start.get("followsReview") else ():
+            runner.run().reviewed_preflight.put(results, host)
+        roll_out(runner)
+        reviewed = runner.run().reviewed_preflight.all() if runner.scope.is_review else {}
 
 
 main()

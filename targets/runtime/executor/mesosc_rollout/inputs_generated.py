@@ -21,6 +21,7 @@ class PlaybookStepNeeds(TypedDict):
 
 
 class PlaybookStep(TypedDict):
+    number: int
     text: str
     textForOne: str
     source: str
@@ -43,12 +44,19 @@ class PlaybookStep(TypedDict):
     installs: list[str]
 
 
+class OutlineStep(TypedDict):
+    action: str
+    subject: str
+    text: str
+
+
 PlaybookClientChangeConfirm = Literal["", "later", "start"]
 
 
 class PlaybookClientChange(TypedDict):
     client: str
-    text: str
+    timing: str
+    action: str
     reminder: str
     stop: int
     confirm: PlaybookClientChangeConfirm
@@ -96,6 +104,7 @@ class PlanFile(_PlanFile):
     left: dict[str, str]
     isKnown: bool
     steps: list[PlaybookStep]
+    outline: list[OutlineStep]
     change: str
     registrar: str
     mayDisconnect: bool
@@ -209,6 +218,7 @@ StartMessageOperation = Literal["restore", "rollout"]
 
 class _StartMessage(TypedDict, total=False):
     approval: str
+    followsReview: bool
     nodes: list[str]
 
 
@@ -238,7 +248,12 @@ class ReplyMessage(_ReplyMessage):
 RunRequestType = Literal["run"]
 
 
-class RunRequest(TypedDict):
+class _RunRequest(TypedDict, total=False):
+    script: str
+    scriptInput: str
+
+
+class RunRequest(_RunRequest):
     type: RunRequestType
     input: str
     id: int
@@ -297,6 +312,7 @@ class ReviewEvent(TypedDict):
     clients: list[str]
     warnings: list[str]
     consents: list[Consent]
+    citations: list[str]
     approval: str
 
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
-from .inputs_generated import PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
+from .inputs_generated import OutlineStep, PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
 from .kinds import KINDS, Action, Kind
 
 
@@ -14,6 +15,8 @@ class Step:
     action: Action
     text: str = ""
     text_for_one: str = ""
+    number: int = 0
+    """In `mesosc plan`; 0 for a step that it doesn't have."""
     wait: PlaybookStepWait = "each"
     service: str = ""
     group: str = ""
@@ -43,6 +46,11 @@ class Step:
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
 
+    @cached_property
+    def host_set(self) -> frozenset[str]:
+        """For lookups that are repeated for each host."""
+        return frozenset(self.hosts)
+
     @property
     def kind(self) -> Kind:
         return KINDS[self.action]
@@ -71,6 +79,7 @@ class Step:
     def parse(step: PlaybookStep) -> Step:
         return Step(
             action=step["action"],
+            number=step["number"],
             text=step["text"],
             text_for_one=step["textForOne"],
             wait=step["wait"],
@@ -170,6 +179,7 @@ class Plan:
     """By node: facts about its imported services, which only the scripts read."""
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
+    outline: Sequence[OutlineStep]
     client_changes: tuple[PlaybookClientChange, ...] = ()
     mesosc: str = ""
 
@@ -205,5 +215,6 @@ class Plan:
             imported=plan["imported"],
             steps=tuple(map(Step.parse, plan["steps"])),
             groups=tuple(map(Group.parse, plan["groups"])),
+            outline=plan["outline"],
             client_changes=tuple(plan.get("clientChanges", ())),
         )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
@@ -45,14 +44,20 @@ def is_final(run: Run) -> bool:
 def record(run: Run, steps: Sequence[Entry]) -> None:
     """Adds the node-level files to the steps for services."""
     _entries(run).put([*_bundle_entries(run, is_early=True), *steps, *_bundle_entries(run, is_early=False)])
-    history.begin(run, [unnumbered(entry.text) for entry in entries(run) if entry.hosts])
+    clients.planned_numbers(run).put([_planned_number(run, entry) for entry in entries(run)])
+    history.begin(run, [entry.text for entry in entries(run) if entry.hosts])
 
 
 def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
-    """Every run ends by updating the hosts' records. That is listed only if there is no other step."""
+    """Every run takes the lock, and ends by updating the hosts' records. That is listed only if there is no other step."""
+    steps = []
+    if run.options.flag("unlock"):
+        reached = tuple(host for host in run.plan.nodes if host in run.rollout.reached)
+        steps.append(Entry("unlock", "lock", reached, "lock: take it over from any other run, and release it"))
     if hosts:
         text = f"records: update /var/lib/mesosc on {listed(hosts)}, without a restart"
-        _entries(run).put([Entry("record", "records", tuple(hosts), text)])
+        steps.append(Entry("record", "records", tuple(hosts), text))
+    _entries(run).put(steps)
 
 
 def service_entries(run: Run) -> list[Entry]:
@@ -99,7 +104,9 @@ def lines(run: Run, label: str) -> list[str]:
         for each in drift(run)
     ]
     for entry in entries(run):
-        result += [f"{label}: {entry.text}", *(f"  {detail}" for detail in entry.details)]
+        number = 0 if entry.index is None else _planned_number(run, entry)
+        position = f"step {number} of {len(run.plan.outline)}: " if number else ""
+        result += [f"{label}: {position}{entry.text}", *(f"  {detail}" for detail in entry.details)]
         result += [f"  {each['reason']}" for each in entry.consents if each["kind"] == "data-loss"]
     return result
 
@@ -124,7 +131,7 @@ def event(run: Run) -> ReviewEvent:
             action=entry.action,
             subject=entry.subject,
             hosts=list(entry.hosts),
-            text=unnumbered(entry.text),
+            text=entry.text,
             details=list(entry.details),
         )
         for number, entry in enumerate(entries(run), 1)
@@ -144,6 +151,7 @@ def event(run: Run) -> ReviewEvent:
         clients=[] if run.scope.is_restore else clients.planned_lines(run),
         warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
         consents=consents,
+        citations=clients.citations(run),
         approval=_approval(run, steps, consents),
     )
 
@@ -184,7 +192,7 @@ def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
 def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
     """What the sentence of a step doesn't say."""
     planned = {run.plan.left.get(node, node) for node in step.nodes}
-    if hosts and (step.leftovers or (unnumbered(step.text) != step.text and planned != set(step.hosts))):
+    if hosts and (step.leftovers or (step.number and planned != set(step.hosts))):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(run, step.service, [host for host in hosts if step.installs_on(host)])
     if saving := [host for host in hosts if run.saves_log(step, host)]:
@@ -203,7 +211,7 @@ def _consents(run: Run, step: Step) -> Iterator[Consent]:
     spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
     is_down = not step.ends_healthy or (step.wait == "together" and not spares_voters)
     if is_down and step.kind.disrupts and not step.kind.grows:
-        yield Consent(kind="downtime", reason=unnumbered(step.text))
+        yield Consent(kind="downtime", reason=step.text)
     if reason := _abandoned_data(run, step):
         yield Consent(kind="data-loss", reason=reason)
 
@@ -231,9 +239,13 @@ def _keeps_data(run: Run, group: str) -> bool:
     return not empty.issuperset(run.plan.group(group).voters or run.plan.group(group).members)
 
 
-def unnumbered(text: str) -> str:
-    """The numbers of `mesosc plan` don't count corrections of drift or node-level files."""
-    return re.sub(r"^step \d+ of \d+: ", "", text)
+def _planned_number(run: Run, entry: Entry) -> int:
+    """In `mesosc plan`, which also counts completed steps, but no corrections of drift. 0 without exactly one counterpart."""
+    if entry.index is not None:
+        return 0 if run.scope.is_restore else run.step(entry.index).number
+    kinds = [(each["action"], each["subject"]) for each in run.plan.outline]
+    own = (entry.action, entry.subject)
+    return kinds.index(own) + 1 if kinds.count(own) == 1 else 0
 
 
 def _entries(run: Run) -> Table[Sequence[Entry]]:

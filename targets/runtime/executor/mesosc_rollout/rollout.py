@@ -110,14 +110,15 @@ def _check_rollback(runner: Runner) -> None:
         runner.on_each("check_rollback", hosts)
         runner.in_order(recovery.calls(runner.run()), hosts)
         is_healthy = len(runner.run().failures.names()) == failures
-        action.end("", {} if is_healthy else {"msg": ["FAILED", recovery.UNHEALTHY]}, is_done=is_healthy)
+        lines = ["passed after the rollback"] if is_healthy else ["FAILED", recovery.UNHEALTHY]
+        action.end("", {"msg": lines}, is_done=is_healthy)
 
 
 def _enable_at_boot(runner: Runner) -> None:
     hosts, entries = tuple(boot.hosts(runner.run())), boot.entries(runner.run())
 
     def enable(host: str) -> None:
-        actions = [runner.begin(each, [host], f"enable on {host}") for each in entries if host in each.hosts]
+        actions = [runner.begin(each, [host], "enable at boot") for each in entries if host in each.hosts]
         result = runner.perform("enable", host, hosts)
         for action in actions:
             action.end(host, result)
@@ -145,7 +146,7 @@ def _update_bundles(runner: Runner, *, is_early: bool) -> None:
 
     def update(host: str) -> None:
         changes = bundle_tasks.due_on(runner.run(), host, is_early=is_early)
-        actions = {each.key: runner.begin(each, [host], f"{each.kind.verb} on {host}") for each in changes}
+        actions = {each.key: runner.begin(each, [host], each.kind.verb) for each in changes}
         result = runner.perform("open_ports" if is_early else "update_bundles", host, hosts)
         for key, action in actions.items():
             action.end(host, result, is_done=bool(runner.run().updated_bundles.get(key)))

@@ -131,6 +131,8 @@ class Run:
         self.began: Table[float] = Table(store, "began")
         self.facts: Table[Facts] = Table(store, "facts")
         self.preflight: Table[Results] = Table(store, "preflight")
+        self.reviewed_preflight: Table[Results] = Table(store, "reviewed-preflight")
+        """The hosts' own results in a review. A run that follows without a prompt starts with them."""
         self.survey: Table[Rollout] = Table(store, "survey")
         self.health: Table[Mapping[tuple[str, str], Report]] = Table(store, "health")
         """The reports from before the current step, by host and service."""

@@ -12,11 +12,12 @@ from typing import Protocol, Union, cast
 
 from . import advice, review
 from .errors import RolloutError
+from .hosts.host import replaced_paths
 from .inputs_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
 from .run import ROLLBACK, Run, Scope
 from .steps import schedule
 from .steps.bundles import BundleChange
-from .summary import failure_lines
+from .summary import failure_lines, warning_lines
 from .task import Call, Result
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
@@ -141,6 +142,8 @@ class Runner:
         """Updates the state file, and reports the outcome."""
         result, run = self.perform("report", "", ()), self.run()
         lines = result.get("msg") or failure_lines(run)
+        if self.is_outdated:
+            lines = [*failure_lines(run), *warning_lines(run)]
         outcome = self._outcome(run, has_failed=result.get("failed", True))
         # The offers in warnings don't concern what has stopped the run.
         causes = [line for line in lines if not line.startswith("Warning: ")] if outcome != "finished" else []
@@ -185,8 +188,11 @@ class Action:
         """By default, the action is done if its task has changed the host."""
         if result.get("changed") if is_done is None else is_done:
             is_own = self.phase == "verify" or result.get("changed")
-            default = "passed" if self.phase == "verify" else "done"
-            event = self.event(host, (result.get("msg") if is_own else None) or [default])
+            default = "passed" if self.phase == "verify" else ""
+            lines = (result.get("msg") if is_own else None) or [default]
+            # The summary lists these once for all hosts.
+            replaced = replaced_paths(lines)
+            event = self.event(host, [line for line in lines if line.strip() not in replaced])
             event["state"] = "done"
         else:
             # Without a message of its own, the task was halted by the failure of another one.

@@ -58,10 +58,7 @@ def summary(run: Run) -> list[str]:
     if pending or run.remaining_bundles():
         reason = _pause_reason(run, pending)
         todo = clients.pause_lines(run, pending[0]) if pending else []
-        todo += [
-            f"Still to do on {listed(run.remaining(index))}: {review.unnumbered(run.step(index).text)}"
-            for index in pending
-        ]
+        todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
         todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
         return [f"The rollout has paused after {seconds} s.", *_completed(run), *filter(None, [reason]), *todo, *notes]
     title = f"The rollout has finished in {seconds} s." if _completed(run) else "No changes."
@@ -79,7 +76,8 @@ def _pause_reason(run: Run, pending: list[int]) -> str:
 
 
 def _completed(run: Run) -> list[str]:
-    lines = boot.describe_done(run)
+    lines = [f"Took over the lock on {listed(each.hosts)}." for each in review.entries(run) if each.action == "unlock"]
+    lines += boot.describe_done(run)
     for index in [*range(len(run.rollout.steps)), ROLLBACK]:
         step, done = run.step(index), run.done(index).all()
         if done:

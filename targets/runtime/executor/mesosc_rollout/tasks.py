@@ -75,8 +75,7 @@ def perform(name: str, task: Task) -> Result:
     except UnreachableError as error:
         run.may_have_changed.put(True)
         failure = RolloutError(
-            f"The connection to {host} was lost ({error}). The state of its services is unknown. "
-            "When it is back, [[again]]."
+            f"{host} became unreachable ({error}). The state of its services is unknown. When it is back, [[again]]."
         )
     except RolloutError as error:
         failure = error

@@ -5,10 +5,10 @@
 
 # Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its state.
 await() {
-  local first now started=$SECONDS
+  local first now polls=0 started=$SECONDS
   first=$(daemon_process)
   while :; do
-    sleep 0.1
+    if [ $((polls += 1)) -le 10 ]; then sleep 0.1; else sleep 0.3; fi
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
     if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi
@@ -79,7 +79,7 @@ runs_planned_version() {
 
 # Prints the version without the package's suffix.
 print_version() {
-  sed -nE 's/.*"release":"([0-9.]+).*/\1/p' <<<"${record-}"
+  [[ ! ${record-} =~ .*\"release\":\"([0-9.]+) ]] || echo "${BASH_REMATCH[1]}"
 }
 
 describe() {

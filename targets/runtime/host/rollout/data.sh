@@ -5,6 +5,7 @@
 #: environment data_id
 #: reads began data directories records service user work
 #: sets found stamp
+#: internal part_paths
 
 # The service's start guard creates this file in each part of the data. The first one has the ID that all members share.
 stamp=mesosc.id
@@ -118,30 +119,48 @@ data_directories() {
 
 # Prints `present`, or a problem and its path: `unmounted`, `lost` since the last start, `none`, or `unknown`.
 data_state() {
-  local directory found status
-  while IFS= read -r directory; do
-    found=$(missing_mount "$directory") && { echo "unmounted $found"; return; }
-    status=$?
-    [ $status = 1 ] || { echo "unknown $found"; return; }
-  done < <({ each_part print_part "$1" "$1" && each_part print_part "$directories" "$directories"; } | sort -u)
-  while IFS= read -r directory; do
-    [ -n "$(ls -A "$directory" 2>/dev/null)" ] || { echo "lost $directory"; return; }
-  done < <(print "$records/$service.data")
-  while IFS= read -r directory; do
-    [ -d "$directory" ] || { echo "none $directory"; return; }
-  done < <(each_part print_part "$1" "$1")
-  directory=$(first_part "$1")
-  if [ -n "$(ls -A "$directory")" ]; then echo present; else echo "none $directory"; fi
+  local directory found first
+  local -a part_paths=() current recorded=()
+  each_part add_part "$1" "$1"
+  current=("${part_paths[@]}") first=${part_paths[0]-}
+  each_part add_part "$directories" "$directories"
+  for directory in "${part_paths[@]}"; do
+    found=$(missing_mount "$directory")
+    case $? in
+      0) echo "unmounted $found"; return ;;
+      1) ;;
+      *) echo "unknown $found"; return ;;
+    esac
+  done
+  if [ -e "$records/$service.data" ] && ! mapfile -t recorded <"$records/$service.data"; then
+    echo "unknown can't read $records/$service.data"
+    return
+  fi
+  for directory in "${recorded[@]}"; do has_entries "$directory" || { echo "lost $directory"; return; }; done
+  for directory in "${current[@]}"; do [ -d "$directory" ] || { echo "none $directory"; return; }; done
+  if has_entries "$first"; then echo present; else echo "none $first"; fi
 }
 
-print_part() {
-  printf '%s\n' "${1%/.}"
+has_entries() {
+  local path
+  [ -d "$1" ] || return
+  for path in "$1"/* "$1"/.[!.]* "$1"/..?*; do
+    if [ -e "$path" ] || [ -L "$path" ]; then return 0; fi
+  done
+  return 1
+}
+
+# Adds a directory to `part_paths`, unless it is already listed.
+add_part() {
+  local path
+  for path in "${part_paths[@]}"; do [ "$path" != "${1%/.}" ] || return 0; done
+  part_paths+=("${1%/.}")
 }
 
 first_part() {
-  local parts
-  parts=$(each_part print_part "$1" "$1")
-  printf '%s\n' "${parts%%$'\n'*}"
+  local -a part_paths=()
+  each_part add_part "$1" "$1"
+  printf '%s\n' "${part_paths[0]-}"
 }
 
 read_data_id() {

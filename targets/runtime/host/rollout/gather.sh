@@ -1,5 +1,5 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
-#: environment holder with_preflight
+#: environment holder is_review with_preflight
 #: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
 #: sets certificate key_store planned_bundles same service tls_endpoint
 
@@ -78,8 +78,8 @@ gather() {
     echo "problem its files can't be compared: $problem."
     return
   fi
-  # The change of a killed run continues, and usually finishes soon.
-  if [ -n "${holder-}" ] && take_lock; then ! is_busy 60 || busy=yes; fi
+  # The change of a killed run continues, and usually finishes soon. Its end would invalidate a review.
+  if [ "${is_review-}" = True ] || { [ -n "${holder-}" ] && take_lock; }; then ! is_busy 60 || busy=yes; fi
   # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
   [ "${with_preflight-}" != True ] || exec 7< <(preflight) </dev/null
   while [ $# -ge 5 ]; do

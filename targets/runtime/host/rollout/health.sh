@@ -93,7 +93,10 @@ is_empty() {
 }
 
 is_sole() {
-  [ -n "${sole-}" ] && grep -qE -e "$sole" <<<"$(query "${sole_page:-$request}")"
+  local answer
+  [ -n "${sole-}" ] || return
+  answer=$(query "${sole_page:-$request}")
+  matches "$sole"
 }
 
 # The ID of a running agent.
@@ -110,5 +113,5 @@ bare_identity() {
 
 # Whether the service responds to a client's request. The request and the response are binary, so both are in hexadecimal.
 is_served() {
-  [ -z "${client_sends-}" ] || grep -qE -e "$client_gets" <<<"$(send_bytes "$client_sends")"
+  [ -z "${client_sends-}" ] || [[ $(send_bytes "$client_sends") =~ $client_gets ]]
 }

@@ -56,8 +56,12 @@ current_state() {
 }
 
 awaited_state() {
-  local now deadline=$((SECONDS + ${patience:-0}))
-  while now=$(current_state) && [ $SECONDS -lt $deadline ] && is_settling "$now"; do sleep 0.5; done
+  local now tenths=1 deadline=$((SECONDS + ${patience:-0}))
+  while now=$(current_state) && [ $SECONDS -lt $deadline ] && is_settling "$now"; do
+    # Most elections take a fraction of a second.
+    sleep "0.$tenths"
+    tenths=$((tenths < 5 ? tenths + 1 : 5))
+  done
   echo "$now"
 }
 
@@ -88,7 +92,10 @@ report_contents() {
   has_health_check && [ -n "${position-}${empty-}" ] || return 0
   answer=$(query "$request")
   ! matches "${empty-}" || report_fact empty
-  if [ -n "${position-}" ] && line=$(grep -E -m 1 -e "$position" <<<"$answer"); then report_fact position "${line##* }"; fi
+  [ -n "${position-}" ] || return 0
+  while IFS= read -r line; do
+    if [[ $line =~ $position ]]; then report_fact position "${line##* }"; return; fi
+  done <<<"$answer"
 }
 
 report_data() {
@@ -97,7 +104,7 @@ report_data() {
   now=$(data_directories)
   report_fact data "$(data_state "$now")"
   if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi
-  report_restore
+  report_restore "$now"
 }
 
 # $peers has a line for each other voter: its node, host and port. $peer_host is the address that they use for this voter.

@@ -65,10 +65,11 @@ list_restores() {
   done
 }
 
+# $1 has the current data directories.
 report_restore() {
   local progress
   has_epochs || return 0
-  report_fact epoch "$(highest_epoch "$(data_directories)")"
+  report_fact epoch "$(highest_epoch "$1")"
   progress=$(restore_progress)
   [ -z "$progress" ] || report_fact restore "$progress"
 }

@@ -1,24 +1,23 @@
 // The plan of `mesosc apply` cites its own step numbers.
 import { expect, test } from "vitest";
-import { renumbered } from "../../../../src/operations/deploy/apply-json.ts";
-import { stepText } from "../../../../src/operations/plan/steps/step-text.ts";
+import { planEvent } from "../../../../src/operations/deploy/apply-json.ts";
 import { planBetween } from "../../../helpers/plan.ts";
 
 const ensemble = (size: number) => `cluster c { os = debian12 }
 node z[1..${size}] at 10.0.0.[1..${size}]
 ensemble main on z*`;
 
-test("advice follows the review's numbers, and quotes a step that the review omits", () => {
-  const plan = planBetween(ensemble(3), ensemble(5));
-  const steps = plan.steps.slice(1).map((step, index) => ({
-    number: index + 1,
-    text: stepText(step),
-    action: "",
-    subject: "",
-    hosts: [],
-    details: [],
-  }));
-  expect(renumbered("after step 1 and before step 3", plan, { steps })).toBe(
-    'after the step "zookeeper: start z4, and wait until `srvr` reports its mode" and before step 2',
+test("a manual action cites its step as the review does", () => {
+  const plan = planBetween(ensemble(5), ensemble(3));
+  const step = { number: 1, text: "", action: "", subject: "", hosts: [], details: [] };
+  const lists = { unreachable: [], health: [], drift: [], clients: [], warnings: [], consents: [], steps: [step] };
+  const citations = plan.steps.map((_, index) => `step ${index + 101}`);
+  const { outside } = planEvent(
+    "c",
+    { type: "review", hosts: 5, lastChange: "", approval: "", citations, ...lists },
+    plan,
+    [],
   );
+  const { before = 0 } = plan.outside.find((each) => each.before !== undefined) ?? {};
+  expect(outside.join("\n")).toContain(`zookeeper: before step ${before + 100}, make sure`);
 });

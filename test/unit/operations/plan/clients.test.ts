@@ -275,10 +275,10 @@ test("unknown earlier settings are reported, but are no change", () => {
 test("without declared clients, the last server of an earlier list gets its own warning", () => {
   const [before, after] = [zk("", "", [3, 4, 5]), zk("", "", [4, 5, 6])];
   const withHistory = stored(before, (lines) => lines.replaceAll(/"id":([45]),/g, '$&"joined":$1,'));
-  expect(planFrom(withHistory, after).outside.at(-1)?.text).toMatchInlineSnapshot(
+  expect(planJson(planFrom(withHistory, after)).outside.at(-1)?.text).toMatchInlineSnapshot(
     `"before step 1, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` removes the last server of an earlier list, and cuts off the clients that still have that list"`,
   );
-  expect(planFrom(stored(before), after).outside.at(-1)?.text).toMatchInlineSnapshot(
+  expect(planJson(planFrom(stored(before), after)).outside.at(-1)?.text).toMatchInlineSnapshot(
     `"before step 1, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` cuts off a client if that is the last server in its list, as after several replacements"`,
   );
 });

@@ -1,6 +1,6 @@
 // `mesosc status` reports ZooKeeper servers that don't share the leader's history, and only those.
 import { createServer } from "node:net";
-import { expect, onTestFinished, test } from "vitest";
+import { test, type TestContext } from "vitest";
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 
@@ -17,9 +17,9 @@ interface State {
 /** The state of a server by the number of `srvr` requests that the first server has answered, which serves as a clock. */
 type Server = (time: number) => State;
 
-const cluster = `cluster c { os = debian12 }
+const cluster = (port: number): string => `cluster c { os = debian12 }
 node z[1..3] at 127.0.94.[1..3]
-ensemble main on z* { clientPort = 22181 }
+ensemble main on z* { clientPort = ${port} }
 `;
 
 function answerTo(request: string, { mode, zxid, znodes, version = "3.8.0", ports = "2888:3888" }: State): string {
@@ -28,7 +28,11 @@ function answerTo(request: string, { mode, zxid, znodes, version = "3.8.0", port
   return [1, 2, 3].map((id) => `server.${id}=127.0.94.${id}:${ports}:participant\n`).join("");
 }
 
-async function statusOf(...servers: readonly Server[]): Promise<Outcome> {
+/** The tests run concurrently, because `status` pauses between its samples. */
+let nextPort = 22181;
+
+async function statusOf({ onTestFinished }: TestContext, ...servers: readonly Server[]): Promise<Outcome> {
+  const port = nextPort++;
   let time = 0;
   for (const [index, stateAt] of servers.entries()) {
     const server = createServer((socket) =>
@@ -38,10 +42,11 @@ async function statusOf(...servers: readonly Server[]): Promise<Outcome> {
         socket.end(answerTo(request, stateAt(time)));
       }),
     );
-    await new Promise<void>((resolve) => server.listen(22181, `127.0.94.${index + 1}`, resolve));
+    await new Promise<void>((resolve) => server.listen(port, `127.0.94.${index + 1}`, resolve));
     onTestFinished(() => new Promise((resolve) => server.close(() => resolve())));
   }
-  return mesosc(["status", "c.mesos", "--timeout", "20"], { folder: temporaryFolder({ "c.mesos": cluster }) });
+  const folder = temporaryFolder({ "c.mesos": cluster(port) }, onTestFinished);
+  return mesosc(["status", "c.mesos", "--timeout", "20"], { folder });
 }
 
 const epoch = (number: number): number => number * 2 ** 32;
@@ -52,7 +57,7 @@ const leading =
 const busy: Server = (time) => ({ ...idle, zxid: idle.zxid + 100 * time });
 const growing: Server = (time) => ({ ...busy(time), znodes: 1000 + 100 * time });
 
-test.each<[string, Server, Server, string]>([
+test.concurrent.for<[string, Server, Server, string]>([
   ["fewer znodes at the same zxid", () => idle, () => ({ ...idle, znodes: 6 }), "it has 6 znodes, the leader has 8"],
   ["fewer znodes under write load", busy, (time) => ({ ...busy(time - 1), znodes: 6 }), "it has 6 znodes"],
   ["a later epoch", busy, () => ({ ...idle, zxid: epoch(3) + 1 }), "its zxid is ahead, at 0x300000001"],
@@ -60,33 +65,34 @@ test.each<[string, Server, Server, string]>([
   ["an earlier zxid without write load", () => idle, () => ({ ...idle, zxid: epoch(2) + 4 }), "stays at 0x200000004"],
   ["a leader of its own", () => idle, () => ({ ...idle, mode: "standalone" }), "several leaders: z1, z3"],
   ["another server list", () => idle, () => ({ ...idle, ports: "2889:3889" }), "server.1 127.0.94.1:2889:3889, not"],
-])("a server with %s is reported", async (_, others, stray, message) => {
-  const { exitCode, results } = await statusOf(leading(others), others, stray);
-  expect(results).toContain(message);
-  expect(results).not.toMatch(/^z2 /m);
-  expect(exitCode).toBe(1);
+])("a server with %s is reported", async ([, others, stray, message], context) => {
+  const { exitCode, results } = await statusOf(context, leading(others), others, stray);
+  context.expect(results).toContain(message);
+  context.expect(results).not.toMatch(/^z2 /m);
+  context.expect(exitCode).toBe(1);
 });
 
 const elected: Server = () => ({ ...idle, zxid: epoch(3) });
 
-test.each<[string, Server, Server]>([
+test.concurrent.for<[string, Server, Server]>([
   ["lag a little under write load", leading(growing), (time) => growing(time - 1)],
   ["lag far under write load", leading((time) => growing(time + 9)), (time) => growing(time / 4)],
   ["apply transactions before the leader", leading(growing), (time) => growing(time + 2)],
   ["catch up with an idle leader", leading(() => growing(50)), growing],
   ["have the previous epoch's zxid until the first write", leading(elected), () => idle],
   ["get another leader between the samples", (time) => (time < 4 ? leading(growing)(99) : elected(time)), () => idle],
-])("followers that %s aren't reported", async (_, leader, follower) => {
-  expect(await statusOf(leader, follower, follower)).toMatchObject({ exitCode: 0 });
+])("followers that %s aren't reported", async ([, leader, follower], context) => {
+  context.expect(await statusOf(context, leader, follower, follower)).toMatchObject({ exitCode: 0 });
 });
 
-test("the znodes of different versions aren't compared", async () => {
+test("the znodes of different versions aren't compared", async (context) => {
   const old: Server = () => ({ ...idle, version: "3.4.14", znodes: 7 });
   const { results } = await statusOf(
+    context,
     leading(() => idle),
     () => idle,
     old,
   );
-  expect(results).toContain("version 3.4.14");
-  expect(results).not.toContain("different data");
+  context.expect(results).toContain("version 3.4.14");
+  context.expect(results).not.toContain("different data");
 });

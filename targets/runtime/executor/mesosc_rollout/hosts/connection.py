@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import lru_cache
 from shlex import join, quote
 from typing import Protocol
 
@@ -42,20 +43,30 @@ class Connection(Protocol):
 
 
 def shell_input(command: Command, script: bytes) -> bytes:
-    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line."""
+    return loader(command, len(script)) + script + command.input
+
+
+def loader(command: Command, size: int) -> bytes:
+    """Shell code that runs the next `size` bytes of its input as the command's script.
 
     The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
     So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
     A script that was cut off by a lost connection must not run.
     """
     variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
-    loader = f"""{{
+    return f"""{{
   trap '' HUP
   file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
   trap 'rm -f "$file"' EXIT
-  head -c {len(script)} >"$file" && [ "$(stat -c %s "$file")" = {len(script)} ] || exit
-  TMPDIR=${{file%/*}} {variables} bash "$file" {join(command.words)}
+  head -c {size} >"$file" && [ "$(stat -c %s "$file")" = {size} ] || exit
+  TMPDIR=${{file%/*}} {variables} bash "$file" {_joined(command.words)}
   exit
 }}
-"""
-    return loader.encode() + script + command.input
+""".encode()
+
+
+@lru_cache(maxsize=4)
+def _joined(words: tuple[str, ...]) -> str:
+    """`intend` and `release` send the list of all hosts to each of them."""
+    return join(words)

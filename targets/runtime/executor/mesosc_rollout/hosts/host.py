@@ -42,6 +42,7 @@ class Host:
         stopping = sorted({step.service for step in plan.steps if step.kind.shrinks})
         words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
         variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
+        variables["is_review"] = str(self.run.scope.is_review)
         command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
         try:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
@@ -122,9 +123,8 @@ class Host:
         return replace(facts, drift=tuple(drift)) if drift else facts
 
     def note_replaced(self, subject: str, lines: Sequence[str]) -> None:
-        """Keeps the list that `keep_replaced` in tasks/change.sh prints, for the summary."""
-        rest = list(dropwhile(lambda line: not line.startswith("Replaced files "), lines))[1:]
-        if paths := tuple(line.strip() for line in takewhile(lambda line: line.startswith("  /"), rest)):
+        """For the summary."""
+        if paths := replaced_paths(lines):
             self.run.replaced.put(paths, f"{self.name} {subject}")
 
     def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
@@ -145,3 +145,9 @@ class Host:
             "holder": "" if self.run.is_check_mode else str(self.run.holder),
             "unchecked": " ".join(self.run.options.names("unchecked")),
         }
+
+
+def replaced_paths(lines: Sequence[str]) -> tuple[str, ...]:
+    """The list that `keep_replaced` in tasks/change.sh prints."""
+    rest = list(dropwhile(lambda line: not line.startswith("Replaced files "), lines))[1:]
+    return tuple(line.strip() for line in takewhile(lambda line: line.startswith("  /"), rest))

@@ -8,6 +8,7 @@ from ..advice import offer
 from ..inputs_generated import PlaybookClientChange
 from ..plan import Step
 from ..run import Run
+from ..store import Table
 from .records import Record
 from .state_file import State
 
@@ -27,7 +28,7 @@ def awaited(run: Run, index: int | None = None) -> str:
 def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
     """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
     confirmed = run.options.names("clients_updated")
-    lines = _lines((each["client"], each["text"]) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
+    lines = _lines((each["client"], _text(run, each)) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
     names = [each["client"] for each in due]
     return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 
@@ -40,7 +41,7 @@ def planned_lines(run: Run) -> list[str]:
             is_ahead = bool(run.step(change["blocks"] - 1).hosts)
         else:
             is_ahead = bool(run.rollout.bundles) or any(step.hosts for step in run.rollout.steps[: len(run.plan.steps)])
-        return change["text"] if is_ahead else change["reminder"]
+        return _text(run, change) if is_ahead else change["reminder"]
 
     return _lines((each["client"], text(each)) for each in run.plan.client_changes)
 
@@ -49,7 +50,7 @@ def pause_lines(run: Run, completed: int) -> list[str]:
     """The changes for which this run has stopped, after that many steps."""
     changes = [each for each in run.plan.client_changes if 0 < each["stop"] <= completed]
     due = [each for each in changes if run.step(each["stop"] - 1).hosts]
-    optional = _lines((each["client"], each["text"]) for each in due if not each["confirm"])
+    optional = _lines((each["client"], _text(run, each)) for each in due if not each["confirm"])
     request = _request(run, [each for each in due if each["confirm"]])
     return [*optional, request] if request else optional
 
@@ -57,6 +58,25 @@ def pause_lines(run: Run, completed: int) -> list[str]:
 def final_lines(run: Run) -> list[str]:
     """The changes that the rollout didn't wait for."""
     return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
+
+
+def planned_numbers(run: Run) -> Table[Sequence[int]]:
+    """For each step of the review, its number in `mesosc plan`, or 0."""
+    return Table(run.store, "planned-numbers")
+
+
+def citations(run: Run) -> list[str]:
+    """How to refer to each step of `mesosc plan`. The playbook keeps those numbers, and a review has its own."""
+    outline = run.plan.outline
+    shown = (planned_numbers(run).get() or ()) if run.scope.has_review else range(1, len(outline) + 1)
+    return [
+        f"step {shown.index(number) + 1}" if shown.count(number) == 1 else f'the step "{step["text"]}"'
+        for number, step in enumerate(outline, 1)
+    ]
+
+
+def _text(run: Run, change: PlaybookClientChange) -> str:
+    return f"{change['timing'].format(*citations(run))}: {change['action']}"
 
 
 def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:

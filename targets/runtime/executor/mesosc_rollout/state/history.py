@@ -112,6 +112,8 @@ def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: Sta
         return Standing(own, latest, base, warnings=(warning,))
     command = "git pull --unshallow" if checkout.is_shallow() else "git pull"
     advice = f"Update the cluster file and the state file{f' with `{command}`' if own.commit else ''}."
+    if latest.uncommitted:
+        advice += " If that change is still uncommitted, its author has to commit and push it first."
     return Standing(own, latest, base, f"This checkout is stale, and would revert the last change {change} {advice}")
 
 

@@ -305,7 +305,7 @@ def _failure(
     """`findings` are those of the masters, and `problems` those of the hosts, by service."""
     lines = [*findings, *(f"{service}: {'; '.join(found[:5])}." for service, found in problems.items())]
     if checkpoint.finished is not None:
-        text = review.unnumbered(checkpoint.run.step(checkpoint.finished).text)
+        text = checkpoint.run.step(checkpoint.finished).text
         return RolloutError("\n".join([f"The cluster is not healthy after this step: {text}", *lines]), unhealthy)
     services = ",".join(problems) or "SERVICE"
     advice = (

@@ -69,10 +69,10 @@ def act(task: Task) -> Result:
     task.host.note_replaced(batch.step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
-    outcome = done.report.describe(task.host.name) if done.report else f"{task.host.name} is done"
+    outcome = f"{done.report.describe(task.host.name)} after" if done.report else f"{task.host.name} took"
     if batch.step.starts_service and batch.step.wait == "each" and not batch.step.kind.undoes:
         run.controller.sleep(run.options.pause)
-    return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
+    return {"changed": True, "msg": [f"{outcome} {done.time - began:.1f} s", *lines]}
 
 
 def install(task: Task, *, probes_host: bool = False) -> Result:

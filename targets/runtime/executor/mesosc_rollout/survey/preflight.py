@@ -73,7 +73,7 @@ class Preflight:
         # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
         if finding.blocks_firewall and self._changes_firewall and not self._is_ignored(host, finding):
             return "blocks"
-        own = {index: step for index, step in self._steps.items() if host in step.hosts}
+        own = {index: step for index, step in self._steps.items() if host in step.host_set}
         starts = [index for index, step in own.items() if finding.service in ("", step.service)]
         starts = starts or [
             index for index, step in self._steps.items() if step.hosts and step.service == finding.framework
@@ -113,7 +113,9 @@ def record(task: Task, results: Results) -> None:
 
 def check(task: Task) -> Result:
     """For a review. Other runs get the results together with the facts."""
-    record(task, task.host.preflight())
+    results = task.host.preflight()
+    task.run.reviewed_preflight.put(results, task.host.name)
+    record(task, results)
     return {}
 
 

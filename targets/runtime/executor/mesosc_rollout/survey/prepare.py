@@ -54,7 +54,7 @@ def _has_work(run: Run, host: str) -> bool:
 
 def _changing(run: Run, host: str) -> list[str]:
     """The services and bundles that get new files."""
-    services = {step.service for step in run.rollout.steps if step.starts_service and host in step.hosts}
+    services = {step.service for step in run.rollout.steps if step.starts_service and host in step.host_set}
     return [*sorted(services), *_bundles(run, host, are_removed=False)]
 
 

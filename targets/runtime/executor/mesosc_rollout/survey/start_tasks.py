@@ -40,12 +40,15 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
         problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
         run.facts.put(Facts(problem=problem), host.name)
         return {}
-    with_preflight = not run.scope.is_review and host.name in run.plan.nodes and host.name in run.scope.hosts
+    reviewed = run.reviewed_preflight.get(host.name)
+    is_checked = not run.scope.is_review and host.name in run.plan.nodes and host.name in run.scope.hosts
+    with_preflight = is_checked and reviewed is None
     facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
     if facts.lock and _is_stale(run, facts.lock, run.facts.all() if has_seen_others else {}):
         facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
     run.facts.put(facts, host.name)
-    if results is not None:
+    results = results or reviewed
+    if results is not None and not facts.unreachable:
         preflight.record(task, results)
     return {"msg": [f"{host.name} can't be reached: {facts.unreachable}"]} if facts.unreachable else {}
 

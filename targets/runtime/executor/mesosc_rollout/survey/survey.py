@@ -91,7 +91,8 @@ class Survey:
 
     def _to_resync(self, group: Group) -> list[str]:
         late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
-        return [host for host in group.members if host in late or host in self._requested_resyncs(group)]
+        resynced = {*late, *self._requested_resyncs(group)}
+        return [host for host in group.members if host in resynced]
 
     def _requested_resyncs(self, group: Group) -> list[str]:
         """`NODE:SERVICE` always applies. `NODE` spares healthy services, so it does no harm if it stays set."""

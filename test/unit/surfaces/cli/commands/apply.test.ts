@@ -50,7 +50,7 @@ const review = (more: Partial<ReviewEvent> = {}): ExecutorEvent[] => [
     health: ["zookeeper: 3 of 3 healthy"],
     lastChange: "",
     steps: [step],
-    ...{ unreachable: [], drift: [], clients: [], warnings: [], consents: [] },
+    ...{ unreachable: [], drift: [], clients: [], warnings: [], consents: [], citations: [] },
     approval: "a1",
     ...more,
   },
@@ -105,6 +105,16 @@ test.each<[string, string[] | undefined, number, boolean]>([
   },
 );
 
+test.each<[string, string[] | undefined, boolean]>([
+  ["apply --yes --allow downtime,data-loss --set unsafe=true", undefined, false],
+  ["apply --yes --allow revert", undefined, true],
+  ["apply", ["y", "n"], false],
+  ["apply", ["y", "y"], true],
+])("from a stale checkout, `%s`, answered with %j, reverts: %s", async (line, answers, isApproved) => {
+  const runs = [review({ consents: [{ kind: "revert", reason: "stale" }] }), rollout];
+  expect(await project().run(line, runs, answers)).toMatchObject({ exitCode: isApproved ? 0 : 1, isApproved });
+});
+
 test("doesn't override blockers because of a consent to downtime", async () => {
   const { starts } = await project().run("apply --yes --allow downtime --node z[1..2] --set pause=1 --set pause=2");
   expect([starts[1]?.variables, starts[1]?.nodes]).toEqual([{ pause: "2" }, ["z1", "z2"]]);
@@ -136,7 +146,7 @@ test("plans from the hosts' records in a fresh clone", async () => {
     Steps
        1  zookeeper: restart z1
 
-    started 1  zookeeper  z1  restart
+    started 1  zookeeper      restart
     done    1  zookeeper  z1  follower
 
     Finished.
@@ -253,4 +263,14 @@ test("shows a batch in one live line, which the result replaces", () => {
   display.show(finished);
   expect(output.split("\r\u001b[K").at(-1)).toBe("✓ 1  zookeeper  z1  follower\n\nFinished.\n");
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test("logs the start of a batch once, and names each host once", () => {
+  let output = "";
+  const display = new TextDisplay({ palette: plain, terminal: "no terminal", write: (text) => (output += text) }, "");
+  for (const host of ["z1", "z2"]) display.show(action("started", "start", host));
+  display.show(action("done", ""));
+  display.show(action("failed", "z2: it exited", "z2"));
+  display.show({ ...action("started", "wait", ""), phase: "verify" });
+  expect(output).toBe("started 1  zookeeper    start\ndone    1  zookeeper  z1\nfailed  1  zookeeper  z2  it exited\n");
 });
