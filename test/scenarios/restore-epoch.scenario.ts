@@ -46,7 +46,7 @@ configure() {
 }
 start() { for id; do service z$id start; done; }
 stop() { for id; do service z$id stop; done; }
-ask() ({ exec 3<>/dev/tcp/127.0.0.1/218$1 && printf $2 >&3 && cat <&3; } 2>/dev/null)
+ask() ({ exec 3<>/dev/tcp/127.0.0.1/218$1 && printf $2 >&3 && timeout 9 cat <&3; } 2>/dev/null)
 serving() {
   for id; do
     for _ in {1..200}; do ask $id srvr | grep -q ^Mode && continue 2; sleep 0.4; done

@@ -73,7 +73,8 @@ bundle_c_firewall_state() {
   flag temporary-rules /etc/mesosc/c-firewall.rollout.nft
 }
 
-ask() { (exec 3<>/dev/tcp/127.0.0.1/2181 && printf %b "$1" >&3 && cat <&3) 2>/dev/null; }
+# While a standalone ZooKeeper 3.8.0 starts, it can answer and then fail to close the connection.
+ask() { (exec 3<>/dev/tcp/127.0.0.1/2181 && printf %b "$1" >&3 && timeout 20 cat <&3) 2>/dev/null; }
 await_answer() { until [[ $(ask srvr) == *"$1"* ]]; do sleep 0.2; done; }
 main_pid() { systemctl show --value -p MainPID "$1"; }
 backup_digest() { tar -xOf "$1" SHA256SUMS | sha256sum | cut -d ' ' -f 1; }

@@ -93,7 +93,7 @@ describe.skipIf(!canRun || newer === undefined).each([
 
   it("admits clients with a password", async () => {
     const script = await start("login", clusterOf(docExample("authentication", "Passwords for clients")));
-    await serving("exec 3<>/dev/tcp/127.0.0.1/2181; cat >&3; cat <&3");
+    await serving("exec 3<>/dev/tcp/127.0.0.1/2181; cat >&3; timeout 9 cat <&3");
     await expectOnly("login", script, "-Djava.security.auth.login.config=login.conf");
   });
 
