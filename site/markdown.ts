@@ -1,6 +1,6 @@
 // Turns a page of the documentation into HTML.
 import { posix } from "node:path";
-import { Marked, type Tokens } from "marked";
+import { Marked, type Token, type Tokens } from "marked";
 import { escape, highlight, highlightConsole } from "./html.ts";
 import { linkFrom, type Entry, type Heading } from "./page.ts";
 
@@ -19,14 +19,18 @@ export interface Document {
  */
 export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<string, string>): Document {
   const headings: (Heading & { readonly depth: number })[] = [];
+  const headingOf = new Map<Token, Heading>();
   const marked = new Marked({
     renderer: {
-      heading({ tokens, depth }) {
+      heading(token) {
+        const { tokens, depth } = token;
         const anchor = anchorOf(plain(tokens));
         // As on GitHub, a repeated heading gets a number.
         const repeats = headings.filter((earlier) => anchorOf(earlier.text) === anchor).length;
         const id = repeats === 0 ? anchor : `${anchor}-${repeats}`;
-        headings.push({ id, text: plain(tokens), depth });
+        const heading = { id, text: plain(tokens), depth };
+        headings.push(heading);
+        headingOf.set(token, heading);
         return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
       link({ href, tokens }) {
@@ -57,7 +61,7 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
     summary: plain((paragraphs[0] as Tokens.Paragraph | undefined)?.tokens ?? []).replaceAll("\n", " "),
     html,
     headings: headings.filter(({ depth }) => depth === 2),
-    entries: entriesOf(tokens, headings),
+    entries: entriesOf(tokens, headingOf),
   };
 }
 
@@ -67,13 +71,10 @@ export function pictureOf(file: string): string {
 }
 
 /** One for each heading, with the text below it. */
-function entriesOf(
-  tokens: readonly { readonly type: string; readonly raw: string }[],
-  headings: readonly Heading[],
-): readonly Entry[] {
+function entriesOf(tokens: readonly Token[], headingOf: ReadonlyMap<Token, Heading>): readonly Entry[] {
   const entries: { title: string; id: string; text: string }[] = [];
   for (const token of tokens) {
-    const heading = token.type === "heading" ? headings[entries.length] : undefined;
+    const heading = headingOf.get(token);
     const last = entries.at(-1);
     if (heading !== undefined)
       entries.push({ title: heading.text, id: entries.length === 0 ? "" : heading.id, text: "" });
