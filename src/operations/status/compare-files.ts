@@ -11,8 +11,9 @@ import type { NodeFiles } from "../hosts/files/node-files.ts";
 import { hasOmittedKey } from "../hosts/files/omitted-keys.ts";
 
 /**
- * The `files` of each service's record: the digest of the generated files if the host has them. If the collection is incomplete,
- * the service is omitted and its files are unknown. `overridden` lists the services with drift, or that an unmanaged file overrides.
+ * The `files` of each service's record: the digest of the generated files if the host has them. If the collection or the host's
+ * own comparison is incomplete, the service is omitted and its files are unknown. `overridden` lists the services with drift, or that
+ * an unmanaged file overrides.
  */
 export function collectedDigests(
   cluster: CheckedCluster,
@@ -23,11 +24,13 @@ export function collectedDigests(
 ): FileDigests {
   const digests = new Map<string, string>();
   const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
+  const uncompared = uncomparedServices(tree, collected);
   for (const service of tree.services) {
     const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path) && !isBootLink(path));
     const results = files.map((file) => compareFile(file, collected));
     if (results.includes("different") || overridden.includes(service.name)) digests.set(service.name, otherFiles);
-    else if (!results.includes("missing")) digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
+    else if (!results.includes("missing") && !uncompared.includes(service.name))
+      digests.set(service.name, fileDigests(tree).get(service.name) ?? otherFiles);
   }
   return digests;
 }

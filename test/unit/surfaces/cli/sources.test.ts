@@ -67,3 +67,13 @@ test.each([
   // Its settings are in sync, although the last rollout doesn't list it.
   expect(results).not.toContain("zoo.cfg is missing");
 });
+
+test("a plan doesn't treat files that the host failed to compare as in sync", async () => {
+  const { folder, run } = await compiled();
+  await run("compile c.mesos -o nodes");
+  rmSync(join(folder, "nodes/mesosc.json"));
+  expect(await run("plan c.mesos --from nodes --check")).toMatchObject({ exitCode: 0 });
+  mkdirSync(join(folder, "nodes/z1/mesosc/deployed"), { recursive: true });
+  writeFileSync(join(folder, "nodes/z1/mesosc/deployed/zookeeper.drift"), "failed");
+  expect(await run("plan c.mesos --from nodes --check")).toMatchObject({ exitCode: 1 });
+});
