@@ -210,6 +210,15 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
     expect(await statusOfZ1()).toMatch(new RegExp(`1 unknown\n\nz1 +zookeeper +${tool} fails`));
   });
 
+  it("compares the files of a host on which sudo allows only sh", async () => {
+    await onHost(
+      `cp -r /etc/sudoers.d /run/sudoers; sed -i 's|NOPASSWD: *ALL|NOPASSWD: /bin/sh|' /etc/sudoers.d/*; grep -r /bin/sh /etc/sudoers.d`,
+      "cp /run/sudoers/* /etc/sudoers.d; rm -r /run/sudoers",
+    );
+    const { results } = await command("status", "unprivileged.mesos", "--ssh", "--sudo", "--node", "z1");
+    expect(results).toMatch(/^z1 +zookeeper +it isn't running/m);
+  });
+
   it.skipIf(lacks("java", "zookeeper", "openssl"))(
     "reports a lost quorum through TLS, with the host's key",
     async () => {

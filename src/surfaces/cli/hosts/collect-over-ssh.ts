@@ -27,6 +27,7 @@ import {
   onEachHost,
   rootHelp,
   runOverSsh,
+  runScript,
   type RemoteFailure,
   type RemoteOutput,
 } from "./ssh.ts";
@@ -67,12 +68,17 @@ export async function collectNodes(
   settings: SshSettings,
   shell: Shell,
 ): Promise<CollectedHosts> {
-  const script = hostScript("collector");
+  const collector = hostScript("collector");
   const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node), node }));
   const collect = async ({ node, ...host }: (typeof hosts)[number]): Promise<CollectorResult> => {
-    const input = Buffer.from(`exec sh -s\n{\n${collectorRequest(cluster, node)}${script}\n} </dev/null\n`);
+    const script = collectorRequest(cluster, node) + collector;
+    const input = Buffer.from(`exec sh -s\n{\n${script}\n} </dev/null\n`);
     const result = await sessions.run({ ...host, input, seconds: settings.deadline });
-    return result.kind === "failure" ? result : { ...result, name: host.name, exitCode: result.status };
+    if (result.kind !== "failure") return { ...result, name: host.name, exitCode: result.status };
+    // Only the health checks need bash, which may be missing, or forbidden in sudoers.
+    return /\b(?:bash|sudo):|\/bash\b/.test(result.reason)
+      ? runScript({ ...host, interpreter: "sh", script }, settings, shell)
+      : result;
   };
   const results = await onEachHost(hosts, collect, settings, shell, "Collecting");
   const { sources, failures } = await collectionOf(results, settings);

@@ -96,7 +96,7 @@ export async function onEachHost<Host extends RemoteHost, Result>(
 /** The exit code with which `ssh` reports its own errors. */
 const sshError = 255;
 
-async function runScript(remote: RemoteScript, settings: SshSettings, shell: Shell): Promise<RemoteResult> {
+export async function runScript(remote: RemoteScript, settings: SshSettings, shell: Shell): Promise<RemoteResult> {
   const { name, script, receive } = remote;
   const { deadline } = settings;
   let sentAt = 0;
