@@ -202,7 +202,12 @@ class Deployment {
       variables: { ...defaults, ...this.#variables },
     };
     const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
-    return executor.run({ type: "start", ...start, ...approved }, onAction);
+    const { display, ssh } = this.#request;
+    const onSilence = (hosts: readonly string[]): void =>
+      display.status(
+        `Waiting for ${visible(joinNames(hosts))}. The limit for a login is ${ssh.deadline} s (--deadline)…`,
+      );
+    return executor.run({ type: "start", ...start, ...approved }, { onAction, onSilence });
   }
 
   async #execute(approval: string): Promise<EndEvent> {

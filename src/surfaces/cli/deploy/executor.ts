@@ -56,6 +56,14 @@ export interface RunResult {
   readonly failures: ReadonlyMap<string, string>;
 }
 
+export interface Listener {
+  onAction(event: ActionEvent): void;
+  /** These hosts are slow to give their first answer. Another host has answered, so `ssh` is probably not prompting. */
+  onSilence(hosts: readonly string[]): void;
+}
+
+const silenceMilliseconds = 5000;
+
 export class Executor {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #lines: AsyncIterator<string, undefined>;
@@ -77,19 +85,31 @@ export class Executor {
     child.stderr.setEncoding("utf8").on("data", (text: string) => (this.#stderr += text));
   }
 
-  async run(start: StartMessage, onAction: (event: ActionEvent) => void): Promise<RunResult> {
+  async run(start: StartMessage, listener: Listener): Promise<RunResult> {
     const failures = new Map<string, string>();
+    const [asked, answered] = [new Set<string>(), new Set<string>()];
+    const timer = setInterval(() => {
+      const silent = [...asked].filter((host) => !answered.has(host));
+      if (answered.size > 0 && silent.length > 0) listener.onSilence(silent);
+    }, silenceMilliseconds);
     let review: ReviewEvent | undefined;
     this.#script = undefined;
     this.#send(start);
-    for (;;) {
-      const { value: line } = await this.#lines.next();
-      if (line === undefined) return { review, end: await this.#unexpectedEnd(), failures };
-      const message = JSON.parse(line) as FromExecutor;
-      if (message.type === "end") return { review, end: message, failures };
-      if (message.type === "review") review = message;
-      else if (message.type === "action") onAction(message);
-      else void this.#serve(message, failures);
+    try {
+      for (;;) {
+        const { value: line } = await this.#lines.next();
+        if (line === undefined) return { review, end: await this.#unexpectedEnd(), failures };
+        const message = JSON.parse(line) as FromExecutor;
+        if (message.type === "end") return { review, end: message, failures };
+        if (message.type === "review") review = message;
+        else if (message.type === "action") listener.onAction(message);
+        else {
+          asked.add(message.host);
+          void this.#serve(message, failures).then(() => answered.add(message.host));
+        }
+      }
+    } finally {
+      clearInterval(timer);
     }
   }
 
