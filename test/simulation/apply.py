@@ -6,9 +6,11 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from unittest.mock import ANY
 
+from mesosc_rollout.inputs_generated import ReviewEvent
 from mesosc_rollout.rollout import roll_out
 from mesosc_rollout.run import ROLLBACK, Scope
 from mesosc_rollout.runner import INTERNAL_ERROR, Event, Runner
+from mesosc_rollout.steps.forecast import with_forecast
 from mesosc_rollout.store import MemoryStore
 
 from .ansible import Invocation
@@ -44,7 +46,8 @@ class Apply(Invocation):
 
     def _execute(self) -> None:
         self.events: list[Event] = []
-        approval = ANY
+        self.forecast: tuple[str, ...] = ()
+        self.began, approval = self.world.clock.now, ANY
         if self.flags.is_reviewed:
             self._roll_out(None)
             for _, session in [each for each in self.sessions if each[1].name not in READING]:
@@ -74,6 +77,14 @@ class Apply(Invocation):
 
     def emit(self, event: Event) -> None:
         self.events.append(event)
+        if event["type"] == "review":
+            self.forecast = self._foreseen_refusal(event)
+
+    def _foreseen_refusal(self, review: ReviewEvent) -> tuple[str, ...]:
+        """What a review would refuse, although this run may have had none."""
+        selected = self.new_run(Scope()).rollout.selected
+        run = self.new_run(Scope(hosts=selected, forks=self.flags.forks))
+        return () if "restore.json" in self.compiled.files or not review["steps"] else with_forecast(run).refusal
 
     def _check_sessions(self) -> None:
         review = next((each for each in self.events if each["type"] == "review"), {"steps": [], "consents": []})
@@ -100,6 +111,9 @@ class Apply(Invocation):
             violate("events", f"these actions have no end: {started - ended}")
         if run.survey.get() and run.remaining(ROLLBACK) and not run.is_halted(ROLLBACK):
             violate("no rollback", self.output)
+        has_acted = any(session.is_disruptive for _, session in self.sessions)
+        if self.forecast and has_acted and self.world.last_fault < self.began:
+            violate("wrong forecast", f"the run has acted, although a review would refuse it: {self.forecast}")
         if self.events[-1]["outcome"] == "outdated" and self.world.last_fault <= 0:
             violate("no end", "the review is outdated, although nothing has happened")
 

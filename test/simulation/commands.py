@@ -76,11 +76,17 @@ class Shell:
 
     # lock.sh
 
+    def can_take_lock(self) -> bool:
+        host = self.host
+        if host.lock not in ("", self.holder) and self.variables["replaces"] not in (host.lock, "any"):
+            self.lines.append(f"locked earlier {host.lock} {round(self.clock.now - host.lock_renewed)}")
+            return False
+        return True
+
     def take_lock(self) -> bool:
         host = self.host
         host.has_records = True
-        if host.lock not in ("", self.holder) and self.variables["replaces"] not in (host.lock, "any"):
-            self.lines.append(f"locked earlier {host.lock} {round(self.clock.now - host.lock_renewed)}")
+        if not self.can_take_lock():
             return False
         if not host.is_writable:
             self.lines.append("problem the lock in /var/lib/mesosc can't be written: No space left on device")
@@ -205,7 +211,7 @@ class Shell:
 
     def do_gather(self, *words: str) -> Waiting[None]:
         host, say = self.host, self.lines.append
-        waits = self._is_set("is_review") or (self.holder and self.take_lock())
+        waits = (self._is_set("is_review") and self.can_take_lock()) or (self.holder and self.take_lock())
         if waits and (yield from self.is_busy(60)):
             say("problem an earlier run is still changing a service. Try again when it has finished.")
         if self._is_set("with_preflight"):
@@ -591,7 +597,7 @@ class Shell:
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             status = 1 if (yield from self.roll_back(service)) else 3
-            raise ExitError(status, "Correct the cluster file or the host. Then [[recompile]].")
+            raise ExitError(status, "Correct the cluster file or the host.")
         yield PHASE
         self.finish(attempt, owner, reached)
 

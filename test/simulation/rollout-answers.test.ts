@@ -58,7 +58,7 @@ interface Result {
   readonly consents: readonly string[];
   readonly locked: readonly string[];
   readonly keptState: boolean;
-  readonly review: object;
+  readonly review: object | null;
   /** For each host with a history: the outcomes of its deployments. */
   readonly outcomes: readonly string[];
 }
@@ -77,6 +77,14 @@ const restarted = { status: 0, changed: ["change z1", "change z2", "change z3"] 
 const unchanged = { status: 0, changed: [] };
 const saying = (text: string): { readonly output: string } => ({ output: expect.stringContaining(text) as string });
 const refused = (text: string): Partial<Result> => ({ status: 2, changed: [], ...saying(text) });
+
+const reviewed: Event = { isApply: true, isReviewed: true };
+const z3IsOff = { z3: { has_ssh: false } };
+/** A run that had begun would report that it has failed. */
+const refusedInReview = (text: string): Partial<Result> => ({
+  ...refused(text),
+  output: expect.stringMatching(new RegExp(`^(?!.*rollout has failed).*${text}.*Nothing was changed`, "s")) as string,
+});
 
 const broken = { lacks_software: ["zookeeper"] };
 const unmounted = { outcomes: { mount: "missing /data" } };
@@ -373,8 +381,32 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     refused("alice:1 has been rolling out since"),
   ],
   "a review waits for the change of a killed run": [
-    [deployed, { source: changed, killedAt: 17 }, { isApply: true, isReviewed: true }],
+    [deployed, { source: changed, killedAt: 17 }, reviewed],
     { status: 0, changed: ["change z1", "change z3"] },
+  ],
+  "a review reports a colleague's lock, before any question": [
+    [deployed, killed, { ...bob, ...reviewed }],
+    { ...refused("alice:1 has been rolling out since"), review: null },
+  ],
+  "a review ignores a lock that the run would take over": [
+    [deployed, killed, { ...bob, ...reviewed, after: 700 }],
+    restarted,
+  ],
+  "a review refuses a restart that would lose the quorum": [
+    [deployed, { source: changed, ...reviewed, hosts: z3IsOff }],
+    refusedInReview("2 of the other members must be healthy, but z3 can't be reached"),
+  ],
+  "a review refuses to restart a server that has lost its disk": [
+    [deployed, { source: changed, ...reviewed, stopped: ["z2"], hosts: { z2: { is_mounted: false } } }],
+    refusedInReview("which is not mounted"),
+  ],
+  "a review permits a restart that begins with the stopped server": [
+    [deployed, { source: changed, ...reviewed, stopped: ["z2"] }],
+    restarted,
+  ],
+  "a review only warns if another step precedes the refused one": [
+    [backedUp, { source: moved, ...reviewed, stopped: ["z1"], after: 30, limit: ["z2", "z3"] }],
+    { review: { warnings: [expect.stringContaining("step 2 would be refused")] } },
   ],
   "that lock expires": [[deployed, killed, { ...bob, after: 700 }], restarted],
   "mesosc_unlock takes it over": [[deployed, killed, { ...bob, variables: { mesosc_unlock: true } }], restarted],

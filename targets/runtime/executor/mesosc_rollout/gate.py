@@ -340,6 +340,15 @@ RULES: list[Callable[[Turn], str | None]] = [
     host_can_rejoin,
     facts_are_fresh,
 ]
+FORESEEABLE = (
+    membership_change_reaches_all,
+    port_is_owned,
+    data_is_in_place,
+    no_empty_majority,
+    quorum_remains,
+    downtime_will_end,
+)
+"""The rules that need neither the lock nor consecutive probes. A review applies them too, to warn early."""
 
 
 def relapse(host: str, then: Report | None, now: Report) -> str | None:

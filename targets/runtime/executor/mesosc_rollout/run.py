@@ -85,7 +85,7 @@ class Rollout:
     """The hosts that haven't stored the address of each node."""
     warnings: tuple[str, ...]
     refusal: tuple[str, ...] = ()
-    """The preflight findings that stop the rollout. --check reports them at its end, after the differences."""
+    """The findings that stop the rollout. --check reports them at its end, after the differences."""
     bundles: tuple[BundleChange, ...] = ()
     left_out: tuple[tuple[str, str], ...] = ()
     """The hosts and services that miss this restore."""
@@ -154,6 +154,9 @@ class Run:
         self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""
         self.deployment: Table[Deployment] = Table(store, "deployment")
+
+    def within(self, scope: Scope) -> Run:
+        return Run(self.project, self.store, self.controller, self.holder, scope)
 
     @property
     def plan(self) -> Plan:

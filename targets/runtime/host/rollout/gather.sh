@@ -35,7 +35,7 @@ as_deployed() {
   if is_imported; then as_imported "$@"; else with_facts "$records/$service.facts" "$@"; fi
 }
 
-# Takes the lock unless $holder is empty, and prints a line for each finding. mesosc_rollout/hosts/facts.py reads them.
+# Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/hosts/facts.py reads them.
 #   problem TEXT                    the facts can't be gathered
 #   locked TIME HOLDER AGE          another run has the lock, and renewed it this many seconds ago
 #   released HOLDER                 that run has ended, but may have left its lock on another host
@@ -79,7 +79,7 @@ gather() {
     return
   fi
   # The change of a killed run continues, and usually finishes soon. Its end would invalidate a review.
-  if [ "${is_review-}" = True ] || { [ -n "${holder-}" ] && take_lock; }; then ! is_busy 60 || busy=yes; fi
+  if { [ "${is_review-}" = True ] && can_take_lock; } || { [ -n "${holder-}" ] && take_lock; }; then ! is_busy 60 || busy=yes; fi
   # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
   [ "${with_preflight-}" != True ] || exec 7< <(preflight) </dev/null
   while [ $# -ge 5 ]; do

@@ -12,18 +12,21 @@ lock_holder() {
   echo "${current:-unknown}"
 }
 
-# Takes the lock if it is free, or if $replaces is its holder or `any`. Otherwise, prints the holder.
-take_lock() (
+# Whether the lock is free, or $replaces is its holder or `any`. Otherwise, prints the holder.
+can_take_lock() {
   local current since
+  current=$(lock_holder)
+  [ -n "$current" ] && [ "$current" != "$holder" ] && [ "$current" != "${replaces-}" ] && [ "${replaces-}" != any ] || return 0
+  read -r _ since <"$records/rollout"
+  echo "locked ${since:-unknown} $current $(($(date +%s) - $(stat -c %Y "$records/rollout")))"
+  return 1
+}
+
+take_lock() (
   for_lock install -d -m 700 "$records"
   exec 8<"$records"
   for_lock flock -w 20 8
-  current=$(lock_holder)
-  if [ -n "$current" ] && [ "$current" != "$holder" ] && [ "$current" != "${replaces-}" ] && [ "${replaces-}" != any ]; then
-    read -r _ since <"$records/rollout"
-    echo "locked ${since:-unknown} $current $(($(date +%s) - $(stat -c %Y "$records/rollout")))"
-    exit 1
-  fi
+  can_take_lock || exit
   for_lock store "$records/rollout" echo "$holder $(date +%FT%T)"
 )
 

@@ -3,7 +3,7 @@
 #: reads advice before directories former outcome problem records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
-advice="Correct the cluster file or the host. Then [[recompile]]."
+advice="Correct the cluster file or the host."
 
 # Rolls back a service that isn't healthy with its new files, and exits.
 fail_and_roll_back() {

@@ -16,14 +16,18 @@ MAX_DRAINS = 5
 
 
 def hosts_for(run: Run, index: int) -> list[str]:
-    """Hosts that are known to be down go first, then resyncs, and the leader goes last. Empty if the step can't run."""
+    """Empty if the step can't run."""
     if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
         return []
     step = run.step(index)
     if index == ROLLBACK:
         return list(step.hosts)
-    if not step.hosts or waits_for(run, index):
-        return []
+    return in_order(run, index) if step.hosts and not waits_for(run, index) else []
+
+
+def in_order(run: Run, index: int) -> list[str]:
+    """Hosts that are known to be down go first, then resyncs, and the leader goes last."""
+    step = run.step(index)
     reports = {host: run.report(host, step.service) or Report("unknown") for host in step.hosts}
     rank, verdicts = {False: 0, None: 1, True: 2}, Preflight(run, run.rollout)
     # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.

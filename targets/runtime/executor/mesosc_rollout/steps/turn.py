@@ -108,6 +108,14 @@ class Batch:
             now=run.controller.now(),
         )
 
+    def others(self) -> list[str]:
+        """The reached hosts outside the batch whose state the gate reads."""
+        members = [host for host in self.group.members if host not in self.joining] if self.group.voters else []
+        candidates = dict.fromkeys(
+            [*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous, *self._upcoming()]
+        )
+        return [host for host in candidates if host in self.run.rollout.reached and host not in self.hosts]
+
     def _drain_calls(self) -> list[Call]:
         registrar = registration.registrar_for(self.run, self.step) if self.step.drains else ""
         if not registrar:
@@ -118,12 +126,7 @@ class Batch:
     def _probes(self, *, with_batch: bool) -> list[Call]:
         """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""
         run, group = self.run, self.group
-        members = [host for host in group.members if host not in self.joining] if group.voters else []
-        candidates = dict.fromkeys(
-            [*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous, *self._upcoming()]
-        )
-        others = [host for host in candidates if host in run.rollout.reached and host not in self.hosts]
-        hosts = sorted(others, key=self._was_healthy)
+        hosts = sorted(self.others(), key=self._was_healthy)
         if not group.voters or run.probes(self.index).get():
             return [Call("probe", host) for host in [*hosts, *(self.hosts if with_batch else ())]]
         # The gate compares consecutive probes. In a step's first turn, they form a circle, so every host has a predecessor.

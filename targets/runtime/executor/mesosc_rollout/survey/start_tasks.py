@@ -19,6 +19,7 @@ from ..steps import boot
 from ..steps.backups import BackupSurvey
 from ..steps.bundles import BundleChange, bundle_changes
 from ..steps.firewall import FirewallSurvey
+from ..steps.forecast import with_forecast
 from ..task import Call, Result, Task
 from ..wording import START_AT_THE_TOP, listed
 from . import preflight
@@ -91,6 +92,8 @@ def survey(task: Task) -> Result:
         raise RolloutError(f"{stale}\n{error}\nNothing was changed.".lstrip()) from error
     run.survey.put(rollout)
     review.record(run, [*boot.plan(run), *review.service_entries(run)])
+    if run.scope.is_review:
+        run.survey.put(with_forecast(run))
     todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     notes = [*clients.planned_lines(run), *warnings]
