@@ -179,7 +179,10 @@ function pythonType({ kind, name, item, python, reader }) {
 }
 
 function pythonDefinitions({ kind, name, words, fields }) {
-  if (kind === "enum") return [`${name} = Literal[${quoted(words)}]\n`];
+  if (kind === "enum") {
+    const line = `${name} = Literal[${quoted(words)}]\n`;
+    return [line.length <= 140 ? line : `${name} = Literal[\n    ${quoted(words)}\n]\n`];
+  }
   const body = (some) => some.map(({ key, shape }) => `    ${key}: ${pythonType(shape)}\n`).join("") || "    pass\n";
   const optional = fields.filter(({ isOptional }) => isOptional);
   if (optional.length === 0) return [`class ${name}(TypedDict):\n${body(fields)}`];

@@ -187,33 +187,38 @@ it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
   "the real Mesos: a rolling reboot",
   async ({ onTestFinished }) => {
     onTestFinished(closeLabs);
-    const environment = await openEnvironment(5, createLog("the real Mesos: a rolling reboot"), {
+    const environment = await openEnvironment(6, createLog("the real Mesos: a rolling reboot"), {
       install: (folder, names) => {
         for (const name of names) installRealMesos(mesosRoot ?? "", join(folder, name));
         return Promise.resolve();
       },
     });
-    const hosts = Object.values(environment.hosts).slice(0, 5);
+    const hosts = Object.values(environment.hosts).slice(0, 6);
     const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
-${nodeRange("1..5")}
+${nodeRange("1..6")}
 ensemble main on z[1..3] { jvm { heap = 64MB } }
 masters on z[1..3] { service { restart_delay = 2s } }
-agents on z4, z5 { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
+agents on z[3..6] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
 `;
     assertSucceeded(await environment.checkout.rollOut(source, "--set tries=200"));
     const masters = [addresses.z1, addresses.z2, addresses.z3];
     startInLab(environment.lab, [...scriptCommand("scheduler"), command("pinned"), "", ...masters]);
-    await waitFor("the tasks", () => runningTasks(hosts).length === 2);
+    await waitFor("the tasks", () => runningTasks(hosts).length === 4);
     const [operator, tasks] = [await operate(environment, hosts), runningTasks(hosts)];
-    assertSucceeded(await operator.mesosc(`${patch} masters`));
+    assertSucceeded(await operator.mesosc(`${patch} z1 z2`));
     assertSucceeded(await operator.mesosc("restart agents"));
     expect(endedTasks(tasks)).toEqual([]);
-    assertSucceeded(await operator.mesosc(`${patch} agents`));
+    const result = await operator.mesosc(`${patch} agents --set drain_batch=2`);
+    assertSucceeded(result);
+    expect(result.output).toContain("drain the agent on z5 and z6");
     await assertPatchedOnce(operator, hosts);
-    expect(runningTasks(hosts)).toHaveLength(2);
+    expect(runningTasks(hosts)).toHaveLength(4);
+    // Its task can't move.
+    assertSucceeded(await operator.mesosc("stop z4 --set ignore_lost_tasks=true"));
+    expect(runningTasks(hosts)).toHaveLength(3);
     assertSucceeded(await operator.mesosc("stop --allow downtime"));
     expect(runningTasks(hosts)).toEqual([]);
     assertSucceeded(await operator.mesosc("start"));
-    await waitFor("new tasks", () => runningTasks(hosts).length === 2);
+    await waitFor("new tasks", () => runningTasks(hosts).length === 4);
   },
 );

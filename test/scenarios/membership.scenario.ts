@@ -61,6 +61,23 @@ for (const [name, mode, keepsName] of [
   });
 }
 
+for (const mode of ["follower", "leader"] as const) {
+  scenario(`a healthy ${mode} is replaced under a new ID`, { hosts: 4 }, async (run) => {
+    const { z4 } = run.hosts;
+    const modes = await Promise.all(run.servers.map((host) => modeOf(run.lab, host)));
+    assert.include(modes, mode);
+    const hosts = run.servers.with(modes.indexOf(mode), z4);
+    const nodes = hosts.map(({ name, address }) => `node ${name} at ${address}`).join("\n");
+    const ids = hosts.map(({ name }) => `${name}: ${name.slice(1)}`).join(", ");
+    const file = clusterFile({ nodes, settings: `ids = { ${ids} }` });
+    run.workload.count(z4);
+    assertSucceeded(await run.checkout.rollOut(file, "", { driver: applyWithoutDowntime }));
+    run.verified.push(z4);
+    assertNoOutage(run);
+    await assertInSync(run.checkout, hosts);
+  });
+}
+
 scenario("a dead voter is replaced under the same ID", { hosts: 4 }, async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
   const [replaced, down] = [clusterFile({ nodes: nodeRange("1,2,4") }), `--set down=${addresses.z3}`];

@@ -1,6 +1,7 @@
 // `install = true` with the real apt and dnf, and packages that start their daemon.
 import { afterEach, expect, it } from "vitest";
 import { closeLabs } from "../e2e/boot/lab.ts";
+import { reboot, sysvinitPackages } from "../e2e/boot/sysvinit.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
@@ -58,6 +59,52 @@ test("apt waits for its lock, and a power cut starts no daemon", limits, async (
   const misspelled = await checkout.rollOut(cluster("maxClientCnxns = 9  software { packages = [zookeperd] }"));
   expect(misspelled.output).toContain("Unable to locate package zookeperd");
   expect((await host.journal("zookeeper")).match(/Started zookeeper/g)).toHaveLength(1);
+
+  // Now that the host has a service, only a restart may finish an installation.
+  await shell(host, "rmdir /hung");
+  const gated = checkout.rollOut(cluster("maxClientCnxns = 9  software { packages = [nftables] }"), "", limits);
+  await waitFor("the package", () => succeeds("test -e /hung"));
+  await host.cut();
+  await gated;
+  await environment.boot(host);
+  expect((await checkout.rollOut(file)).output).toContain("--set restart=zookeeper");
+  expect(await succeeds("test -e /var/lib/mesosc/installing")).toBe(true);
+  assertSucceeded(await checkout.rollOut(file, "--set restart=zookeeper", limits));
+  expect(await succeeds("test -e /var/lib/mesosc/installing")).toBe(false);
+});
+
+/** The host can't boot without the other files of these packages, so they are only unregistered. */
+const removeTools = `dpkg --purge --force-depends cron
+awk -v RS= -v ORS='\\n\\n' '$2 != "util-linux" && $2 != "findutils"' /var/lib/dpkg/status >/status
+sed -E '/Depends:/s/ (util-linux|findutils|cron)( [(][^)]*[)])?(,|$)/ bash\\3/g' /status >/var/lib/dpkg/status
+rm /usr/bin/flock /usr/bin/find`;
+
+test("a SysV host gets flock, find and cron, and a power cut starts no daemon", limits, async ({ task }) => {
+  const environment = await openEnvironment(1, createLog(task.name), { sysvinit: sysvinitPackages() ?? [] });
+  const [checkout, host] = [environment.checkout, environment.hosts.z1];
+  const runs = async (name: string): Promise<boolean> => (await host.run("pgrep", "-x", name)).status === 0;
+  await serveRepository(environment, [host]);
+  await removeSoftware(host);
+  await shell(host, removeTools);
+  await writeOnHost(host, "/etc/apt/apt.conf.d/hang", hang);
+
+  const file = cluster('software { packages = [zookeeperd] }  backup { to = "/backup" }').replace(
+    "os =",
+    "init = sysv  os =",
+  );
+  const interrupted = checkout.rollOut(file, "", limits);
+  await waitFor("the package", async () => (await host.run("test", "-e", "/hung")).status === 0);
+  expect([await runs("cron"), await runs("java")]).toEqual([true, false]);
+  await host.cut();
+  expect((await interrupted).exit).not.toBe(0);
+  await environment.boot(host);
+  expect(await shell(host, "ls /etc/rc2.d")).toMatch(/K\d\dzookeeper/);
+  expect([await runs("cron"), await runs("java")]).toEqual([true, false]);
+
+  assertSucceeded(await checkout.rollOut(file, "", limits));
+  expect((await checkout.rollOut(file)).output).toContain("No changes");
+  await reboot(host);
+  await waitFor("the server", () => runs("java"));
 });
 
 /** Turns the host into one with dnf and without tar. The package `eager` enables and starts a service. */

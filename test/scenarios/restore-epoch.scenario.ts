@@ -58,7 +58,7 @@ elect() { for _ in 1 2 3 4 5; do stop "$@"; start "$@"; serving "$@"; ask $1 srv
 tree() { serving $1; '${process.execPath}' /given/tree.mjs 127.0.0.1:218"$@" 2>&1; }
 write() { tree "$@" >/dev/null; }
 back_up() { archive /srv/z$1/{data,logs}/version-2; }
-put_back() { for id; do service=z$id; { step stage; step stop; step swap 'c 1'; } | grep -v '^The previous data'; done; }
+put_back() { for id; do service=z$id; { step stage; step stop; step swap 'c 1'; } | grep -v '^aside '; done; }
 wipe() { for id; do rm -rf /srv/z$id/{data,logs}/version-2* /var/lib/mesosc/z$id.*; done; }
 save() { cp -a /srv/z$1 /srv/$2; }
 load() { stop $1; rm -r /srv/z$1; cp -a /srv/$2 /srv/z$1; }

@@ -35,6 +35,8 @@ ACTIONS = {
     "revert": ("restart",),
     "pause": ("pause", "restart"),
     "stop": ("stop", "retire"),
+    "add_voter": ("extend",),
+    "restart_service": ("yield",),
     "drain": ("stop", "replace"),
     "hand_over": ("copy",),
     "take_over": ("copy",),
@@ -124,6 +126,9 @@ class Apply(Invocation):
         )
         if any(not each["text"] for each in actions):
             violate("events", f"these actions have no text: {[each for each in actions if not each['text']]}")
+        undone = [each["step"] for each in actions if each["phase"] == "rollback"]
+        if undone and "restore.json" in self.compiled.files and min(undone) < max(each["step"] for each in actions):
+            violate("events", "the undo has the number of a step before the failed one")
         if started != ended:
             violate("events", f"these actions have no end: {started - ended}")
         if run.survey.get() and run.remaining(ROLLBACK) and not run.is_halted(ROLLBACK):

@@ -27,7 +27,7 @@ Waiting = Generator[float, None, Value]
 PHASE = 0.11
 """A wait between two effects of a disruptive command. Faults are injected there too."""
 PROBE_SECONDS = 10
-DISRUPTIVE = ("change", "revert", "pause", "hand_over", "take_over", "stop")
+DISRUPTIVE = ("change", "revert", "pause", "hand_over", "take_over", "stop", "add_voter")
 
 
 def is_uninstalled(requirement: RequirementJson, host: Host) -> bool:
@@ -180,11 +180,19 @@ class Shell:
         host, command = self.host, self.variables.get("daemon_command")
         packages = self.variables.get("daemon_packages", "").split()
         yield from self.open_under_lock()
-        if (packages or command) and "permit" not in self.variables and any(s.pid for s in host.services.values()):
+        daemons, was_interrupted = self.variables.get("daemon_services", "").split(), host.is_installing
+        if host.installing_daemons and not daemons:
+            raise ExitError(2, f"The installation of {host.installing_daemons[0]} was interrupted.")
+        if (
+            (packages or command or daemons)
+            and "permit" not in self.variables
+            and any(s.pid for s in host.services.values())
+        ):
             self.world.violate("ungated installation", f"{host.name} runs a service")
-        host.is_installing = True
+        host.is_installing, host.installing_daemons = True, [*host.installing_daemons, *daemons]
         yield PHASE
-        host.is_installing = False
+        if command != "false" or not was_interrupted:
+            host.is_installing, host.installing_daemons = False, []
         if command == "false":
             raise ExitError(4, "The command has failed.")
         self.require_space(4)
@@ -290,7 +298,9 @@ class Shell:
             if is_lacking or is_uninstalled(requirement, self.host):
                 outcome = "missing"
             elif requirement["test"] == "installation" and self.host.is_installing:
-                outcome = "interrupted"
+                outcome = (
+                    "interrupted" if requirement.get("service") in (self.host.installing_daemons or [None]) else "ok"
+                )
             self.lines.append(f"preflight {index} {outcome}")
 
     def do_drift(self) -> None:
@@ -455,6 +465,7 @@ class Shell:
         if not (yield from self.take_backup(service)):
             if attempt.before not in ("new", "stopped", "paused"):
                 self.start_as_before(service)
+            self.lines.append(f"report {service.name} backup-failed")
             raise ExitError(4, f"The backup of {service.name} has failed.")
 
     def do_close_backups(self, *services: str) -> None:
@@ -484,6 +495,8 @@ class Shell:
             self.lines.append(f"report {name} status busy")
             self.report_host(service)
             return
+        if self._is_set("retained"):
+            self.files = service.deployed
         now = yield from self.state(service)
         for wait in self._poll(int(self.variables["patience"])):
             if not self.is_settling(service, now):
@@ -820,6 +833,7 @@ class Shell:
                 if self.has_last_backup(service) and not (yield from self.take_backup(service)):
                     if was_running:
                         service.start()
+                    self.lines.append(f"report {service.name} backup-failed")
                     raise ExitError(4, f"The backup of {service.name} has failed, so it was not removed:")
                 if was_running and not self.host.is_writable:
                     service.start()

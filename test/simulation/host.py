@@ -279,6 +279,7 @@ class Host:
     installed: list[str] = field(default_factory=list)
     """The packages and the directories of tarballs that rollouts have installed."""
     is_installing: bool = False
+    installing_daemons: list[str] = field(default_factory=list)
     lacks_software: list[str] = field(default_factory=list)
     """The services that exit when they start. A running process is unaffected."""
     disabled: list[str] = field(default_factory=list)

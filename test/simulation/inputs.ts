@@ -185,6 +185,11 @@ function membership(title: string, staying: number, joining: number, leaving: nu
   return changeOf(kindOf(title), name, [...stay, ...nodes("l", leaving)], [...stay, ...nodes("j", joining)]);
 }
 
+/** The new server doesn't take the ID of the one that it replaces. */
+function withNewId(rollout: Rollout): Rollout {
+  return { ...rollout, name: `new ID, ${rollout.name}`, after: rollout.after.replace(/j1: \d+/, "j1: 9") };
+}
+
 function withObservers(title: string, names: string): Rollout {
   const change = observerChangeOf(kindOf(title), names.split(" "));
   if (change === undefined) throw new Error(`${names} is no change with observers`);
@@ -350,6 +355,7 @@ export const typicalRollouts: readonly Rollout[] = [
   redeclaration(membership("a setting", 3, 0, 0)),
   redeclaration(membership("servers", 2, 1, 1)),
   imported(membership("a setting", 2, 1, 1)),
+  withNewId(membership("servers", 2, 1, 1)),
 ];
 
 function withCa(directory: "old" | "new", servers: number): string {

@@ -164,12 +164,12 @@ class Watch:
             and host.service(files.service).pid
         ):
             self.restarted.append((session.step.text, host.service(files.service), host.service(files.service).pid))
-        is_broken = session.name == "change" and reply.status == 3 and session.was_healthy
+        is_broken = session.name in ("change", "add_voter") and reply.status == 3 and session.was_healthy
         has_excuse = self.world.last_fault >= self.turn_began or self._was_disturbed(self.turn_began)
         if is_broken and not has_excuse and not self.world.defect and not self.world.has_rival:
             self.world.violate(
                 "broken service",
-                f"{files.service} on {host.name} was healthy, and neither its restart nor its rollback worked",
+                f"{session.step.service} on {host.name} was healthy, and neither its restart nor its rollback worked",
             )
         if session.is_disruptive and session.step.wait != "together":
             self.turn_began = self.clock.now

@@ -57,6 +57,17 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
     [{ ...reboot, hosts: { z2: { ignores_reboots: true } } }, 2, "z2 hasn't returned"],
     [{ ...reboot, hosts: { z2: { has_ssh: false } }, variables: { mesosc_down: "z2" } }, 0, "This resumes"],
   ],
+  "different arguments start over, with a warning": [
+    deployed(ensemble(3)),
+    unfinished,
+    [{ ...stuck(false), maintain: "restart --run --reboot" }, 0, "It had different arguments"],
+  ],
+  "a stopped server isn't restarted, and explains the downtime of a second stop": [
+    deployed(ensemble(3)),
+    stopZ3,
+    [{ maintain: "restart z3" }, 2, "until you run `mesosc start zookeeper z3`"],
+    [{ maintain: "stop z2" }, 0, "`mesosc start zookeeper z3` first", { consents: ["downtime"] }],
+  ],
   "an abandoned restart": [deployed(ensemble(3)), unfinished, [{ ...stuck(false), after: 7 * 86_400 }, 0, all]],
   "--fresh": [deployed(ensemble(3)), unfinished, [{ ...stuck(false), maintain: "restart --reboot --fresh" }, 0, all]],
   "unknown health may break the quorum": [

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from .commands import PHASE, ExitError, Waiting
 from .host import Service
 from .restore_commands import RestoreShell
@@ -53,10 +55,25 @@ class MaintenanceShell(RestoreShell):
             host.after(SHUTDOWN_SECONDS, shut_down)
 
     def do_restart_service(self, name: str) -> Waiting[None]:
-        service = self.host.service(name)
         yield from self.open_under_lock()
+        yield from self.restart_as_deployed(self.host.service(name))
+
+    def do_add_voter(self, name: str) -> Waiting[None]:
+        service, line = self.host.service(name), self.variables["new_record"]
+        yield from self.open_under_lock()
+        self.require_space(4)
+        service.placed, service.has_drift = replace(service.placed, line=line), True
+        yield PHASE
+        yield from self.restart_as_deployed(service)
+        yield PHASE
+        self.require_space(4)
+        service.deployed = replace(service.deployed, line=line)
+
+    def restart_as_deployed(self, service: Service) -> Waiting[None]:
         self.stop_service(service)
         yield PHASE
+        if absence := int(self.variables.get("absence", 0)):
+            yield absence
         yield from self.start_and_await(service, service.identity)
 
     def do_start_service(self, name: str) -> Waiting[None]:

@@ -104,6 +104,7 @@ FIVE = "a setting: 5 stay, 0 join, 0 leave"
 WITNESSES: dict[str, Witness] = {
     "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but",), first_point=21),
     "hosts_are_ready": Witness(RESTART, ("s2 rejects-probes at 0",)),
+    "retained_server_can_vote": Witness(f"new ID, {REPLACEMENT}", ("l1 rejects-probes",), first_point=41),
     "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes",), first_point=28),
     "membership_change_reaches_all": Witness("servers: 1 stay, 2 join, 0 leave", ("j1 dies at 0",)),
     "port_is_owned": Witness(RESTART, ("s2 is-started-by-hand at 0",)),

@@ -47,6 +47,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "quorum_remains": "unannounced downtime",
         "registration_deadline": "lost tasks",
         "relocation": "lost tasks",
+        "retained_server_can_vote": "broken service",
         "review_is_complete": "unreviewed change",
         "skipped_agents": "locked out",
       }

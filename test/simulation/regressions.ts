@@ -84,4 +84,12 @@ export const regressions: readonly string[] = [
   // Returning servers joined one that had missed their removal, and had foreign data.
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 serves-foreign-data at 11 / revert",
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / revert",
+  "new ID, servers: 2 stay, 1 join, 1 leave / full-restart / leader 11 / power-fails at 91 / no-state",
+  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 crashes at 67 / repeat",
+  // With four interim voters: the leaving server leads, it dies, or the change is reverted.
+  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / l1 dies at 91 / recompile",
+  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / controller-is-killed at 147 / revert",
+  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / s1 crashes at 45 / repeat",
+  // A run that couldn't reach the new server removed it from the hosts' records.
+  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 rival-unlocks-all-but at 93 / stale-revert",
 ];

@@ -3,7 +3,7 @@ import { changeOf, kinds, type Kind, type Rollout } from "./inputs.ts";
 
 interface Restore extends Rollout {
   /** See `_suffer_disaster` in restore_scenario.py. Without one, the servers are healthy, and only their data is unwanted. */
-  readonly disaster?: "wiped" | "destroyed" | "failed-upgrade" | "removed";
+  readonly disaster?: "wiped" | "destroyed" | "failed-upgrade" | "removed" | "misplaced";
   /** The cluster file of the upgrade that fails. */
   readonly upgrade?: string;
 }
@@ -42,6 +42,11 @@ export const unmodeled: readonly Restore[] = [
 ];
 
 export const afterRemoval: Restore = { ...restore("a removed ensemble", three), disaster: "removed" };
+
+export const withMisplacedData: Restore = {
+  ...withText(restore("misplaced data", three), "packaging", 'dataLogDir = "/txlog"  packaging'),
+  disaster: "misplaced",
+};
 
 export const restores: readonly Restore[] = [
   restore("the same hosts", three),

@@ -4,7 +4,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
-import { afterRemoval, restores, unmodeled } from "./restore-inputs.ts";
+import { afterRemoval, restores, unmodeled, withMisplacedData } from "./restore-inputs.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
@@ -61,12 +61,15 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
       "the same hosts / plan / leader 0 / backup-is-corrupt at 0": "Ensemble main is healthy again on s1, s2 and s3",
       "wiped hosts / plan / leader 0 / heap-is-too-small at 0": "Next: raise `jvm { heap }`",
       "a removed ensemble / plan / leader 0": "Restored ensemble main",
+      "misplaced data / plan / leader 0": "Restored ensemble main",
       "with masters / plan / leader 0": "-e mesosc_restart=mesos-master",
     };
     const scenarios = Object.keys(expected).map((each) => `restore: ${each} / wait`);
-    const changes = [...restores, ...unmodeled, afterRemoval];
+    const changes = [...restores, ...unmodeled, afterRemoval, withMisplacedData];
     const summaries = await simulate<string[]>({ do: "summaries", ...request(), changes, scenarios });
     for (const [index, text] of Object.values(expected).entries()) expect(summaries[index]).toContain(text);
+    const excerpts = summaries.map((each) => each.split("Unable to load database").length - 1);
+    expect(Math.max(...excerpts)).toBe(1);
   });
 
   if (traced?.startsWith("restore: ") === true) {

@@ -157,7 +157,8 @@ class RestoreShell(Shell):
         reached = (yield from self.await_health(service, "")) if self.restart_cleanly(service) else None
         if reached is None:
             cause = getattr(self.world.ensemble, "flaw", "") if service.logs_corruption else ""
-            service.restore.failure = (f"{service.name} is not healthy with the restored data.", *filter(None, [cause]))
+            facts = ["logged Unable to load database", f"cause {cause}"] if cause else []
+            service.restore.failure = (f"{service.name} is not healthy with the restored data.", *facts)
             self.lines += service.restore.failure
             raise ExitError(3, "")
         self.report_process(service, reached)

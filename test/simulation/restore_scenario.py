@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from mesosc_rollout.restore.undo_summary import DATA, HEAP
+from mesosc_rollout.restore.start_failures import DATA, HEAP
 
 from .ansible import Flags, Invocation
 from .campaign import Campaign
@@ -140,6 +140,8 @@ class RestoreSimulation(Simulation):
             world.clock.sleep(40)
         if disaster == "failed-upgrade":
             self._fail_upgrade()
+        for host in servers if disaster == "misplaced" else ():
+            host.outcomes = {"misplaced": "found"}
         if disaster == "removed":
             self.operator.compile(self.change.before.partition("ensemble ")[0])
             self.operator.run(Flags({"mesosc_confirm": "main"}))

@@ -65,6 +65,7 @@ interface Result {
   /** What `mesosc apply` would ask for. */
   readonly consents: readonly string[];
   readonly locked: readonly string[];
+  readonly hasRecordedDrift: boolean;
   readonly keptState: boolean;
   readonly review: object | null;
   /** For each host with a history: the outcomes of its deployments. */
@@ -87,6 +88,7 @@ const bothArchives = lastArchives.flatMap((each) => [each, each]);
 const onOneFormerHost: Event = { source: cluster("", "c", "z[1,4,5] at 10.0.0.[1,4,5]") };
 const changed = cluster("maxClientCnxns = 99");
 const replaced: Event = { source: cluster("", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
+const withNewId: Event = { source: cluster("ids = { z4: 4 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 /** z3 is removed, and z4 has not started. */
 const halfReplaced: Event = { ...replaced, killedAt: 33 };
 const killed: Event = { source: changed, killedAt: 7 };
@@ -109,6 +111,7 @@ const managed = (more = ""): string => cluster(more).replace("debian12", "debian
 const tarballOf = (version: string): string => managed(`packaging = tarball  version = ${version}`);
 const withPackage = (more = ""): string => managed(`software { packages = [extra] }  ${more}`);
 
+const interruptedDaemon = { is_installing: true, installing_daemons: ["zookeeper"] };
 const broken = { lacks_software: ["zookeeper"] };
 const unmounted = { outcomes: { mount: "missing /data" } };
 const installing = (command: string): object => ({ mesosc_install: { zookeeper: command } });
@@ -151,6 +154,8 @@ const authenticated = withAgents(
   `authenticate_agents = true  credentials = [${credential}]`,
   `credential = ${credential}`,
 );
+const withLogDirectory: Event = { source: cluster('dataLogDir = "/txlog"') };
+const misplaced: Event = { stopped: ["z2"], hosts: { z2: { outcomes: { misplaced: "found" } } } };
 const resyncing = (names: string): Event => ({ variables: { mesosc_resync: names } });
 
 const hostsOf = (numbers: string): string[] => Array.from(numbers, (number) => `z${number}`);
@@ -437,7 +442,7 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
   "a review names the restore if a majority was reinstalled": [
     [deployed, { ...deployed, ...reviewed, reinstalled: ["z2", "z3"], after: 30 }],
-    refusedInReview("run `mesosc restore`"),
+    { ...refusedInReview("run `mesosc restore`"), review: null },
   ],
   "a review permits a restart that begins with the stopped server": [
     [deployed, { source: changed, ...reviewed, stopped: ["z2"] }],
@@ -492,11 +497,23 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   ],
   "a new version is unpacked before the first restart": [
     [{ source: tarballOf("3.9.3") }, { ...reviewed, source: tarballOf("3.9.4") }],
-    { ...restarted, ...saying("Installed on z1, z2 and z3: ZooKeeper 3.9.4.\nRestarted") },
+    { ...restarted, ...matching(/Installed on z1, z2 and z3: ZooKeeper 3.9.4.\nRestarted .*, with version 3.9.4/) },
   ],
   "an interrupted installation is finished without other steps": [
     [{ source: managed() }, { ...reviewed, hosts: { z3: { is_installing: true } } }],
     { ...unchanged, ...saying("Installed on z3: the rest of an interrupted installation.") },
+  ],
+  "an interrupted installation of a daemon waits for a restart": [
+    [{ source: managed() }, { ...reviewed, hosts: { z3: interruptedDaemon } }],
+    { ...unchanged, ...saying("to do that now, add `--set restart=zookeeper`") },
+  ],
+  "that restart finishes the installation": [
+    [{ source: managed() }, { hosts: { z3: interruptedDaemon }, variables: { mesosc_restart: "zookeeper" } }],
+    { ...restarted, ...saying("Installed on z3: the rest of an interrupted installation, zookeeper.") },
+  ],
+  "mesosc_install doesn't keep an interrupted installation from finishing": [
+    [{ source: managed(), hosts: { z3: interruptedDaemon }, variables: installing("true") }],
+    { ...restarted, ...saying("Installed on z3: the rest of an interrupted installation") },
   ],
   "software that an installation doesn't provide stops the run before any start": [
     [{ source: managed(), hosts: { z3: { outcomes: { java: "missing" } } } }],
@@ -525,6 +542,10 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "a secret that the plan can't compare was rotated": [
     [{ source: withPassword("rotated") }, { ...bob, source: withPassword("one") }],
     refused("A colleague may have rotated it"),
+  ],
+  "a new secret is not drift": [
+    [{ source: withPassword("one") }, { source: withPassword("rotated"), check: true }],
+    { status: 0, hasRecordedDrift: false },
   ],
   "mesosc_replace_secrets replaces that secret": [
     [
@@ -780,6 +801,14 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     [deployed, resyncing("z2:zookeeper")],
     { status: 0, changed: ["change z2", "pause z2"] },
   ],
+  "misplaced data blocks a restart": [
+    [withLogDirectory, { ...misplaced, variables: { mesosc_restart: "zookeeper" } }],
+    refused("data-misplaced"),
+  ],
+  "but not a resync, which moves it aside": [
+    [withLogDirectory, { ...misplaced, ...resyncing("z2") }],
+    { status: 0, changed: ["change z2"], ...matching(/^(?![^]*data-misplaced)/) },
+  ],
   "a resync needs a majority of the others": [
     [deployed, { ...resyncing("z2:zookeeper"), stopped: ["z3"] }],
     refused("can only be resynced from 2 healthy voters"),
@@ -964,6 +993,18 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "so has that of a server that is gone": [
     [deployed, { ...replaced, stopped: ["z3"], check: true, variables: { mesosc_gone: "10.0.0.3" } }],
     { consents: ["downtime"], ...saying("downtime), because z3 can't be removed first") },
+  ],
+  "a new ID needs no consent": [
+    [deployed, withNewId],
+    { status: 0, consents: [], ...matching(/Started zookeeper on z4.*Removed zookeeper/s) },
+  ],
+  "unless the old server is stopped": [
+    [deployed, { ...withNewId, stopped: ["z3"] }],
+    { status: 0, consents: ["downtime"], ...matching(/Removed zookeeper.*Started zookeeper on z4/s) },
+  ],
+  "or its health is unchecked": [
+    [deployed, { ...withNewId, check: true, variables: { mesosc_unchecked: "zookeeper" } }],
+    { consents: ["downtime"], ...saying("downtime), because z3 is not a healthy voter") },
   ],
   "the leader waits until the others have the address of a new server": [
     [deployed, { ...replaced, killedAt: 54 }, { ...replaced, limit: ["z1"] }],

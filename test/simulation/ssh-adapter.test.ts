@@ -21,8 +21,7 @@ function answer(host: string, command: string, heap: string): string {
   const isEdited = heap !== "" && host === "z2";
   const facts = [`status ${host === "z1" ? "leading" : "working"}`, "lock held", "clock b 1", "pid 1", "data present"];
   const report = [...facts, "end"].map((fact) => `report zookeeper ${fact}`);
-  if (command === "change" && isEdited)
-    report.unshift("Replaced files that mesosc didn't write.", "  /etc/environment");
+  if (command === "change" && isEdited) report.unshift("replaced /etc/environment");
   if (command !== "gather") return report.join("\n");
   const hosts = [1, 2, 3].map((number) => `machine prod 1 z${number} 192.0.2.${number}`);
   const files = isEdited ? "changed zookeeper\ndrifted zookeeper" : "same zookeeper";

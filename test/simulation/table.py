@@ -118,6 +118,7 @@ class Case:
                 for each in map(Record.parse, self.projects[name].state.splitlines())
                 if each.kind == "bundle"
             ],
+            "hasRecordedDrift": '"files":"drifted"' in self.projects[name].state,
             "archives": [f"{host.name} {each.service} {each.reason}" for host in hosts for each in host.archives],
             "fullyBackedUp": [
                 host.name

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import io
 import os
+import ssl
+import subprocess
 import tarfile
 import threading
 import unittest
@@ -30,6 +32,11 @@ CHECKSUM = sha512(GOOD).hexdigest()
 class Mirror(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         content = self.server.files.get(self.path, b"")
+        if isinstance(content, str):
+            self.send_response(302)
+            self.send_header("Location", content)
+            self.end_headers()
+            return
         self.send_response(200 if content else 404)
         self.send_header("Content-Length", str(len(content) + self.server.withheld))
         self.end_headers()
@@ -40,8 +47,13 @@ class Mirror(BaseHTTPRequestHandler):
 
 
 class Tarballs(unittest.TestCase):
+    scheme = "http"
+
+    def listen(self) -> HTTPServer:
+        return HTTPServer(("127.0.0.1", 0), Mirror)
+
     def setUp(self) -> None:
-        folder, self.server = TemporaryDirectory(), HTTPServer(("127.0.0.1", 0), Mirror)
+        folder, self.server = TemporaryDirectory(), self.listen()
         self.folder = Path(folder.name)
         os.environ.update(XDG_CACHE_HOME=folder.name, no_proxy="*")
         self.server.files, self.server.withheld = {"/zk": GOOD, "/zk.sha512": f"{CHECKSUM}  zk\n".encode()}, 0
@@ -50,7 +62,7 @@ class Tarballs(unittest.TestCase):
             self.addCleanup(cleanup)
 
     def fetch(self, **fields: str) -> Path:
-        url = "" if "path" in fields else f"http://127.0.0.1:{self.server.server_port}/zk"
+        url = "" if "path" in fields else f"{self.scheme}://127.0.0.1:{self.server.server_port}/zk"
         return Path(fetch({"title": "ZK 1", "name": "zk-1", "url": url, "sha512": "", **fields}).path)
 
     def refuses(self, message: str, **fields: str) -> None:
@@ -82,6 +94,18 @@ class Tarballs(unittest.TestCase):
             self.server.files["/zk"] = content
             self.refuses(message, sha512=sha512(content).hexdigest())
 
+    def test_follows_a_redirect(self) -> None:
+        self.server.files.update({"/zk": "/archive/zk", "/archive/zk": GOOD})
+        self.assertEqual(self.fetch().read_bytes(), GOOD)
+
+    def test_version_that_has_left_the_mirror(self) -> None:
+        self.server.files = {}
+        self.refuses("without `mirror`, mesosc uses Apache's archive")
+
+    def test_unusable_cache(self) -> None:
+        (self.folder / "mesosc").touch()
+        self.refuses("set XDG_CACHE_HOME")
+
     def test_local_file(self) -> None:
         file = self.folder / "zk-1.tar.gz"
         self.refuses("doesn't exist", path=str(file))
@@ -89,3 +113,33 @@ class Tarballs(unittest.TestCase):
         self.refuses("can't be verified", path=str(file))
         Path(f"{file}.sha512").write_text(CHECKSUM.upper())
         self.assertEqual(self.fetch(path=str(self.folder)), file)
+
+
+class TarballsWithTls(Tarballs):
+    scheme = "https"
+
+    def listen(self) -> HTTPServer:
+        folder = TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        request = (
+            "openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=mirror -keyout key -out ca"
+        )
+        subprocess.run(
+            [*request.split(), "-addext", "subjectAltName=IP:127.0.0.1"],
+            cwd=folder.name,
+            check=True,
+            capture_output=True,
+        )
+        os.environ["SSL_CERT_FILE"] = f"{folder.name}/ca"
+        server, context = super().listen(), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(f"{folder.name}/ca", f"{folder.name}/key")
+        server.socket = context.wrap_socket(server.socket, server_side=True)
+        return server
+
+    def test_untrusted_certificate(self) -> None:
+        del os.environ["SSL_CERT_FILE"]
+        self.refuses("set SSL_CERT_FILE")
+
+    def test_sends_no_request_without_tls(self) -> None:
+        self.server.files["/zk.sha512"] = f"http://127.0.0.1:{self.server.server_port}/zk.sha512"
+        self.refuses("redirects to a URL without TLS")

@@ -33,6 +33,17 @@ export function daemonSoftware(member: Member): DaemonSoftware {
   return { packages: [...(layoutOf(member)?.packages ?? []), ...packages], command, tarball: tarballOf(member) };
 }
 
+/** Whether packages or a command provide the daemon. An unpinned package would be upgraded to the newest version, not the planned one. */
+export function hasPackageSource(member: Member, isUpgrade: boolean): boolean {
+  const { packages, command } = daemonSoftware(member);
+  return command !== "" || packages.some((name) => !isUpgrade || name.includes(withoutSuffix(member.release)));
+}
+
+/** `1.11.0` for `1.11.0-0.5.1`: daemons don't report the suffix of their package. */
+export function withoutSuffix(version: string): string {
+  return version.replace(/[^\d.].*/, "");
+}
+
 export function namedPackages(member: Member): readonly string[] {
   return textOf(member, "packages").split(",").filter(Boolean);
 }

@@ -56,6 +56,8 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
   if (Number.isNaN(Date.parse(value("time")))) return invalid("time");
   if (!/^(0x[\da-f]{1,16})?$/.test(value("zxid"))) return invalid("zxid");
   const loadable = value("loadable");
+  // A removal has stopped a healthy server for this backup. The executor's backup_tasks.py assigns the ID.
+  const wasHealthy = /^last\.\d+$/.test(value("id"));
   return {
     daemon: value("daemon"),
     cluster: value("cluster"),
@@ -66,8 +68,8 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
     time: value("time"),
     reason: value("reason"),
     id: value("id") || undefined,
-    ...(value("stale") === "true" && { stale: true }),
-    ...(value("stopped") === "true" && { stopped: true }),
+    ...(value("stale") === "true" && !wasHealthy && { stale: true }),
+    ...(value("stopped") === "true" && !wasHealthy && { stopped: true }),
     ...((loadable === "yes" || loadable === "no") && { loadable }),
     ...(value("load_problem") !== "" && { loadProblem: value("load_problem") }),
   };

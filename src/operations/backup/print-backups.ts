@@ -2,6 +2,7 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { backupScriptPath } from "../../compiler/generate/backup.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -45,6 +46,7 @@ function summaryRows(listed: ServiceBackupsJson, palette: Palette): readonly (re
   const last = age === undefined ? "" : `, the last ${formatAgo(age)}`;
   const lines = [
     count + last + (schedule?.overdue === true ? ` ${error("(overdue)")}` : ""),
+    ...(schedule && backups.length === 0 ? [`to take one now, run on the host: ${backupScriptPath(service)} run`] : []),
     ...(schedule?.lastRun === "failed" ? [error(`the last run failed: ${schedule.lastError}`)] : []),
     ...(schedule?.corruption ? [error(`the server's data is corrupt: ${schedule.corruption}`)] : []),
     ...unverifiedLines(backups).map(visible),

@@ -16,6 +16,8 @@ import type { Step } from "../plan/steps/step.ts";
 import { drains, kindOf } from "../plan/steps/step-kinds.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
 import { stepText } from "../plan/steps/step-text.ts";
+import { stepsFor } from "../plan/steps/steps.ts";
+import { rollingStrategy } from "../plan/strategy/strategy.ts";
 import { hasVoters } from "../plan/strategy/membership.ts";
 
 /** The playbook's input, which alone determines the order of a rollout. */
@@ -128,6 +130,12 @@ interface PlaybookGroup extends TaskProtection, BackupFacts {
   readonly watchedOn: Readonly<Record<string, readonly string[]>>;
   /** Keyed by the numbers of joining and leaving nodes (`1 0`), or `any`. The steps have placeholders such as `joining` for nodes. */
   readonly inAdvance: Readonly<Record<string, readonly PlaybookStep[]>>;
+  /** The leaving server that votes until the last step; see `Overlap`. */
+  readonly retained?: string;
+  /** The `server.N=…` that it gets first. */
+  readonly addedLine?: string;
+  /** The steps of the membership change if that server can't vote. */
+  readonly fallback?: readonly PlaybookStep[];
 }
 
 export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undefined): PlaybookPlan {
@@ -149,7 +157,8 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
 function plannedSteps({ steps, strategies, changes }: Plan, groups: readonly ServiceGroup[]): readonly PlaybookStep[] {
   return steps.flatMap((step, index) => {
     if (kindOf(step).isNodeLevel) return [];
-    const text = stepText(step);
+    // The survey decides on a full restart, and then has a different sentence.
+    const text = stepText({ ...step, replaced: undefined, retained: step.phase && step.retained });
     const phases = strategies.get(step.group)?.phases ?? [];
     return {
       ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
@@ -209,13 +218,14 @@ function phaseDirectory(index: number): string {
 function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlaybookGroup {
   const { id, name, service, role, target, members } = group;
   const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
+  const voters = hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [];
   return {
     name: id,
     service,
     inventoryGroup: name,
     members: membersOf(group),
     before: plan === undefined ? [] : previousMembers(group, plan),
-    voters: hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [],
+    voters,
     isBatched: restart === "batches",
     registers: drained,
     until,
@@ -228,7 +238,26 @@ function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: 
       members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
     ),
     inAdvance: advanceSteps(group, plan !== undefined),
+    ...(plan && overlapFacts(group, voters, plan)),
   };
+}
+
+function overlapFacts(
+  { id, dependents }: ServiceGroup,
+  voters: readonly string[],
+  plan: Plan,
+): Pick<PlaybookGroup, "retained" | "addedLine" | "fallback"> {
+  const { leaving, line = "" } = plan.strategies.get(id)?.overlap ?? {};
+  if (leaving === undefined) return {};
+  const others = plan.changes.filter((change) => change !== leaving && groupOf(change.service) === id);
+  const steps = stepsFor([{ group: id, changes: [leaving, ...others], voters, strategy: rollingStrategy }]);
+  const fallback = steps.map((step, index) => {
+    const cause = step.wait === "together" ? `${leaving.node} is not a healthy voter with known settings` : undefined;
+    const text = stepText(withDependents({ ...step, cause }, dependents));
+    const number = plan.steps.findLastIndex(({ group, action }) => group === id && action === step.action) + 1;
+    return { ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]), number };
+  });
+  return { retained: leaving.node, addedLine: line, fallback };
 }
 
 function previousMembers(group: ServiceGroup, { changes }: Plan): readonly string[] {

@@ -32,12 +32,12 @@ import { withMovedServers } from "./changes/moved-servers.ts";
 import { orderSteps } from "./order/order.ts";
 import type { TimedAction, Risk, Step } from "./steps/step.ts";
 import { manualActions } from "./manual-actions.ts";
-import { memberOf, nodesOf, type PlannedChange } from "./changes/planned-change.ts";
+import { nodesOf, type PlannedChange } from "./changes/planned-change.ts";
 import { separateData } from "./changes/separate-data.ts";
 import { stepsFor } from "./steps/steps.ts";
 import { votersByGroup } from "./strategy/membership.ts";
 import { rollingStrategy, strategyFor, type GroupChange, type Strategy } from "./strategy/strategy.ts";
-import { plannedSoftware, type PlannedSoftware } from "./changes/required-software.ts";
+import { withSoftwareSteps } from "./steps/software-steps.ts";
 
 export interface Plan {
   readonly nodes: {
@@ -50,7 +50,6 @@ export interface Plan {
   readonly expired: readonly PlannedChange[];
   /** The changes to node-level files. Except for firewalls, they follow the steps. */
   readonly bundles: readonly BundleChange[];
-  readonly software: readonly PlannedSoftware[];
   readonly steps: readonly Step[];
   /** Keyed by group; see `groupOf`. */
   readonly strategies: ReadonlyMap<string, Strategy>;
@@ -107,7 +106,12 @@ export function planChange(
   );
   const bundles = compareBundles(deployed, cluster, digestsOf);
   const inUse = new Set(deployed.filter((node) => node.services.length > 0).map(({ name }) => name));
-  const steps = withFirewallSteps(serviceSteps, bundles.changes, inUse, cluster);
+  const steps = withSoftwareSteps(
+    withFirewallSteps(serviceSteps, bundles.changes, inUse, cluster),
+    changes,
+    inUse,
+    cluster,
+  );
   const downtime = downtimeLimits(cluster, changes);
   const problems = [
     ...blockersIn(groups, cluster),
@@ -122,7 +126,6 @@ export function planChange(
     nodes: affectedNodes(changes, nodeLevel),
     bundles: nodeLevel,
     changes: withTasksAtRisk(changes, cluster, downtime),
-    software: cluster.install === true ? plannedSoftware(changes, (change) => memberOf(change, cluster)) : [],
     steps: clients.steps,
     clients: clients.changes,
     strategies: new Map(groups.map(({ group, strategy }) => [group, strategy])),

@@ -13,7 +13,7 @@ export function backupRequirements(context: ServiceContext): readonly ServiceReq
   const backup = backupOf(context.member, context.cluster);
   if (backup === undefined) return [];
   const usesCron = backupBundles([context]).some(({ files }) => files.some(({ path }) => path.startsWith("/etc/cron")));
-  return [...destinationRequirements(backup, context), ...(usesCron ? [cronRequirement(backup)] : [])];
+  return [...destinationRequirements(backup, context), ...(usesCron ? [cronRequirement(backup, context)] : [])];
 }
 
 function breaking(warning: Failure): Failure {
@@ -76,11 +76,12 @@ function destinationRequirements(
   ];
 }
 
-function cronRequirement({ span }: BackupSettings): ServiceRequirement {
+function cronRequirement({ span }: BackupSettings, { member }: ServiceContext): ServiceRequirement {
+  const name = member.node.platform.family === "redhat" ? "cronie" : "cron";
   const idle = (reason: string, remedy: string): Failure =>
     breaking(softwareFailure(softwareMissing, false, `no scheduled backup will run: ${reason}`, remedy));
   const failures = {
-    missing: idle("cron is not installed", "install the package cron, or cronie on Red Hat"),
+    missing: { ...idle("cron is not installed", `install the package ${name}`), installs: { package: name } },
     stopped: idle("cron is not running", "start it, and enable it at boot"),
   };
   return { test: "cron", arguments: [], claim: "cron is running", failures, span };

@@ -52,6 +52,8 @@ export interface Software {
   readonly user?: string;
   readonly tarball?: Tarball;
   readonly daemon?: DaemonPackages;
+  /** An earlier installation was interrupted. */
+  readonly resumes?: boolean;
 }
 
 /** Unlike other software, these can replace the files of a running service. */

@@ -106,7 +106,7 @@ function findDeployed({ service, member }: InstalledService, node: NodeRecord | 
 function withInstallation(requirement: Requirement, { install }: Cluster): Requirement {
   const failures = { ...requirement.failures };
   for (const [outcome, each] of Object.entries(failures)) {
-    if (each.installs === undefined) continue;
+    if (each.installs === undefined || each.installs.resumes === true) continue;
     if (install !== true) failures[outcome] = { ...each, installs: undefined };
     else if (each.installs.daemon === undefined) failures[outcome] = { ...each, remedy: "`mesosc apply` installs it" };
     else if (!each.installs.daemon.isUpgrade)

@@ -15,12 +15,13 @@ import type { DependencyFacts } from "../../compiler/targets/target.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import {
   softwareFailure,
+  type DaemonPackages,
   type Failure,
   type ServiceContext,
   type ServiceRequirement,
   type Software,
 } from "./requirement.ts";
-import { daemonSoftware, namedPackages } from "../../compiler/model/software.ts";
+import { daemonSoftware, hasPackageSource, namedPackages, withoutSuffix } from "../../compiler/model/software.ts";
 
 export function softwareRequirements(context: ServiceContext): readonly ServiceRequirement[] {
   const { member, layout } = context;
@@ -72,12 +73,13 @@ export function daemonInstallation(context: ServiceContext): Software | undefine
   return tarball === undefined ? packageInstallation(context) : { tarball };
 }
 
-function packageInstallation({ member, service }: ServiceContext, isUpgrade = false): Software | undefined {
+function packageInstallation(context: ServiceContext, isUpgrade = false): Software | undefined {
+  return hasPackageSource(context.member, isUpgrade) ? { daemon: daemonPackages(context, isUpgrade) } : undefined;
+}
+
+export function daemonPackages({ member, service }: ServiceContext, isUpgrade = false): DaemonPackages {
   const { packages, command } = daemonSoftware(member);
-  // An unpinned package would be upgraded to the newest version, which may not be the planned one.
-  const hasPackage = packages.some((name) => !isUpgrade || name.includes(withoutSuffix(member.release)));
-  if (command === "" && !hasPackage) return undefined;
-  return { daemon: { command, packages, services: [service.name, ...service.switchedOff], isUpgrade } };
+  return { command, packages, services: [service.name, ...service.switchedOff], isUpgrade };
 }
 
 function packageRequirements(context: ServiceContext): readonly ServiceRequirement[] {
@@ -147,11 +149,6 @@ function jarsOnClassPath(member: Member): readonly string[] {
     if (entry.endsWith("/*")) return `${entry}${program}-[0-9]*.jar`;
     return new RegExp(`${program}-\\d[^/]*\\.jar$`).test(entry) ? entry : [];
   });
-}
-
-/** `1.11.0` for `1.11.0-0.5.1`: daemons don't report the suffix of their package. */
-function withoutSuffix(version: string): string {
-  return version.replace(/[^\d.].*/, "");
 }
 
 /** Whether the rollout changes the version, and fails if the service then reports a different one. */

@@ -6,11 +6,15 @@ import { daemonSoftware } from "../../compiler/model/software.ts";
 import packages from "../../compiler/targets/tools.generated.json" with { type: "json" };
 import type { Span } from "../../compiler/text/source.ts";
 import { softwareFailure, type Requirement, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import { daemonPackages } from "./software.ts";
 
 export function nodeToolRequirements({ install }: Cluster, { span }: Node): readonly Requirement[] {
   const tools = [toolRequirement("tar", "a rollout", span), toolRequirement("flock", "a rollout", span)];
-  // Without cmp, a rollout still works, but treats equal files as different.
-  if (install === true) tools.push(toolRequirement("cmp", "a rollout", span, false), finishedInstallation(span));
+  if (install === true) {
+    // A service starts without these tools.
+    tools.push(toolRequirement("cmp", "a rollout", span, false), toolRequirement("find", "a rollout", span, false));
+    tools.push(finishedInstallation(span));
+  }
   return tools.map((each) => ({ ...each, service: undefined }));
 }
 
@@ -22,6 +26,7 @@ export function serviceToolRequirements(context: ServiceContext): readonly Servi
     tools.push(toolRequirement("openssl", "the health check", member.role.span, tls !== undefined));
   if (cluster.install === true && daemonSoftware(member).tarball !== undefined)
     tools.push(toolRequirement("gzip", "the installation", member.role.span));
+  if (cluster.install === true) tools.push(finishedDaemonInstallation(context));
   return tools;
 }
 
@@ -34,14 +39,27 @@ export function toolRequirement(
   const message = `${subject} needs ${tool}, which is not installed`;
   const missing = {
     ...softwareFailure(softwareMissing, isCertain, message, `install the package ${packages[tool]}`),
-    // An installation requires the lock.
-    installs: tool === "flock" ? undefined : { package: packages[tool] },
+    installs: { package: packages[tool] },
   };
   return { test: "tool", arguments: [tool], claim: `${tool} is installed`, failures: { missing }, span };
 }
 
 function finishedInstallation(span: Span): ServiceRequirement {
   const failure = softwareFailure(softwareMissing, true, "an installation was interrupted", "run `mesosc apply`");
-  const failures = { interrupted: { ...failure, installs: {} } };
+  const failures = { interrupted: { ...failure, installs: { resumes: true } } };
   return { test: "installation", arguments: [], claim: "the last installation has finished", failures, span };
+}
+
+/** The daemon's files can exist although its command or its packages haven't finished. */
+function finishedDaemonInstallation(context: ServiceContext): ServiceRequirement {
+  const { name } = context.service;
+  const remedy = `\`mesosc apply\` finishes it when it next starts the service; to do that now, add \`--set restart=${name}\``;
+  const failure = softwareFailure(softwareMissing, true, `the installation of ${name} was interrupted`, remedy);
+  return {
+    test: "installation",
+    arguments: [name],
+    claim: `the last installation of ${name} has finished`,
+    failures: { interrupted: { ...failure, installs: { resumes: true, daemon: daemonPackages(context) } } },
+    span: context.member.role.span,
+  };
 }

@@ -30,9 +30,19 @@ export function printStatus(status: ClusterStatus, palette: Palette): string {
   const roles = groupBy(status.services, ({ service }) => service.member.role);
   const rows = [...roles.values()].map((members) => roleRow(members, status));
   const lines = alignColumns(rows).map((line, index) => paintVerdict(line, rows[index]?.at(-1) ?? "", palette));
-  const advice = [...[...roles.values()].flatMap(ensembleAdvice), ...mastersAdvice(status)];
-  const details = open.length === 0 ? [] : ["", ...alignColumns(detailRows(open)), ...advice];
+  const advice = [...downAdvice(status), ...[...roles.values()].flatMap(ensembleAdvice), ...mastersAdvice(status)];
+  const details =
+    open.length === 0 ? [] : ["", ...alignColumns(detailRows(open)), ...(advice.length > 0 ? ["", ...advice] : [])];
   return [...lines, ...details, "", summary(status, open, palette), printNotCompared(status)].join("\n");
+}
+
+/** The harmless causes come before the advice to restore. */
+function downAdvice({ from, services }: ClusterStatus): readonly string[] {
+  const down = services.filter(({ probe }) => probe.state === "down");
+  if (down.length === 0) return [];
+  if (from === "programs") return ["To see why a service is down, or who has stopped it, add --ssh."];
+  const isBlank = down.length === services.length && down.every(({ next, stop }) => (next ?? stop) === undefined);
+  return isBlank ? ["None of these services is enabled. If they are new, run `mesosc apply`."] : [];
 }
 
 /** If no server answered at all, the network is the likelier cause. */
@@ -43,7 +53,6 @@ function ensembleAdvice(members: readonly ServiceStatus[]): readonly string[] {
   if (members.some(({ stop }) => stop !== undefined)) return [];
   if (states.includes("working") || !states.some((state) => state === "down" || state === "starting")) return [];
   return [
-    "",
     `No server of ensemble ${role.name} is healthy. If a majority has lost its data or its host, run \`mesosc restore\`.`,
   ];
 }
@@ -57,10 +66,7 @@ function mastersAdvice({ cluster, services, from }: ClusterStatus): readonly str
   const suspects = health.filter((each) => (from === "files" ? each === false : each !== true));
   const hasEvidence = health.some((each) => each !== undefined);
   if (!hasEvidence || 2 * suspects.length < (cluster.masters?.members.length ?? 0)) return [];
-  return [
-    "",
-    "If a majority of the masters has lost its log or its host for good, see `mesosc explain restore-masters`.",
-  ];
+  return ["If a majority of the masters has lost its log or its host for good, see `mesosc explain restore-masters`."];
 }
 
 /** A line about the settings whose secrets are missing; empty if there are none. */

@@ -63,6 +63,11 @@ const commandAliases: Readonly<Record<string, string>> = {
   new: "init",
   adopt: "import",
   format: "fmt",
+  install: "explain install",
+  upgrade: "explain install",
+  reboot: "restart --reboot",
+  patch: "restart --run COMMAND",
+  drain: "stop NODE",
 };
 
 function report(error: unknown, { messages, environment }: Shell): ExitCode {

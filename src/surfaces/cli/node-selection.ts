@@ -5,14 +5,14 @@ import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { UsageError, unknownName } from "./shell.ts";
 
-/** The selected nodes, with the same syntax as after `on` in a cluster file; undefined means all nodes. Operands can also be `services`. */
+/** The selected nodes, with the same syntax as after `on` in a cluster file; undefined means all nodes. */
 export function selectedNodes(
   selectors: readonly string[],
   { cluster, files, selections }: Analysis,
-  services?: readonly string[],
+  unknownOperand?: (name: string) => UsageError,
 ): ReadonlySet<string> | undefined {
   if (selectors.length === 0) return undefined;
-  const [flag, kind] = services === undefined ? ["--node ", "node"] : ["", "service or node"];
+  const flag = unknownOperand === undefined ? "--node " : "";
   const nodes = (cluster?.nodes ?? []).map(({ name }) => name);
   /** Maps each node name and group name to its nodes. */
   const known = new Map(nodes.map((name) => [name, [name]]));
@@ -30,7 +30,7 @@ export function selectedNodes(
     return expansion.names.flatMap((name) => {
       const found = isGlob(name) ? nodes.filter(compileGlob(name)) : (known.get(name) ?? []);
       if (found.length > 0) return found;
-      throw unknownName(`${flag}${visible(name)}: no such ${kind}`, name, [...known.keys(), ...(services ?? [])]);
+      throw unknownOperand?.(name) ?? unknownName(`--node ${visible(name)}: no such node`, name, known.keys());
     });
   }
   // A comma inside brackets belongs to a pattern: `rack[a,b]`.

@@ -370,6 +370,20 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
     expectOutcomes("rm /usr/bin/timeout", { "command root /usr/bin true": unknown, "user root": unknown });
   });
 
+  test("without find, the software to install is still known", () => {
+    const cases = {
+      "tool find": "missing",
+      "user root": "ok",
+      "directory /srv root root": "unknown find is not installed",
+    };
+    expectOutcomes("rm /usr/bin/find", cases);
+  });
+
+  test("an interrupted installation of a daemon belongs to its service", () => {
+    const setup = "mkdir -p /var/lib/mesosc; : >/var/lib/mesosc/installing; echo a >/var/lib/mesosc/installing-daemons";
+    expectOutcomes(setup, { installation: "ok", "installation a": "interrupted", "installation b": "ok" });
+  });
+
   test("a failure of getent is unknown", () => {
     const unknown = "unknown getent failed";
     expectOutcomes("ln -sf /bin/false /usr/bin/getent", {

@@ -15,7 +15,7 @@ export const mirror = "http://127.0.0.1:8080";
 const removed =
   "zookeeper libzookeeper-java libnetty-tcnative-java junit4 default-jre default-jre-headless openjdk-17-jre openjdk-17-jre-headless nftables";
 
-const download = `mkdir "$1" && cd "$1" && apt-get download ${removed} openssl zookeeperd \
+const download = `mkdir "$1" && cd "$1" && apt-get download ${removed} openssl zookeeperd cron cron-daemon-common findutils util-linux \
 $(apt-get -s --no-install-recommends install dnf rpm createrepo-c | awk '/^Inst/ { print $2 }') && dpkg-scanpackages . >Packages`;
 
 /** The lab's hosts inherit the test host's packages. The others that depend on Java are only unregistered, which is faster. */
@@ -29,7 +29,7 @@ update-alternatives --remove-all java || true
 userdel --force zookeeper || true
 rm -rf /etc/{,default/,init.d/}zookeeper /var/{lib,log}/zookeeper /{etc,lib}/systemd/system/zookeeper.service
 rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update
-systemctl daemon-reload`;
+[ ! -d /run/systemd/system ] || systemctl daemon-reload`;
 
 const prepare = `rm -rf /etc/apt/{sources.list.d,apt.conf.d}/* /var/lib/apt/lists/*
 echo "deb [trusted=yes] http://${controllerAddress}:8080/$1 ./" >/etc/apt/sources.list

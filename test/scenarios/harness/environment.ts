@@ -6,6 +6,7 @@ import { currentRun } from "../../helpers/test-run.ts";
 import { openLab, type Lab } from "../../e2e/boot/lab.ts";
 import { makeNodes, type Node } from "../../e2e/boot/node.ts";
 import { serveSsh } from "../../e2e/boot/ssh.ts";
+import { withSysvinit } from "../../e2e/boot/sysvinit.ts";
 import { blankTrees } from "../../e2e/boot/trees.ts";
 import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
 import { addresses, controllerAddress, type HostName } from "./cluster-files.ts";
@@ -33,16 +34,19 @@ export interface Disks {
   readonly snapshot?: string | undefined;
   /** Adds files to the blank hosts, in a directory with a tree for each of them. */
   readonly install?: (folder: string, names: readonly string[]) => Promise<void>;
+  /** The result of `sysvinitPackages`, for hosts without systemd. */
+  readonly sysvinit?: readonly string[] | undefined;
 }
 
 /** Opens a lab and boots the first `hostCount` hosts. */
 export async function openEnvironment(
   hostCount: number,
   log: string,
-  { snapshot, install }: Disks = {},
+  { snapshot, install, sysvinit }: Disks = {},
 ): Promise<Environment> {
   const lab = await openLab(controllerAddress);
-  const trees = blankTrees(lab, Object.keys(addresses));
+  const blank = blankTrees(lab, Object.keys(addresses));
+  const trees = sysvinit === undefined ? blank : withSysvinit(blank, Object.keys(addresses), sysvinit);
   await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
   const hosts = await makeNodes(lab, trees, addresses);
   // Every scenario uses the same path, so that a restored checkout hasn't moved.

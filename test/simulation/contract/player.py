@@ -40,7 +40,7 @@ VALUES = {
     "PROCESS": "".join(f"zookeeper {fact}\n" for fact in (*_IMPORTED, "kind process", "title Old")),
 }
 
-FACT = re.compile(r"(?!failure |zookeeper |mesos-|c-firewall )[a-z-]+( |$)")
+FACT = re.compile(r"(?!failure |replaced |aside |zookeeper |mesos-|c-firewall )[a-z-]+( |$)")
 """Any other line is a message for the operator, which the model doesn't reproduce."""
 MASKS = (
     (r"^(problem|obstacle \S+|silent|leaderless|here|drift|clock|data|preflight \w+ [a-z]+|drain \S+ \d+) .*", r"\1"),
@@ -120,6 +120,10 @@ class Player:
     def _command(self, script: str, given: list[str]) -> Command:
         boot, service = self.host.boot_id(), SERVICES.get(script)
         permit = [f"permit={boot} 9999999999"] if given[0] in WITH_PERMIT else []
+        if given[0] == "add_voter":
+            record = self.output.compiled.records[self.node, "zookeeper", ""]
+            options = {**record.service["options"], "server.4": {"host": "10.83.0.4", "ports": "2888:3888"}}
+            self.values["RECORD"] = record.with_service(options=options).line
         given = [Template(word).substitute(self.values, EXPIRED=f"{boot} -1") for word in given]
         variables = dict(word.split("=", 1) for word in [*DEFAULTS.split(), *permit, *given] if "=" in word)
         words = [word for word in given if "=" not in word]
@@ -177,6 +181,8 @@ class Player:
 def _facts(command: Command, reply: Reply) -> list[str]:
     """The model has no sockets, no contents of files, and not the masters' complete pages."""
     lines = [line for line in reply.lines if FACT.match(line) and not re.match(r"connect\S+ [0-9A-F]", line)]
+    if command.words[0] in ("restore_start", "restore_restart"):
+        return [line for line in lines if not line.startswith(("logged ", "cause "))]
     if command.words[0] in ("lines", "removed_lines"):
         return ["no difference" if words_after("old", lines) == words_after("new", lines) else "a difference"]
     if command.words[0] == "roster" and isinstance(roster := parse_roster(lines, 0), Roster):

@@ -12,7 +12,7 @@ export default declareCheck({
   code: "install-incomplete",
   severity: "warning",
   title: "software that mesosc can't install as declared",
-  why: `With \`install = true\`, a rollout installs ZooKeeper from Apache's tarball, or from the package of Debian or Ubuntu. Operating systems have no packages of Mesos and its frameworks, so those roles must name \`packages\` from a repository that you have added, or a \`command\`. If you install a daemon by other means, allow this warning with a comment.
+  why: `With \`install = true\`, a rollout installs ZooKeeper from Apache's tarball, or from the package of Debian or Ubuntu. Operating systems have no packages of Mesos and its frameworks, so those roles must name \`packages\` from a repository that you have added, or a \`command\`. For \`packaging = aventer\`, the repositories are at https://rpm.aventer.biz, and Mesos is \`aventer-mesos\` with apt and \`mesos\` with dnf. If you install a daemon by other means, allow this warning with a comment.
 
 A tarball without an explicit \`version\` is an error, because the default version is old. Each version needs its own directory, so that the previous one stays for a rollback.`,
   bad: `

@@ -6,7 +6,7 @@ import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo, formatSize } from "../amounts.ts";
 import type { RestoreJson } from "./restore-json.ts";
 
-/** A review of the hosts states the steps, the loss and the downtime itself. */
+/** A review of the hosts states the steps, the loss and the downtime itself, and the summary lists the declared clients. */
 export function printRestore(restore: RestoreJson, palette: Palette, { precedesReview = false } = {}): string {
   const { cluster, ensemble, backup, steps, clients } = restore;
   const origin = restore.clone ? ` of ensemble ${backup.ensemble} in cluster ${backup.cluster}` : "";
@@ -31,14 +31,15 @@ export function printRestore(restore: RestoreJson, palette: Palette, { precedesR
   const restarts = clients.map(({ service, nodes, effect }) => `${service} on ${joinNames(nodes)}: ${effect}`);
   const declared = (restore.declaredClients ?? []).map(({ name, action }) => `${name}: ${action}`);
   const stepLines = [palette.strong("Steps:"), ...indented(steps.map(({ text }, index) => `${index + 1}. ${text}`))];
+  const serviceLines = restarts.length === 0 ? [] : ["Afterwards, restart these services:", ...indented(restarts)];
+  const clientLines = [
+    ...serviceLines,
+    ...(declared.length === 0 ? [] : ["Afterwards, for each declared client:", ...indented(declared)]),
+    restore.otherClients,
+  ];
   const paragraphs = [
     [palette.strong(`Restore ensemble ${ensemble} in cluster ${cluster}:`), ...indented(alignColumns(facts))],
-    ...(precedesReview ? [warnings] : [stepLines, [...warnings, restore.downtime]]),
-    [
-      ...(restarts.length === 0 ? [] : ["Afterwards, restart these services:", ...indented(restarts)]),
-      ...(declared.length === 0 ? [] : ["Afterwards, for each declared client:", ...indented(declared)]),
-      ...(precedesReview ? [] : [restore.otherClients]),
-    ],
+    ...(precedesReview ? [warnings, serviceLines] : [stepLines, [...warnings, restore.downtime], clientLines]),
   ];
   return paragraphs
     .filter((lines) => lines.length > 0)

@@ -193,6 +193,9 @@ export function laterWrites(before: Situation, now: Situation, zxid: bigint): Li
   return now.copies.find((copy) => {
     const earlier = before.copies.find(({ host, kind }) => host === copy.host && kind === "server");
     if (earlier?.origin !== "own" || copy.kind === "backup" || copy.dataId !== earlier.dataId) return false;
+    // A damaged copy may have had more transactions than were readable.
+    const wasStopped = before.hosts.some(({ site, state }) => site.host === copy.host && state === "stopped");
+    if (wasStopped && earlier.damage !== undefined) return false;
     const isSameData = copy.path === earlier.path || !before.copies.some((each) => operandOf(each) === operandOf(copy));
     return isSameData && (copy.zxid ?? 0n) > zxid && (copy.zxid ?? 0n) > (earlier.zxid ?? 0n);
   });

@@ -35,7 +35,7 @@ export function stopsFirst(steps: readonly Step[]): readonly Step[] {
     (step, index) =>
       kindOf(step).removes &&
       !kindOf(step).adds &&
-      steps.slice(0, index).some((earlier) => shareService(earlier, step)),
+      steps.slice(0, index).some((earlier) => !kindOf(earlier).keepsFiles && shareService(earlier, step)),
   );
   return [...early, ...steps.filter((step) => !early.includes(step))];
 }

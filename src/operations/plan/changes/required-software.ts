@@ -13,10 +13,9 @@ import {
 import { layoutOf } from "../../../compiler/model/layout-of.ts";
 import type { PrerequisiteFacts, JavaFacts } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import { needsInstallation, type PlannedChange } from "./planned-change.ts";
+import type { PlannedChange } from "./planned-change.ts";
 import type { ManualAction } from "../steps/step.ts";
 import { dataVersion } from "../../../compiler/catalog/newer-version.ts";
-import { daemonSoftware, javaPackageOf } from "../../../compiler/model/software.ts";
 
 interface MissingDependency {
   readonly need: PrerequisiteFacts;
@@ -108,31 +107,4 @@ function javaToInstall({ kind, previous, target, changes }: PlannedChange, membe
 
 function includesRange(outer: JavaFacts, { oldest, newest = Infinity }: JavaFacts): boolean {
   return isInJavaRange(outer, oldest) && isInJavaRange(outer, newest);
-}
-
-export interface PlannedSoftware {
-  readonly service: string;
-  readonly nodes: readonly string[];
-  /** The daemon's tarball, packages or command, and its Java. */
-  readonly items: readonly string[];
-}
-
-/** What `install = true` provides for new and upgraded services. Only a rollout can tell which of it the hosts lack. */
-export function plannedSoftware(
-  changes: readonly PlannedChange[],
-  memberOf: (change: PlannedChange) => Member | undefined,
-): readonly PlannedSoftware[] {
-  const found = changes.flatMap((change) => {
-    const isNew = change.kind === "added";
-    const member = isNew || needsInstallation(change) ? memberOf(change) : undefined;
-    if (member === undefined) return [];
-    const { packages, command, tarball } = daemonSoftware(member);
-    const java = isNew ? javaPackageOf(member) : undefined;
-    const items = [java ?? [], command === "" ? [] : "the role's command", packages, tarball?.title ?? []].flat();
-    return items.length === 0 ? [] : { service: change.service.name, node: member.node.name, items };
-  });
-  return Array.from(groupBy(found, ({ service, items }) => [service, ...items].join()).values(), (alike) => {
-    const [{ service, items }] = alike;
-    return { service, nodes: alike.map(({ node }) => node), items };
-  });
 }

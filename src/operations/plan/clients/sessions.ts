@@ -90,7 +90,7 @@ function serverChanges(
   const { step, isCertain, leaving, remaining } = stale;
   const reason = isCertain
     ? "removes the last server of an earlier list"
-    : "cuts it off if that is the last server in its list";
+    : "cuts it off if that is the only running server in its list";
   const action = `list one of ${remaining}, unless it already does; stopping ${leaving} ${reason}`;
   return [{ subject: "addresses", urgency: isCertain ? "must" : "verify", after: 0, before: step, action }, own];
 }

@@ -31,7 +31,7 @@ export function staleList({ states, first, last }: Timeline): StaleList | undefi
 export function staleListText({ isCertain, leaving, remaining }: StaleList): string {
   const reason = isCertain
     ? `stopping ${leaving} removes the last server of an earlier list, and cuts off the clients that still have that list`
-    : `stopping ${leaving} cuts off a client if that is the last server in its list, as after several replacements`;
+    : `stopping ${leaving} cuts off a client if that is the only running server in its list, as after several replacements`;
   return `make sure that every client lists one of ${remaining}: ${reason}`;
 }
 

@@ -3,6 +3,7 @@ import { majority } from "../../../compiler/model/voters.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { nodesOf, type PlannedChange } from "../changes/planned-change.ts";
 import { needsRestart, type FinalSettings, type Phase, type RotationStage } from "../strategy/phase.ts";
+import type { Overlap } from "../strategy/overlap.ts";
 import type { GroupChange } from "../strategy/strategy.ts";
 import { deployedQuorum, voterChange } from "../strategy/membership.ts";
 
@@ -33,6 +34,7 @@ export interface Stage {
   readonly checkable: readonly string[];
   /** Whether a rolling restart is impossible, regardless of the number of services. */
   readonly mustRestartTogether: boolean;
+  readonly overlap: Overlap | undefined;
 }
 
 export function stagesFor({ changes, voters, strategy }: GroupChange): readonly Stage[] {
@@ -75,6 +77,7 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
       staying: before.filter((node) => after.includes(node)),
       checkable: voters.filter((node) => before.includes(node) && after.includes(node)),
       mustRestartTogether: strategy.needsEveryVote || (strategy.splitsGroup && isFirst),
+      overlap: strategy.overlap,
     });
     for (const { node } of stopping) running.delete(node);
     for (const { node } of starting) running.add(node);

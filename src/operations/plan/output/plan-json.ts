@@ -94,6 +94,8 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   readonly text: string;
   /** The versions to install on the nodes first. Omitted if empty. */
   readonly installs?: Step["installs"];
+  /** What `install = true` installs in this step, where it is missing. Omitted if empty. */
+  readonly software?: readonly string[];
   /** For `copy`: the node whose state is copied to the others. */
   readonly from?: string;
   /** Interim settings that apply until a later step, by option name. Omitted if there are none. */
@@ -181,6 +183,7 @@ function stepJson(step: Step): StepJson {
     needs,
     text: stepText(step),
     ...(installs.length > 0 && { installs }),
+    ...(step.software !== undefined && step.software.length > 0 && { software: step.software }),
     ...(from !== undefined && { from }),
     ...(phase !== undefined && { settings: phase.settings }),
     ...(keeps.length > 0 && { keeps }),

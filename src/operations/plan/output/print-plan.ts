@@ -15,7 +15,6 @@ import { planJson } from "./plan-json.ts";
 import { blockingDecisions, type Plan } from "../plan.ts";
 import { kindOf } from "../steps/step-kinds.ts";
 import { asCode, stepText } from "../steps/step-text.ts";
-import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 
 export const planFormats = ["text", "json", "markdown"] as const;
 
@@ -149,13 +148,9 @@ const secretsNote =
 const installNote =
   "Install the new version before the rollout, or let the rollout install it: see `mesosc explain install`.";
 
-function notes({ changes, steps, software, notCompared }: Plan): Lines {
-  const lines = software.map(
-    ({ service, nodes, items }) =>
-      `To install for ${service} on ${joinNames(nodes)}, where missing: ${items.join(", ")}.`,
-  );
-  const provided = new Set(software.map(({ service }) => service));
-  if (steps.some(({ service, installs }) => installs.length > 0 && !provided.has(service))) lines.push(installNote);
+function notes({ changes, steps, notCompared }: Plan): Lines {
+  const lines: string[] = [];
+  if (steps.some(({ installs, software }) => installs.length > 0 && software === undefined)) lines.push(installNote);
   if (changes.some(({ files }) => files === "unknown")) lines.push(unknownFilesNote);
   return notCompared.length === 0 ? lines : [...lines, ...describeNotCompared(notCompared), secretsNote];
 }

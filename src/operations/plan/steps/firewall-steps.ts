@@ -5,7 +5,7 @@ import { covers, isFirewall, temporaryRules } from "../../../compiler/record/fir
 import { memoizeText } from "../../../support/memoize.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
 import { kindOf } from "./step-kinds.ts";
-import type { Step } from "./step.ts";
+import { nodeLevelStep, type Step } from "./step.ts";
 
 /** `inUse` has the nodes that already run a service. */
 export function withFirewallSteps(
@@ -42,19 +42,8 @@ export function withFirewallSteps(
   const stepFor = (action: "open" | "close", own: readonly BundleChange[]): readonly Step[] => {
     const removesFirewall = own.every(({ node }) => unrestricted.has(node));
     const step: Step = {
-      action,
-      wait: "together",
-      service: first.name,
-      group: "",
-      nodes: [...new Set(own.map(({ node }) => node))],
-      needs: { of: [], count: 0 },
-      isWhole: false,
+      ...nodeLevelStep(action, first.name, [...new Set(own.map(({ node }) => node))]),
       removesFirewall,
-      installs: [],
-      phase: undefined,
-      final: undefined,
-      product: undefined,
-      moves: [],
       rollout: { ...rollout, until: `its table is ${removesFirewall ? "removed" : "loaded"}` },
     };
     return own.length === 0 ? [] : [step];

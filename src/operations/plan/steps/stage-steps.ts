@@ -12,16 +12,22 @@ import {
 import { changesVoters, type Stage } from "../order/stages.ts";
 import { kindOf } from "./step-kinds.ts";
 import type { Step } from "./step.ts";
-import { acceptsUnlisted, listsFormerHost, successionIn } from "../strategy/succession.ts";
+import type { Overlap } from "../strategy/overlap.ts";
+import { acceptsUnlisted, changesOnlyServers, lineOf } from "../strategy/mixed-lists.ts";
+import { listsFormerHost, successionIn } from "../strategy/succession.ts";
 
 type Needs = Step["needs"];
 type Details = Partial<
-  Pick<Step, "needs" | "wait" | "isWhole" | "from" | "becomes" | "replaced" | "keepsLeader" | "cause">
+  Pick<
+    Step,
+    "needs" | "wait" | "isWhole" | "from" | "becomes" | "replaced" | "keepsLeader" | "cause" | "line" | "retained"
+  >
 >;
 
 export function stepsIn(stage: Stage): readonly Step[] {
   const { before, after, staying, target } = stage;
   if (after.length === 0) return withoutVoters(stage);
+  if (stage.overlap !== undefined) return withFourVoters(stage, stage.overlap);
   if (before.length === 1 && newVoters(stage).length > 0 && target.rollout.handover !== undefined)
     return handOver(stage);
   if (staying.length === 0) return startFromScratch(stage);
@@ -116,15 +122,46 @@ function takeOverIds(stage: Stage, replaced: readonly string[]): readonly Step[]
   ];
 }
 
+/** Each step needs the other three voters. A server with the final list can't follow the leaving one, so that must not lead. */
+function withFourVoters(stage: Stage, { leaving, line }: Overlap): readonly Step[] {
+  const details = { needs: { of: [...new Set([...stage.after, leaving.node])], count: 3 }, isWhole: true };
+  const restart = makeStep("restart", stage.restarting, stage, { ...details, retained: leaving.node });
+  if (stage.phase === undefined) return [...makeStep("yield", [leaving], stage, details), ...restart, ...stop(stage)];
+  return [
+    // Otherwise, its next restart would cause an election, after which it and the new server would each lack a third vote.
+    ...makeStep("yield", [leaving], stage, { ...details, needs: allVoters(stage) }),
+    ...makeStep("start", stage.starting, stage, details),
+    ...makeStep("extend", [leaving], stage, { ...details, line }),
+    ...restart,
+  ];
+}
+
 function fullRestart(stage: Stage, cause: string | undefined): readonly Step[] {
   // Some may be unhealthy before the restart: too few remain, or others have already restarted with a different server list.
   const canWork = stage.staying.length >= stage.quorum && stage.target.role !== "ensemble";
   const needs = canWork ? allOthers(stage) : noPeers;
+  const late = unlistedVoters(stage);
+  const together = stage.restarting.filter((change) => !late.includes(change));
+  // A late server may be unable to rejoin until it has the final list.
+  const checkable = stage.checkable.filter((node) => !nodesOf(late).includes(node));
   return [
-    ...leave(stage),
-    ...makeStep("restart", stage.restarting, stage, { needs, wait: "together", cause }),
+    ...leave({ ...stage, checkable }),
+    ...makeStep("restart", together, stage, { needs, wait: "together", cause }),
+    ...makeStep("restart", late, stage, { needs: allOthers(stage) }),
     ...join(newVoters(stage), stage),
   ];
+}
+
+/**
+ * After an interrupted `withFourVoters`, writes may have bypassed the new server and one old server. With the final list, those
+ * two would be a quorum, so the new server gets it last.
+ */
+function unlistedVoters({ restarting, staying, after, mustRestartTogether }: Stage): readonly PlannedChange[] {
+  if (staying.length !== 3 || after.length !== 3 || mustRestartTogether || !restarting.every(changesOnlyServers))
+    return [];
+  const added = restarting.flatMap(({ changes }) => changes).filter(({ before }) => before === undefined);
+  const unlisted = restarting.filter((change) => added.some(({ name }) => name === lineOf(change)));
+  return unlisted.length === 1 ? unlisted : [];
 }
 
 /**

@@ -16,11 +16,13 @@ interface StepKind {
   readonly leavesStopped?: true;
   /** The nodes remain the same members, with their data and their IDs. */
   readonly restartsInPlace?: true;
+  /** The nodes leave later, and restart with their deployed files. */
+  readonly keepsFiles?: true;
   /** The nodes become new members. */
   readonly adds?: true;
   /** The nodes' members end permanently. */
   readonly removes?: true;
-  /** The playbook takes the step together with the node-level files, so plan.json omits it. */
+  /** The executor derives the step from the hosts, so plan.json omits it. */
   readonly isNodeLevel?: true;
 }
 
@@ -31,7 +33,10 @@ const kinds: Readonly<Record<Step["action"], StepKind>> = {
   copy: { sentence: copyText, stops: true, leavesStopped: true },
   pause: { sentence: pauseText, stops: true, leavesStopped: true },
   stop: { sentence: stopText, stops: true, removes: true },
+  extend: { sentence: extendText, stops: true, keepsFiles: true },
+  yield: { sentence: yieldText, stops: true, keepsFiles: true },
   backup: { sentence: backupText },
+  install: { sentence: softwareText, isNodeLevel: true },
   open: { sentence: openText, isNodeLevel: true },
   close: { sentence: closeText, isNodeLevel: true },
 };
@@ -56,7 +61,7 @@ function startText(step: Step, names: Names): string {
 }
 
 function restartText(step: Step, names: Names): string {
-  const { nodes, wait, becomes, replaced, cause, rollout } = step;
+  const { nodes, wait, becomes, replaced, retained, cause, rollout } = step;
   const isFull = wait === "together" && becomes === undefined;
   let verb = `${installText(step, "and")}restart`;
   if (nodes.length > 1 && wait === "each") verb = `${installText(step, "during a")}rolling restart of`;
@@ -65,8 +70,22 @@ function restartText(step: Step, names: Names): string {
   if (wait === "later") pace = untilNextStep;
   if (isFull) pace = " (a few seconds of downtime)";
   else if (replaced !== undefined) pace += ` (a full restart if ${names(replaced)} can't be removed first)`;
+  if (retained !== undefined) pace += retainedText(step, names([retained]));
   if (cause !== undefined) pace += `, because ${cause}`;
   return `${verb} ${names(nodes)}${roleText(step)}${settingsText(step)}${pace}${resultText(step)}${moveText(step)}`;
+}
+
+function retainedText({ phase }: Step, node: string): string {
+  if (phase !== undefined) return ", with four interim voters";
+  return `, to remove ${node} from the voters (a full restart if ${node} is unhealthy)`;
+}
+
+function extendText({ nodes, line = "" }: Step, names: Names): string {
+  return `restart ${names(nodes)} with \`${line}\` added to its deployed files`;
+}
+
+function yieldText({ nodes }: Step, names: Names): string {
+  return `restart ${names(nodes)} if it is the leader`;
 }
 
 function replaceText(step: Step, names: Names): string {
@@ -103,6 +122,10 @@ function backupText({ service, nodes, purpose, abandons }: Step, names: Names): 
   return `back up ${names(nodes)} before the ${riskNames[purpose.risk]}${subject}`;
 }
 
+function softwareText({ nodes, software = [] }: Step, names: Names): string {
+  return `install on ${names(nodes)}, where missing: ${software.join(", ")}`;
+}
+
 function openText({ nodes, removesFirewall }: Step, names: Names): string {
   if (removesFirewall === true) return `remove the table from ${names(nodes)}, which opens the ports to all addresses`;
   return `open ports on ${names(nodes)} for the new connections`;
@@ -117,8 +140,9 @@ function drainText({ nodes }: Step, names: Names): string {
 }
 
 /** Some packages restart their service, so each node is installed only when its turn comes. */
-function installText({ installs: [version, ...others], product }: Step, link: "and" | "during a"): string {
-  if (version === undefined) return "";
+function installText({ installs: [version, ...others], product, software }: Step, link: "and" | "during a"): string {
+  if (version === undefined) return software?.length ? `install ${software.join(", ")} where missing, ${link} ` : "";
+  if (software?.length === 0) return `switch to ${formatList([version, ...others])} ${link} `;
   if (others.length > 0) return `install the new versions ${link} `;
   if (product === undefined) return `install ${version} ${link} `;
   const example = product.version === undefined ? "" : ` (such as ${product.version})`;

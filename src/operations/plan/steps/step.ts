@@ -11,9 +11,22 @@ export interface Step {
   /**
    * `copy`: the only existing member stops, and its state is copied to the nodes. `pause`: the nodes stop until the next step.
    * `replace`: agents are drained, and then started as new agents. `backup`: running servers save their data.
-   * `open`: firewalls admit the new connections too. `close`: they admit only those.
+   * `open`: firewalls admit the new connections too. `close`: they admit only those. `install`: hosts get missing software.
+   * `extend`: a leaving server restarts with one more voter in its list. `yield`: it restarts if it is the leader.
    */
-  readonly action: "start" | "copy" | "restart" | "replace" | "pause" | "stop" | "backup" | "open" | "close";
+  readonly action:
+    | "start"
+    | "copy"
+    | "restart"
+    | "replace"
+    | "pause"
+    | "stop"
+    | "backup"
+    | "open"
+    | "close"
+    | "install"
+    | "extend"
+    | "yield";
   /**
    * `each`: each node must be healthy before the next one follows. `together`: the nodes need each other to become healthy.
    * `later`: the nodes become healthy during the next step.
@@ -31,12 +44,18 @@ export interface Step {
   readonly removesFirewall?: boolean;
   /** The versions to install on the nodes first. */
   readonly installs: readonly Version[];
+  /** What `install = true` installs in this step, where it is missing. Empty if an earlier step has provided `installs`. */
+  readonly software?: readonly string[];
   /** For `copy`: the only existing member. */
   readonly from?: string | undefined;
   /** For a `restart` that promotes or demotes servers: their new role. They keep their data. */
   readonly becomes?: "voter" | "observer";
   /** For a `restart` that needs the votes of the servers that the previous step starts: the old servers with their IDs. */
-  readonly replaced?: readonly string[];
+  readonly replaced?: readonly string[] | undefined;
+  /** For `extend`: the `server.N=…` to add. */
+  readonly line?: string | undefined;
+  /** For a `restart` that needs the vote of a leaving server: its node. */
+  readonly retained?: string | undefined;
   /** Whether an election could fail until all other nodes have taken the step. */
   readonly keepsLeader?: boolean;
   /** Why the replacement of a server needs this full restart. */
@@ -66,6 +85,24 @@ export interface Step {
   /** Whether each master's replicated log is backed up while the step has stopped that master. */
   readonly savesLogs?: true;
   readonly rollout: RolloutFacts;
+}
+
+/** A step that affects no service, so that all its nodes take it at once. */
+export function nodeLevelStep(action: Step["action"], service: string, nodes: Step["nodes"]): Omit<Step, "rollout"> {
+  return {
+    action,
+    wait: "together",
+    service,
+    group: "",
+    nodes,
+    needs: { of: [], count: 0 },
+    isWhole: false,
+    installs: [],
+    phase: undefined,
+    final: undefined,
+    product: undefined,
+    moves: [],
+  };
 }
 
 /** A change that can damage stored data. The names are the reasons in the archives' metadata. */

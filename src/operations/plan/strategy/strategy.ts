@@ -9,6 +9,7 @@ import type { PlannedChange } from "../changes/planned-change.ts";
 import type { FinalSettings, Phase, RotationPhase, RotationStage } from "./phase.ts";
 import { finalSettings, phasesFor } from "./phases.ts";
 import { needsAllServers } from "./membership.ts";
+import { overlapFor, type Overlap } from "./overlap.ts";
 import type { Rotation } from "../certificates/rotation.ts";
 
 /** All changes to one group. */
@@ -36,6 +37,8 @@ export interface Strategy {
   readonly needsEveryVote: boolean;
   /** If the group takes part in a CA rotation: the purpose of each phase, and of the last restart. */
   readonly rotation?: readonly RotationStage[] | undefined;
+  /** Set if a leaving server votes until the others have their final list. */
+  readonly overlap?: Overlap;
   /** Why no order of steps is safe. */
   readonly blockers: readonly Blocker[];
 }
@@ -61,7 +64,7 @@ export function strategyFor(
   const phases = phasesFor(changes, rules, voters, rotation?.phases);
   const swapsCa = rotation?.phases.length === 0;
   const areSeveral = changes.length > 1;
-  return {
+  const strategy: Strategy = {
     phases,
     final: finalSettings(changes, rules),
     // This also applies after an interrupted rollout that has completed the phases.
@@ -72,6 +75,9 @@ export function strategyFor(
     rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
     blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
   };
+  const isPlain = rotation === undefined && [rules, phases, strategy.blockers].every(({ length }) => length === 0);
+  const overlap = isPlain ? overlapFor(changes, voters) : undefined;
+  return overlap === undefined ? strategy : { ...strategy, phases: overlap.phases, overlap };
 }
 
 /** If the new truststore keeps the old CA, the last restart replaces a phase. */

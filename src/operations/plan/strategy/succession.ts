@@ -3,17 +3,15 @@
 // Votes are counted by server ID, so a new server that takes over the ID of a stopped one votes at once, although the others still
 // have the old address. They can then restart one at a time.
 //
-// A new ID can't do that in an ensemble of three: a restarted server needs two others from its own list to rejoin, so the old
-// and the new server would have to run together, and each could form a quorum with one of the remaining servers.
-import { dataVersion } from "../../../compiler/catalog/newer-version.ts";
-import { inVersionRange } from "../../../compiler/catalog/version.ts";
+// A new ID can't do that in an ensemble of three, and needs four interim voters instead: see overlap.ts.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import type { Change } from "../../../compiler/record/compare.ts";
 import { isAddress } from "../../../compiler/record/value.ts";
 import { isObserverLine } from "../changes/observers.ts";
-import { nodesOf, versionOf, type PlannedChange } from "../changes/planned-change.ts";
+import { nodesOf, type PlannedChange } from "../changes/planned-change.ts";
 import type { Stage } from "../order/stages.ts";
+import { lineOf, mixedListsBlocker } from "./mixed-lists.ts";
 
 export interface Succession {
   /** The old voters: their nodes, or their addresses if this plan doesn't stop them. */
@@ -46,8 +44,7 @@ function blockerOf(
   joining: readonly PlannedChange[],
   replaced: ReadonlyMap<string, string>,
 ): string | undefined {
-  const { restarting, target } = stage;
-  const { versions = [], unless = "" } = target.rollout.succession ?? {};
+  const { restarting } = stage;
   const lines = new Set([...replaced.keys(), ...joining.map(lineOf)]);
   if (restarting.some(({ changes }) => changes.some(({ name }) => !lines.has(name))))
     return "other settings change together with the replacement";
@@ -56,28 +53,13 @@ function blockerOf(
   // Only a server that `withMovedServers` has split is both removed and a member.
   const moved = stage.stopping.find(({ member }) => member !== undefined);
   if (moved !== undefined) return `${moved.node} joins another ensemble at its old address`;
-  if (restarting.some(({ service }) => service.options[unless] !== undefined))
-    return `with \`${unless}\`, servers reject a host that they don't list`;
-  const unsupported = restarting
-    .map(versionOf)
-    .find((version) => !versions.some((range) => inVersionRange(range, dataVersion(target, version))));
-  if (unsupported !== undefined) return `version ${unsupported} keeps the old server list in a rolling restart`;
   const ids = [...replaced.keys()].map((line) => Number(line.slice("server.".length)));
-  const rejecting = restarting.find((old) => !acceptsUnlisted(old, Math.min(...ids)));
-  if (rejecting !== undefined)
-    return `version ${versionOf(rejecting)} accepts a new address only from a server with a higher ID`;
+  const blocker = mixedListsBlocker(restarting, Math.min(...ids));
+  if (blocker !== undefined) return blocker;
   if (joining.every((change) => replaced.has(lineOf(change)))) return undefined;
   const [nodes, old] = [formatList(nodesOf(joining)), formatList([...replaced.values()])];
   const reuse = joining.length === 1 ? "doesn't reuse the server ID" : "don't reuse the server IDs";
   return `${nodes} ${reuse} ${formatList(ids.map(String))} of ${old}`;
-}
-
-/** Whether a server with the old list accepts a new server with this ID. Some versions accept only a higher one. */
-export function acceptsUnlisted(old: PlannedChange, id = 0): boolean {
-  const { late } = old.target.rollout;
-  if (late === undefined || !inVersionRange(late, dataVersion(old.target, old.previous?.release ?? versionOf(old))))
-    return true;
-  return (old.service.id ?? 0) < id;
 }
 
 /** Whether the server lists a voter's ID with a former host. It counts that voter's vote, but can't follow it as a leader. */
@@ -89,8 +71,4 @@ export function listsFormerHost({ changes }: PlannedChange): boolean {
 function formerHost({ before, after }: Change): string | undefined {
   if (!isAddress(before) || isObserverLine(before)) return undefined;
   return isAddress(after) && after.host === before.host ? undefined : before.host;
-}
-
-function lineOf({ service }: PlannedChange): string {
-  return `server.${String(service.id)}`;
 }

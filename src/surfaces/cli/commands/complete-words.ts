@@ -93,7 +93,7 @@ async function operandValues(
       return named([...codes.keys(), ...outputProblems.map(({ code }) => code), ...daemons.keys()]);
     case "option":
       return named(daemons.get(taken[0] ?? "")?.optionNames ?? []);
-    case "targets":
+    case "names":
     case "node:path":
       return named(await nodeNames(taken, shell));
     default:

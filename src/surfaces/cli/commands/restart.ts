@@ -14,7 +14,7 @@ export const restart: CliCommand = {
     withMaintenanceFlags(command);
     withExamples(command, {
       "mesosc restart zookeeper": "one service",
-      "mesosc restart --run 'apt-get -y upgrade' --reboot": "patch all hosts",
+      "mesosc restart --run 'dnf -y upgrade' --reboot": "patch all hosts",
     });
   },
   run: (shell, call) => maintain("restart", shell, call),

@@ -9,7 +9,7 @@ export const start: CliCommand = {
     withMaintenanceFlags(command);
     withExamples(command, {
       "mesosc start zk2": "one node",
-      "mesosc start": "everything that is down",
+      "mesosc start": "all services that aren't running",
     });
   },
   run: (shell, call) => maintain("start", shell, call),

@@ -1,7 +1,8 @@
-// What `restart`, `stop` and `start` have in common: their targets, their flags, and the request to the executor.
+// What `restart`, `stop` and `start` have in common: their operands, their flags, and the request to the executor.
 import { Option, type Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Maintenance } from "../../../operations/deploy/protocol.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
@@ -21,11 +22,11 @@ import { variablesOf } from "./variables.ts";
 
 export function withMaintenanceFlags(command: Command): void {
   command
-    .argument("[targets...]", "services, roles or nodes (default: all), and a .mesos file")
+    .argument("[names...]", "services, roles or nodes (default: all), and a .mesos file")
     .option("--dry-run", "show the plan, but change nothing")
     .option("--yes", "don't ask; required without a terminal")
-    .addOption(repeatable("--allow <consent>", "accept downtime"))
-    .addOption(repeatable("--node <selector>", "a target that is always a node"))
+    .addOption(repeatable("--allow <consent>", "with --yes: accept `downtime`"))
+    .addOption(repeatable("--node <selector>", "select nodes, even if a service has the same name"))
     .addOption(repeatable("--set <name=value>", "set a rollout variable, such as tries=600"))
     .option("-o, --output <dir>", "output directory (default: out/)")
     .addOption(new Option("--format <format>", "output format").choices(["text", "json"]));
@@ -54,7 +55,7 @@ export async function maintain(
     display.show(invalidCluster);
     return 1;
   }
-  const targets = targetsOf(without(operands, files), repeated(flags, "node"), cluster, analysis);
+  const selection = selectionOf(without(operands, files), flags, cluster, analysis);
   const variables = variablesOf(flags, cluster);
   const unread = Object.keys(variables).find((name) => !readVariables.test(name));
   if (unread !== undefined)
@@ -65,7 +66,7 @@ export async function maintain(
   const isDryRun = flags["dryRun"] === true;
   const request: DeployRequest = {
     command,
-    start: { operation: "maintenance", maintenance: { command, ...targets, ...options }, variables },
+    start: { operation: "maintenance", maintenance: { command, ...selection, ...options }, variables },
     cluster,
     output,
     ssh: sshSettings(flags, shell, cluster),
@@ -84,15 +85,18 @@ function optionsOf(flags: Flags): Pick<Maintenance, "run" | "reboots" | "isFresh
   const reason = single(flags, "reason") ?? "";
   if (second !== undefined) throw new UsageError("--run is given twice", "join the commands with &&");
   if (run?.trim() === "") throw new UsageError("--run: the command is empty");
+  // An empty shell variable would otherwise turn the next flag, such as --dry-run, into the value.
+  for (const [flag, value] of Object.entries({ run, reason }))
+    if (value?.startsWith("-")) throw new UsageError(`--${flag}: missing value before ${visible(value)}`);
   if (/\p{C}|[^\S ]/u.test(reason) || reason.length > 200)
     throw new UsageError("--reason must be one line of at most 200 printable characters");
   return { run: run ?? "", reboots: flags["reboot"] === true, isFresh: flags["fresh"] === true, reason };
 }
 
 /** Services and nodes narrow each other: `zookeeper m1` is one service on one node. */
-function targetsOf(
+function selectionOf(
   operands: readonly string[],
-  nodeFlags: readonly string[],
+  flags: Flags,
   cluster: CheckedCluster,
   analysis: Analysis,
 ): Pick<Maintenance, "groups" | "nodes" | "selection"> {
@@ -100,7 +104,17 @@ function targetsOf(
   const names = all.flatMap(({ service, role }) => [service, role.name]);
   const named = all.filter(({ service, role }) => operands.includes(service) || operands.includes(role.name));
   const groups = named.length === 0 ? all : named;
-  const selected = selectedNodes([...without(operands, names), ...nodeFlags], analysis, names);
+  const nodeFlags = repeated(flags, "node");
+  const selected = selectedNodes([...without(operands, names), ...nodeFlags], analysis, (name) => {
+    // The most similar name would be a different host.
+    const help = [
+      `services: ${[...new Set(names)].join(", ")}`,
+      `nodes: ${joinNames(cluster.nodes.map((node) => node.name))}`,
+    ];
+    for (const flag of ["run", "reason"])
+      if (flags[flag] !== undefined) help.push(`if the value of --${flag} has spaces, quote it`);
+    return new UsageError(`${visible(name)}: no such service or node`, help.join("\n"));
+  });
   const members = new Set(groups.flatMap((group) => group.members.map(({ node }) => node.name)));
   const nodes = [...members].filter((name) => selected?.has(name) ?? true);
   const selection = [...new Set([...operands, ...nodeFlags])].sort();

@@ -28,7 +28,7 @@ const incidental =
 const remedies: readonly (readonly [message: RegExp, help: string])[] = [
   [/HOST IDENTIFICATION HAS CHANGED/, "find out why the host key has changed, then update your known_hosts file"],
   [/Host key verification failed/, "verify the host key, and add it to your known_hosts file"],
-  [/Permission denied \(/, "load your key into ssh-agent, or choose another user with --ssh-user"],
+  [/Permission denied \(/, "load your key into ssh-agent, or correct the user in `ssh { user }` or --ssh-user"],
   [/Too many authentication failures/, "select your key with IdentityFile and IdentitiesOnly in ~/.ssh/config"],
   [/administratively prohibited/, "check AllowTcpForwarding and PermitOpen on the jump host"],
   [/open failed/, checkHost],

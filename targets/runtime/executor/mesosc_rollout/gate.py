@@ -314,6 +314,8 @@ def quorum_remains(turn: Turn) -> str | None:
         return None
     for host in turn.hosts:
         healthy = turn.healthy(step.needs_of, without=host)
+        if turn.report(host).is_leader:
+            healthy += [each for each in step.shut_out if turn.report(each).status == "starting"]
         if len(healthy) >= step.needs_count or _is_expendable(turn, host):
             continue
         others = [each for each in step.needs_of if each != host and each not in healthy]
@@ -348,6 +350,21 @@ def _premature_election(turn: Turn) -> str | None:
         f"{listed(leaders)} is the leader of {step.service}, and an election can fail until {listed(waiting)} has the "
         "address of the new server. [[Again]] for the whole cluster."
     )
+
+
+def retained_server_can_vote(turn: Turn) -> str | None:
+    """The next run restarts a leaving server that leads, and does without one that is unhealthy."""
+    step, report = turn.step, turn.report(turn.step.retained)
+    if not step.retained:
+        return None
+    if not report.is_serving or report.data != "present" or step.retained in turn.foreign:
+        problem = (
+            f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
+        )
+        return f"{problem}, and this step needs its vote. Repair it, or [[recompile]] to continue with a full restart."
+    if report.is_leader and (step.kind.task == "extend" or (step.starts_service and not step.files)):
+        return f"{step.retained} has become the leader of {step.service}, so a restarted server couldn't rejoin. [[Again]]."
+    return None
 
 
 def downtime_will_end(turn: Turn) -> str | None:
@@ -419,6 +436,7 @@ def facts_are_fresh(turn: Turn) -> str | None:
 RULES: list[Callable[[Turn], str | None]] = [
     lock_is_held,
     hosts_are_ready,
+    retained_server_can_vote,
     previous_hosts_are_healthy,
     membership_change_reaches_all,
     port_is_owned,

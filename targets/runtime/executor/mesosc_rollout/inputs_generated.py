@@ -9,7 +9,9 @@ StartMessage, ReplyMessage, RunRequest, UploadRequest, ReviewEvent, ActionEvent,
 from typing import Literal, TypedDict
 
 # fmt: off
-PlaybookStepAction = Literal["backup", "close", "copy", "open", "pause", "replace", "restart", "start", "stop"]
+PlaybookStepAction = Literal[
+    "backup", "close", "copy", "extend", "install", "open", "pause", "replace", "restart", "start", "stop", "yield"
+]
 
 
 PlaybookStepWait = Literal["each", "later", "together"]
@@ -74,7 +76,13 @@ class PlaybookClientChange(TypedDict):
 PlaybookGroupRisk = Literal["", "data-move", "membership", "upgrade"]
 
 
-class PlaybookGroup(TypedDict):
+class _PlaybookGroup(TypedDict, total=False):
+    retained: str
+    addedLine: str
+    fallback: list[PlaybookStep]
+
+
+class PlaybookGroup(_PlaybookGroup):
     name: str
     service: str
     inventoryGroup: str
@@ -218,6 +226,7 @@ class _Software(TypedDict, total=False):
     user: str
     tarball: Tarball
     daemon: DaemonPackages
+    resumes: bool
 
 
 class Software(_Software):

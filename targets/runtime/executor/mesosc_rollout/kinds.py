@@ -10,9 +10,11 @@ from typing import Literal
 
 from .inputs_generated import PlaybookStepAction
 
-Action = Literal[PlaybookStepAction, "rollback", "cycle", "halt", "resume", "install", "update", "repair", "remove"]
-TaskName = Literal["change", "take_over", "pause", "stop", "back_up", "maintain", "update_bundles"]
-Evidence = Literal["deployed", "removed", "backed_up"]
+Action = Literal[PlaybookStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
+TaskName = Literal[
+    "change", "take_over", "pause", "stop", "extend", "step_down", "back_up", "maintain", "update_bundles"
+]
+Evidence = Literal["deployed", "removed", "backed_up", "overlap"]
 
 
 @dataclass(frozen=True)
@@ -22,7 +24,7 @@ class Kind:
     task: TaskName
     """What each host runs; see step_tasks.py, bundle_tasks.py and maintenance/actions.py."""
     done_when: Evidence = "deployed"
-    """What shows a later run that a host has taken the step; see `Survey._remaining` and `BackupSurvey`."""
+    """What shows a later run that a host has taken the step; see `Survey._remaining`, `BackupSurvey` and `Overlap`."""
     preposition: str = "on"
     disrupts: bool = True
     """It can stop a service or change its data, so it passes the gate, and a health check follows."""
@@ -51,6 +53,10 @@ KINDS: dict[Action, Kind] = {
     "copy": Kind("copy the data of", "Copied the data of", "take_over", preposition="to", leaves_stopped=True),
     "pause": Kind("stop", "Stopped", "pause", leaves_stopped=True),
     "stop": Kind("stop", "Removed", "stop", done_when="removed", shrinks=True),
+    "extend": Kind("add a voter to", "Added a voter to", "extend", done_when="overlap"),
+    "yield": Kind(
+        "keep the leadership of", "Kept the leadership of", "step_down", done_when="overlap", preposition="away from"
+    ),
     "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
     "cycle": Kind("restart", "Restarted", "maintain", starts=True, restarts_in_place=True),
     "halt": Kind("stop", "Stopped", "maintain", halts=True),

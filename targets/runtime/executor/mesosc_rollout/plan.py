@@ -51,6 +51,12 @@ class Step:
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""
     """The ID of that data."""
+    retained: str = ""
+    """The leaving server whose vote the step needs."""
+    record: str = ""
+    """Its record after the step, if the step changes that."""
+    shut_out: tuple[str, ...] = ()
+    """The voters that can't follow it, because they no longer list it."""
     is_full_restart: bool = False
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
@@ -71,7 +77,7 @@ class Step:
     @property
     def connects_to_peers(self) -> bool:
         """Whether the service has to open new connections to members that are running."""
-        return self.kind.restarts_in_place or (self.kind.grows and self.changes_membership)
+        return self.kind.restarts_in_place or bool(self.retained) or (self.kind.grows and self.changes_membership)
 
     @property
     def ends_healthy(self) -> bool:
@@ -149,6 +155,9 @@ class Group:
     risk: str = ""
     data_settings: tuple[str, ...] = ()
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+    retained: str = ""
+    added_line: str = ""
+    fallback: tuple[Step, ...] = ()
 
     @property
     def role(self) -> str:
@@ -185,6 +194,9 @@ class Group:
             risk=group["risk"],
             data_settings=tuple(group["dataSettings"]),
             in_advance={counts: tuple(map(Step.parse, steps)) for counts, steps in group["inAdvance"].items()},
+            retained=group.get("retained", ""),
+            added_line=group.get("addedLine", ""),
+            fallback=tuple(map(Step.parse, group.get("fallback", ()))),
         )
 
 
@@ -222,6 +234,9 @@ class Plan:
     def node(self, host: str) -> str:
         """The name of a host in the steps."""
         return next((name for name, address in self.left.items() if address == host), host)
+
+    def host(self, node: str) -> str:
+        return self.left.get(node, node)
 
     def address(self, host: str) -> str:
         return self.nodes.get(host, host)

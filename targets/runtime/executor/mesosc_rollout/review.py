@@ -132,8 +132,11 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
         notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
         count = sum(each.is_serving is True for each in reports.values())
+        added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
+        new = [host for host in group.members if host in added]
+        notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
         if reports:
-            result.append("; ".join([f"{group.service}: {count} of {len(group.members)} healthy", *notable[:5]]))
+            result.append("; ".join([f"{group.service}: {count} of {len(group.members) - len(new)} healthy", *notes]))
     return result
 
 
@@ -216,7 +219,7 @@ def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
 
 def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
     """What the sentence of a step doesn't say."""
-    planned = {run.plan.left.get(node, node) for node in step.nodes}
+    planned = {run.plan.host(node) for node in step.nodes}
     if hosts and (step.leftovers or (step.number and planned != set(step.hosts))):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(run, step, hosts)
@@ -234,7 +237,7 @@ def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:
     for host in hosts:
         if findings := software.replacements(run, step, host):
             found.setdefault(f"installs {software.describe(findings)}", []).append(host)
-        elif step.installs_on(host) and (results := run.preflight.get(host)) and step.service in results.installable:
+        if step.installs_on(host) and (results := run.preflight.get(host)) and step.service in results.installable:
             found.setdefault(f"runs the install command for {step.service}", []).append(host)
     return [f"{text} on {listed(own)}" for text, own in found.items()]
 

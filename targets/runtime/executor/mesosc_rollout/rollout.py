@@ -31,7 +31,6 @@ def roll_out(runner: Runner) -> None:
             _update_bundles(runner, is_early=True)
             if runner.scope.is_restore:
                 _restore(runner)
-                _undo_restore(runner)
             else:
                 _enable_at_boot(runner)
                 _take_steps(runner)
@@ -65,7 +64,8 @@ def _is_approved(runner: Runner) -> bool:
     if not review.entries(run):
         review.record_bookkeeping(run, [] if run.scope.maintenance else finish_tasks.hosts_with_outdated_records(run))
     event = review.event(run)
-    runner.emit(event)
+    if not run.rollout.has_lost_majority:
+        runner.emit(event)
     if run.rollout.refusal:
         raise RolloutError("\n".join([*run.rollout.refusal, "Nothing was changed."]))
     if runner.approval not in (None, event["approval"]):
@@ -158,11 +158,18 @@ def _enable_at_boot(runner: Runner) -> None:
 
 
 def _restore(runner: Runner) -> None:
-    for entry in review.entries(runner.run()):
+    """An undo has the number of the last step that began, unless it is resumed, and so a step of its own."""
+    entries = review.entries(runner.run())
+    last = next((each for each in entries if each.action == "undo"), None)
+    for entry in entries:
         if entry.index is not None and (hosts := restore_tasks.hosts(runner.run(), entry.index)):
             if restore_tasks.can_stop(runner.run()) and runner.stops():
                 return
             _take_restore_step(runner, entry.index, tuple(hosts), entry.text)
+            last = entry
+    for index in range(len(undo.STEPS)):
+        if hosts := undo.hosts(runner.run(), index):
+            _take_undo_step(runner, index, tuple(hosts), last)
 
 
 def _take_restore_step(runner: Runner, index: int, hosts: tuple[str, ...], text: str) -> None:
@@ -170,14 +177,7 @@ def _take_restore_step(runner: Runner, index: int, hosts: tuple[str, ...], text:
     runner.driver.in_parallel(lambda host: action.end(host, runner.perform("restore", host, hosts, step=index)), hosts)
 
 
-def _undo_restore(runner: Runner) -> None:
-    for index in range(len(undo.STEPS)):
-        if hosts := tuple(undo.hosts(runner.run(), index)):
-            _take_undo_step(runner, index, hosts)
-
-
-def _take_undo_step(runner: Runner, index: int, hosts: tuple[str, ...]) -> None:
-    entry = next((each for each in review.entries(runner.run()) if each.action in ("start", "undo")), None)
+def _take_undo_step(runner: Runner, index: int, hosts: tuple[str, ...], entry: review.Entry | None) -> None:
     action = runner.begin(entry, hosts, undo.STEPS[index].text, is_rollback=True)
     runner.driver.in_parallel(lambda host: action.end(host, runner.perform("undo", host, hosts, step=index)), hosts)
 

@@ -88,6 +88,8 @@ class Rollout:
     warnings: tuple[str, ...]
     refusal: tuple[str, ...] = ()
     """The findings that stop the rollout. --check reports them at its end, after the differences."""
+    has_lost_majority: bool = False
+    """Whether that is the refusal. Then the steps can never run, so a review omits them."""
     bundles: tuple[BundleChange, ...] = ()
     left_out: tuple[tuple[str, str], ...] = ()
     """The hosts and services that miss this restore."""

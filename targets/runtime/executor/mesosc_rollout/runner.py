@@ -12,7 +12,6 @@ from typing import Protocol, Union, cast
 
 from . import advice, review
 from .errors import RolloutError
-from .hosts.host import replaced_paths
 from .inputs_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
 from .run import ROLLBACK, Run, Scope
 from .steps import schedule
@@ -154,8 +153,9 @@ class Runner:
             lines = [*failure_lines(run), *warning_lines(run)]
         outcome = self._outcome(run, has_failed=result.get("failed", True))
         # The offers in warnings don't concern what has stopped the run.
-        causes = [line for line in lines if not line.startswith("Warning: ")] if outcome != "finished" else []
-        offers = advice.decisions("\n".join(causes), run.options)
+        causes = [] if outcome == "finished" else lines
+        warnings = set(warning_lines(run) if causes and run.survey.get() else ())
+        offers = advice.decisions("\n".join(line for line in causes if line not in warnings), run.options)
         offers = [each for each in offers if not (self.scope.maintenance and each.variable in advice.DEPLOYING)]
         decisions = [Decision(question=each.question, variable=each.variable, value=each.value) for each in offers]
         self.emit(EndEvent(type="end", outcome=outcome, summary=lines, decisions=decisions))
@@ -199,9 +199,7 @@ class Action:
             is_own = self.phase == "verify" or result.get("changed")
             default = "passed" if self.phase == "verify" else outcome
             lines = (result.get("msg") if is_own else None) or [default]
-            # The summary lists these once for all hosts.
-            replaced = replaced_paths(lines)
-            event = self.event(host, [line for line in lines if line.strip() not in replaced])
+            event = self.event(host, lines)
             event["state"] = "done"
         else:
             # Without a message of its own, the task was halted by the failure of another one.

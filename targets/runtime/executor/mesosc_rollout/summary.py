@@ -85,16 +85,17 @@ def _completed(run: Run) -> list[str]:
         if done:
             hosts = listed(sorted(done, key=lambda host: done[host].time))
             verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
-            lines.append(f"{step.describe(verb, hosts)}.")
+            version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
+            lines.append(f"{step.describe(verb, hosts)}{version}.")
         if returned := [host for host in step.returning if host in done]:
             lines.append(f"{step.service} has the data again that was kept on {listed(returned)}.")
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
     lines = [*software_tasks.describe_done(run), *around(lines, run.finished_bundles(), describe_done)]
-    return [*lines, *_replaced(run), *removals.describe(run)]
+    return [*lines, *replaced_lines(run), *removals.describe(run)]
 
 
-def _replaced(run: Run) -> list[str]:
+def replaced_lines(run: Run) -> list[str]:
     """A rollback has restored the files of its hosts."""
     restored = {f"{host} {run.step(ROLLBACK).service}" for host in run.done(ROLLBACK).names()}
     hosts: dict[tuple[str, ...], list[str]] = {}

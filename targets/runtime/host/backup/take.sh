@@ -31,7 +31,8 @@ take() {
   attempt "can't create $archive: %s. $unchanged" publish
   rm -rf -- "$work"
   work=""
-  echo "Copied $(megabytes "$(size_of "$archive")")${zxid:+ up to transaction $zxid} in $((copied - selected)) ms," \
+  # The size is rounded up, so that a small backup doesn't look empty.
+  echo "Copied $(megabytes $(($(size_of "$archive") + (1 << 20) / 10)))${zxid:+ up to transaction $zxid} in $((copied - selected)) ms," \
     "and compared the copy in $(($(milliseconds) - copied)) ms."
   print_verdict
   remember_mount

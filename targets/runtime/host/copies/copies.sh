@@ -157,8 +157,16 @@ select_copy() {
   snapshot_zxid=${snapshot_zxid:-0} position=$snapshot_zxid
   [ -d "$logs" ] || { problem="its transaction logs are missing from $logs" && return 1; }
   add_logs || { problem=${corruption:-$problem} && return 1; }
+  # The logs in their own directory would just end early, without a visible gap.
+  problem="its newest transaction logs are in $snapshots, but belong in $logs"
+  [ "$(newest_log "$snapshots")" -le "$(newest_log "$logs")" ] || return 1
   problem="it has no complete snapshot"
   [ -n "$snapshot" ] || { [ ${#names[@]} -gt 0 ] && (require_whole_history) 2>/dev/null; }
+}
+
+# Prints the zxid in its name, or 0 if the directory has no log.
+newest_log() {
+  { echo 0; list_by_zxid "$1" log; } | tail -n 1 | cut -d ' ' -f 1
 }
 
 # Sets `zxid` and `seconds`. The empty transactions that a restore adds have a log of their own, and no time.

@@ -26,7 +26,7 @@ preflight() (
   local tool missing_tool=""
   cd / || exit
   # Without one of these, a test would take the tool's failure for a fact about the host.
-  for tool in timeout awk grep sed find getent; do has_command $tool || missing_tool=$tool; done
+  for tool in find timeout awk grep sed getent; do has_command $tool || missing_tool=$tool; done
   can_switch=$([ $EUID = 0 ] && chroot --userspec=1:1 --groups=1 / echo yes 2>/dev/null)
   echo "preflight begin $(milliseconds)"
   # A test that hangs on a dead network share must not hold the connection open.
@@ -43,7 +43,11 @@ require() {
   local ids=$1
   (
     outcome started $BASHPID
-    if [ -n "$missing_tool" ]; then outcome unknown "$missing_tool is not installed"; else "test_$2" "${@:3}"; fi
+    # Minimal images lack find. The tests that decide what to install don't use it.
+    case $missing_tool:$2 in
+      :* | find:tool | find:package | find:installation | find:cron | find:user | find:access | find:java) "test_$2" "${@:3}" ;;
+      *) outcome unknown "$missing_tool is not installed" ;;
+    esac
     outcome finished
   ) &
 }

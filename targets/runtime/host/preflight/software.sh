@@ -60,9 +60,12 @@ test_package() {
   esac
 }
 
-# installation: interrupted
+# installation [SERVICE]: interrupted
+#
+# Without a service, it is about an installation that included no daemon.
 test_installation() {
-  if [ -e /var/lib/mesosc/installing ]; then outcome interrupted
+  if [ $# = 1 ] && grep -qsxF -e "$1" /var/lib/mesosc/installing-daemons; then outcome interrupted
+  elif [ $# = 0 ] && [ -e /var/lib/mesosc/installing ] && [ ! -s /var/lib/mesosc/installing-daemons ]; then outcome interrupted
   elif [ -d /var/lib/mesosc ] && [ ! -x /var/lib/mesosc ]; then needs_root
   else outcome ok
   fi

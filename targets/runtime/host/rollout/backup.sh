@@ -60,10 +60,13 @@ with_line() {
   print "$1" && printf '%s\n' "$2"
 }
 
-# For a service whose data can only be copied while it is stopped. `change` prints the result later.
+# For a service whose data can only be copied while it is stopped.
+stop_for_backup() {
+  [ -z "${backup_id-}" ] || { stop_and_wait && await_free_port; }
+}
+
+# `change` prints the result later.
 back_up_stopped() {
-  [ -n "${backup_id-}" ] || return 0
-  stop_and_wait && await_free_port || return
   take_backup >"$work/backup" || { echo "The backup of $service has failed."; return 1; }
 }
 

@@ -14,7 +14,7 @@
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed resync undrained
-#: reads before began data directories identity_file owner probed program reached records rewritten service services stopped
+#: reads before began data directories identity_file may_lack_flock owner probed program reached records rewritten service services stopped
 #: reads switched_off user work
 #: sets before began down_since former fresh outcome problem resumed retired service since stopped who work
 #: internal joined
@@ -39,8 +39,11 @@ change() {
   problem=$(save 2>&1 && add_boot_hook 2>&1) || give_up $?
   retire || exit 2
   retired=${drain_seconds:+yes}
-  problem=$(stop_predecessor 2>&1 && back_up_stopped 2>&1) || give_up $?
-  [ -z "${backup_id-}" ] || cat "$work/backup"
+  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || give_up $?
+  if [ -n "${backup_id-}" ]; then
+    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && give_up; }
+    cat "$work/backup"
+  fi
   problem=$(put_in_place 2>&1) || give_up $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
@@ -63,7 +66,8 @@ open_records() {
   fi
   cd "$records" || exit 4
   exec 9>lock
-  flock -w 60 9 || { echo "Another process is changing a service on this host. Nothing was changed here."; exit 2; }
+  has_flock || [ -n "$may_lack_flock" ] || { echo "flock is missing; install the package util-linux. Nothing was changed here."; exit 2; }
+  flock_if_installed -w 60 9 || { echo "Another process is changing a service on this host. Nothing was changed here."; exit 2; }
   check_permit
   record_deployment
 }
@@ -290,5 +294,5 @@ keep_replaced() {
   [ ! -e "$work/replaced.tar" ] || mv -f "$work/replaced.tar" "$saved" || return
   [ -e "$saved" ] || return 0
   echo "Replaced files that mesosc didn't write. To restore them: tar -xf $records/$saved -C /"
-  tar -tf "$saved" | sed 's|^|  /|'
+  tar -tf "$saved" | sed 's|^|replaced /|'
 }

@@ -16,6 +16,7 @@
 #   close_backups SERVICE…         records that the change is complete (backup.sh)
 #   note_release                   records that the run has ended (lock.sh)
 #   restart_service SERVICE      * restarts it with the files that it has (maintenance.sh, like the following commands)
+#   add_voter SERVICE            * the same, with server_line=… and new_record=…; absence=5 keeps it down for 5 s in both
 #   stop_service SERVICE         * keeps it down until start_service; stopped_by=… is the marker's content
 #   start_service SERVICE          starts it unless it runs, and waits like `change`
 #   retire_agent SERVICE         * ends an agent and its tasks
@@ -109,7 +110,7 @@
 #
 # For each service, /var/lib/mesosc has the deployed archive (.tar), the list of its files (.files), the name of its daemon
 # (.program), its cluster (.owner), and its health check and configuration (.facts). A removed service has only .ended, with last_quorum.
-# Unmanaged files that mesosc had to replace are archived in `replaced`.
+# Unmanaged files that mesosc had to replace are archived in `replaced`, and the command prints `replaced PATH` for each.
 #: environment holder last_quorum restore
 #: reads directories records service work
 #: sets resumed service work
@@ -210,6 +211,7 @@ end_service() {
   if has_last_backup && ! problem=$({ stop_and_wait && await_free_port && read_backup_script && take_backup; } 2>&1); then
     [ -z "$was_running" ] || start_as_before
     explain "The backup of $service has failed, so it was not removed:" "$problem"
+    report_fact backup-failed
     return 1
   fi
   ! has_last_backup || echo "${problem##*$'\n'}"

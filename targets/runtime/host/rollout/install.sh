@@ -1,35 +1,52 @@
 # Installs packages, users and tarballs.
 #
-# While packages are installed, /var/lib/mesosc/installing lists the services that are blocked from starting. If the file
-# remains, preflight reports it, and the next `install_software` finishes the work. install.log has the last command's output.
+# While packages are installed, /var/lib/mesosc/installing lists the services that are blocked from starting, and installing-daemons
+# those whose software changes. If the files remain, preflight reports them, and the next `install_software` finishes the work.
+# install.log has the last command's output.
 #: environment daemon_command daemon_packages daemon_services new_users system_packages
-#: sets service
+#: sets may_lack_flock service
+
+# Only the command that can install flock runs without it.
+may_lack_flock=""
 
 # The variables are lists of words, except for the command. It precedes the daemon's packages, so that it can add their repository.
 install_software() {
-  local name result=0
-  open_under_lock
+  local name result=0 was_interrupted=""
+  may_lack_flock=yes open_under_lock
+  refuse_unfinished_daemon
+  [ ! -e installing ] || was_interrupted=yes
   # Packages run scripts from this directory, and /dev/shm is often mounted with noexec.
   unset TMPDIR
   # Ubuntu's needrestart would restart every service that uses an upgraded library.
   local -x DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 MESOSC_INSTALLING=1
-  begin_installation && install_packages "${system_packages-}" && run_daemon_command && install_packages "${daemon_packages-}" || result=4
+  begin_installation "$was_interrupted" && install_packages "${system_packages-}" && flock_if_installed -w 60 9 && start_cron &&
+    run_daemon_command && install_packages "${daemon_packages-}" || result=4
+  [ $result = 0 ] || [ -z "$was_interrupted" ] || exit 4
   end_installation && [ $result = 0 ] || exit 4
   for name in ${new_users-}; do create_user "$name" || exit 4; done
   sync
 }
 
+# Any run of apt would finish the daemon's packages, but only a command for a daemon has passed the gate.
+refuse_unfinished_daemon() {
+  [ -s installing-daemons ] && [ -z "${daemon_services-}" ] || return 0
+  echo "The installation of $(head -n 1 installing-daemons) was interrupted, and finishing it can affect a running service."
+  echo "First apply the cluster file that began it. Or finish it with the package manager, and delete $PWD/installing-daemons."
+  exit 2
+}
+
+# $1 is empty unless the last installation was interrupted.
 begin_installation() {
-  local name was_interrupted=""
-  [ ! -e installing ] || was_interrupted=yes
+  local name
   : >>installing || return
   for name in ${daemon_services-}; do
+    echo "$name" >>installing-daemons || return
     is_defined "$name" || { echo "$name" >>installing && block_start "$name"; } || return
   done
   sync
   [ "$(package_manager)" = apt-get ] || return 0
   add_policy || return
-  [ -n "$was_interrupted" ] || return 0
+  [ -n "$1" ] || return 0
   # dpkg fails if a package or its dependencies aren't unpacked yet.
   with_apt_lock dpkg --force-confdef --force-confold --configure -a >/dev/null || apt_install --fix-broken
 }
@@ -39,7 +56,8 @@ end_installation() {
   remove_policy || return
   for name in $(print installing); do disable_packaged_service "$name" || return; done
   if [ -s installing ] && has_systemd; then systemctl daemon-reload; fi
-  rm -f installing
+  # Otherwise, a power cut could leave incomplete files without a marker.
+  sync && rm -f installing-daemons installing
 }
 
 is_defined() {
@@ -51,8 +69,26 @@ block_start() {
   if has_systemd; then
     mkdir -p "/etc/systemd/system/$1.service.d" &&
       printf '[Unit]\nConditionPathExists=%s\n' "$PWD/$1.program" >"/etc/systemd/system/$1.service.d/mesosc-installing.conf"
-  elif has_upstart; then echo manual >"/etc/init/$1.override"
+  else
+    { ! has_upstart || echo manual >"/etc/init/$1.override"; } && block_runlevels "$1"
   fi
+}
+
+# `update-rc.d defaults` and `chkconfig --add` keep existing links. insserv deletes links without a script, but reads an override.
+block_runlevels() {
+  local directory
+  for directory in /etc/rc[0-6].d; do [ ! -d "$directory" ] || ln -sf "../init.d/$1" "$directory/K01$1" || return; done
+  [ -e /etc/insserv.conf ] && [ ! -e "/etc/insserv/overrides/$1" ] || return 0
+  mkdir -p /etc/insserv/overrides && cat >"/etc/insserv/overrides/$1" <<END
+# MESOSC_INSTALLING
+### BEGIN INIT INFO
+# Provides: $1
+# Required-Start:
+# Required-Stop:
+# Default-Start:
+# Default-Stop: 0 1 2 3 4 5 6
+### END INIT INFO
+END
 }
 
 disable_packaged_service() {
@@ -62,6 +98,7 @@ disable_packaged_service() {
     ! service=$1 is_running || service=$1 stop_now
     sync
   fi
+  ! grep -qs MESOSC_INSTALLING "/etc/insserv/overrides/$1" || rm "/etc/insserv/overrides/$1" || return
   rm -f "/etc/systemd/system/$1.service.d/mesosc-installing.conf" || return
   rmdir "/etc/systemd/system/$1.service.d" 2>/dev/null || true
 }
@@ -121,6 +158,17 @@ with_apt_lock() {
     fi
     sleep 2
   done
+}
+
+# Its package enables it, but backups must not wait for a reboot.
+start_cron() {
+  local name
+  case " ${system_packages-} " in
+    *" cron "*) name=cron ;;
+    *" cronie "*) name=crond ;;
+    *) return 0 ;;
+  esac
+  service=$name is_running || with_install_log env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin service $name start
 }
 
 run_daemon_command() {

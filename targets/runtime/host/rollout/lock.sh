@@ -23,13 +23,28 @@ can_take_lock() {
 }
 
 take_lock() (
-  type flock >/dev/null 2>&1 || { echo "problem flock is missing; install the package util-linux."; exit 1; }
   for_lock install -d -m 700 "$records"
   exec 8<"$records"
-  for_lock flock -w 20 8
+  if has_flock; then for_lock flock -w 20 8; else for_lock claim_free_lock; fi
   can_take_lock || exit
   for_lock store "$records/rollout" echo "$holder $(date +%FT%T)"
 )
+
+has_flock() {
+  type -P flock >/dev/null
+}
+
+flock_if_installed() {
+  ! has_flock || flock "$@"
+}
+
+# For a run that may install flock. Only one of several runs can create the link.
+claim_free_lock() {
+  local claim=$records/rollout.$$ result=0
+  { echo "$holder $(date +%FT%T)" >"$claim" && ln "$claim" "$records/rollout"; } || [ -e "$records/rollout" ] || result=1
+  rm -f "$claim"
+  return $result
+}
 
 # Runs a command that the lock depends on.
 for_lock() {
@@ -46,7 +61,7 @@ holds_lock() {
 
 drop_lock() (
   exec 8<"$records"
-  flock -w 20 8 && { [ "$(lock_holder)" != "$holder" ] || rm -f "$records/rollout"; }
+  flock_if_installed -w 20 8 && { [ "$(lock_holder)" != "$holder" ] || rm -f "$records/rollout"; }
 )
 
 # For the next run, which may find this one's lock on a host that can't be reached now.
@@ -60,7 +75,7 @@ released_holders() {
 
 # Whether another process is changing a service. Waits up to $1 seconds for its end.
 is_busy() {
-  [ -e "$records/lock" ] && ! flock -s -w "$1" "$records/lock" true
+  [ -e "$records/lock" ] && ! flock_if_installed -s -w "$1" "$records/lock" true
 }
 
 # The host's boot ID, and its uptime in seconds.

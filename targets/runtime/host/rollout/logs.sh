@@ -58,5 +58,9 @@ first_errors() {
 errors_since_change() {
   local position
   position=$(cat "$records/$service.undo/since" 2>/dev/null) || return 0
-  first_errors "$position" | sed -n 's/^./logged &/p'
+  print_logged "$position"
+}
+
+print_logged() {
+  first_errors "$1" | sed -n 's/^./logged &/p'
 }

@@ -1,11 +1,11 @@
-# The commands of `mesosc restart`, `stop` and `start`. They use the stored facts of a service, so they can't deploy anything.
+# The commands of `mesosc restart`, `stop` and `start`, and for a leaving voter. They use the stored facts of a service, and get no archive.
 #
 # /var/lib/mesosc has:
 #
 #   SERVICE.stopped   `TIME USER REASON` while the service is out of service
 #   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/maintenance/progress.py
 #   maintenance.log   the output of the operator's last command
-#: environment progress stopped_by
+#: environment absence new_record progress server_line stopped_by
 #: reads outcome reached records service
 #: sets down_since service
 
@@ -44,7 +44,8 @@ run_command() {
   wait "$child"
   status=$?
   if [ $status = 0 ]; then record_progress ran; return; fi
-  explain "The command has failed with exit status $status. The end of $records/maintenance.log:" "$(tail -n 20 maintenance.log | cut -c 1-300)"
+  echo "The command has failed with exit status $status."
+  explain_if_any "The end of $records/maintenance.log:" "$(tail -n 20 maintenance.log | cut -c 1-300)"
   exit 3
 }
 
@@ -69,11 +70,47 @@ reboot_host() {
 }
 
 restart_service() {
-  local service=$1 known
+  local service=$1
   open_under_lock
+  restart_as_deployed
+}
+
+# The cluster file has no files for a leaving server, so $server_line is added to the deployed ones. Its record becomes $new_record
+# only after the restart: later steps rely on the running process having that line.
+add_voter() {
+  local service=$1 problem
+  open_under_lock
+  problem=$(add_server_line 2>&1) || { explain "$service was not restarted, because its server list can't be changed:" "$problem"; exit 4; }
+  restart_as_deployed || exit
+  store_durably "$service.facts" facts_with_record || exit 4
+}
+
+add_server_line() {
+  local path files=()
+  while IFS= read -r path; do
+    if [ ! -L "/$path" ] && grep -qs '^server\.[0-9]*=' "/$path"; then files+=("/$path"); fi
+  done <"$service.files"
+  [ ${#files[@]} = 1 ] || { echo "${#files[@]} of its files list servers."; return 1; }
+  # The copy gives the new file its owner and mode.
+  cp -p "${files[0]}" "${files[0]}.part" && store_durably "${files[0]}" with_server_line "${files[0]}" && return
+  rm -f "${files[0]}.part"
+  return 1
+}
+
+with_server_line() {
+  grep -av "^${server_line%%=*}=" "$1" && printf '%s\n' "$server_line"
+}
+
+facts_with_record() {
+  sed '/^record=/,$d' "$service.facts" && printf 'record=%q\n' "$new_record" && sed '1,/^record=/d' "$service.facts"
+}
+
+restart_as_deployed() {
+  local known
   known=$(as_deployed identity)
   reload_and_stop
   stop_and_wait && await_free_port || exit 4
+  sleep "${absence:-0}"
   as_deployed start_and_await "$known"
 }
 

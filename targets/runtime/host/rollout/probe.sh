@@ -3,13 +3,17 @@
 #   patience=30   wait this many seconds until it is healthy
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
-#: environment patience proves rejoin
+#   retained=True   check its data and its peers with the stored facts, because the script has none
+#: environment patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption peer_host peer_tls peers port position probe_seconds records request service
 #: reads sole_page switched_off verified_tls
 #: sets answer service work
 probe() {
   local service=$1
-  if is_busy 5; then report_fact status busy && report_host; else report awaited_state; fi
+  if is_busy 5; then report_fact status busy && report_host
+  elif [ "${retained-}" = True ]; then as_deployed report awaited_state
+  else report awaited_state
+  fi
 }
 
 report_fact() {

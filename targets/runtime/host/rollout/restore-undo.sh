@@ -11,7 +11,7 @@
 # From the stop until the swap, SERVICE.intact shows that the data and the files belong together. Without that file, an earlier
 # restore may have left only some servers with its data, which must not start next to the others, so `previous` isn't written.
 #: environment restore
-#: reads cannot_load epoch found outcome phase records restored_mark restoring service since staged
+#: reads epoch found outcome phase records restored_mark restoring service since staged
 #: sets backup down_since epoch identifies outcome reason restoring resumed service who work
 #: internal state
 
@@ -93,7 +93,7 @@ restore_revert() {
   open_undo "$@"
   require_phase withdrawn retired reverting reverted undone
   print "$restoring/failure" | sed 's/^/failure /'
-  if grep -qsxF "$cannot_load" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable; fi
+  if grep -qsxF "cause data" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable; fi
   [[ $phase != reverted && $phase != undone ]] || end_restore_command
   # The operator may have overridden the start guard. A disk that was lost since then only requires a resync.
   if [ "$phase" = withdrawn ] && [ "$(as_deployed undo_state "$(data_directories)" "$epoch")" = used ]; then
@@ -167,7 +167,7 @@ restore_restart() {
   rm -rf "$restoring/previous" "$restoring/reverting"
   [ -n "$outcome" ] || end_restore_command
   echo "$service doesn't start with its previous data and files either. $outcome"
-  explain_if_any "Its first errors:" "$(first_errors "$since")"
+  print_logged "$since"
   exit 3
 }
 

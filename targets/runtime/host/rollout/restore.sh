@@ -12,14 +12,13 @@
 # SERVICE.paused contains `restore`. The start guard blocks the service, and `change` refuses it.
 #: environment data_id
 #: reads backup directories epoch outcome reached records restoring rewritten service since stamp user
-#: sets backup before cannot_load down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged
+#: sets backup before down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged
 #: sets stopped work
 
 # The suffix of the directories with the unpacked backup.
 staged=.mesosc-restore
 # This file in each of them has the epoch. Without it, the disk was replaced since the backup was unpacked.
 restored_mark=mesosc.restored
-cannot_load="It can't load the data."
 
 # Sets $phase, which is empty unless this host has begun the restore of the backup $1 into the epoch $2.
 open_restore() {
@@ -184,7 +183,7 @@ restore_swap() {
   local problem owner=$3 began before who joined resumed=""
   open_restore "$1" "$2"
   require_phase stopped swapping swapped started finished
-  [[ $phase == stopped || $phase == swapping ]] || end_restore_command
+  [[ $phase == stopped || $phase == swapping ]] || { print_previous_data; end_restore_command; }
   problem=$(check_targets 2>&1 && require_restored_data 2>&1) || refuse_restore "The backup can't be put in place:" "$problem"
   hold_for_restore
   stop_for_restore
@@ -262,7 +261,7 @@ print_previous_data() {
   {
     read -r suffix
     while IFS= read -r path; do
-      [ ! -e "$path$suffix" ] || echo "The previous data was moved to $path$suffix. Remove it when you no longer need it."
+      [ ! -e "$path$suffix" ] || echo "aside $path$suffix"
     done
   } <"$restoring/aside"
 }
@@ -281,8 +280,8 @@ restore_start() {
   if ! { is_running || restart_cleanly; } || ! await ""; then
     {
       echo "$service is not healthy with the restored data. $outcome"
-      explain_if_any "Its first errors:" "$(first_errors "$since")"
-      describe_cause "$since"
+      print_logged "$since"
+      print_cause "$since"
     } | tee "$restoring/failure"
     exit 3
   fi
@@ -290,12 +289,12 @@ restore_start() {
   end_restore_command
 }
 
-# mesosc_rollout/restore/undo_summary.py bases its advice on these sentences.
-describe_cause() {
+# mesosc_rollout/restore/undo_summary.py bases its advice on the cause.
+print_cause() {
   local messages
   messages=$(log_since "$1")
-  if grep -qE 'OutOfMemoryError(:|$)|Too small (initial |maximum )?heap' <<<"$messages"; then echo "It ran out of memory."
-  elif shows_corruption <<<"$messages"; then echo "$cannot_load"
+  if grep -qE 'OutOfMemoryError(:|$)|Too small (initial |maximum )?heap' <<<"$messages"; then echo cause heap
+  elif shows_corruption <<<"$messages"; then echo cause data
   fi
 }
 
@@ -303,6 +302,8 @@ restore_finish() {
   local outcome=""
   open_restore "$1" "$2"
   require_phase started finished
+  # A resumed restore may have no swap.
+  print_previous_data
   [ "$phase" = started ] || end_restore_command
   runs_planned_version || { echo "$service has the restored data. $outcome"; exit 3; }
   describe_handover

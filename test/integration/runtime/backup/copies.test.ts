@@ -61,12 +61,20 @@ test.skipIf(lacks("root", "util-linux", "java", "zookeeper"))(
       /data\/version-2 is newer: it has \d+ more transactions/,
     );
 
+    const newestLog =
+      readdirSync(logs)
+        .toSorted()
+        .findLast((name) => name.startsWith("log.")) ?? "";
+    renameSync(join(logs, newestLog), join(snapshots, newestLog));
+    expect((await restore(`zk1:${snapshots}`, "--dry-run")).messages).toContain(`but belong in ${logs}`);
+    renameSync(join(snapshots, newestLog), join(logs, newestLog));
+
     // A server would fall back to the previous snapshot.
     corruptNewest(snapshots, "snapshot.", 100);
     for (const directory of [snapshots, logs]) renameSync(directory, `${directory}.20261227-031500`);
     const { exitCode, results, messages } = await restore("--confirm", "main");
     expect(results).toContain(`Recommended: zk1:${snapshots}.20261227-031500,`);
-    expect(results).toMatch(/0x1000000\w\w +20\S+Z \(\d+s ago\) +moved aside/);
+    expect(results).toMatch(/0x10000\w{4} +20\S+Z \(\d+s ago\) +moved aside/);
     expect(exitCode, messages).toBe(0);
     expect(await treeIn(restored)).toEqual(expect.arrayContaining([...acknowledged]));
 

@@ -25,9 +25,9 @@ cat '/backup/a c.2'; listed; rm '/backup/a c.2'; listed; bash /node.sh close_bac
   });
 
   test("in `change`, runs while the service is stopped, and leaves it unchanged if it fails", async ({ expect }) => {
-    const steps = `touch /full; roll a new </stub; echo $?; grep -c 'no space' /changed; now; ls /running-a
+    const steps = `touch /full; roll a new </stub; echo $?; grep -cE 'no space|^report a backup-failed' /reply; now; ls /running-a
 rm /full; roll a new </stub; echo $?; cat '/backup/a c.1'; grep ^backup /changed`;
-    const lines = ["4", "1", "./old", "/running-a", "0", "/srv/a ", "backup a c.1 data-move o /backup/a c.1"];
+    const lines = ["4", "2", "./old", "/running-a", "0", "/srv/a ", "backup a c.1 data-move o /backup/a c.1"];
     expect(await printedBy(prelude + steps)).toBe(lines.join("\n"));
   });
 });

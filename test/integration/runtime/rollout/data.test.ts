@@ -38,7 +38,7 @@ rm -rf /var/lib/mesosc /srv
 # Another thread of the client prints the connection event, before or after the result.
 answer() { grep -v '^WATCHER::\\|^WatchedEvent\\|^$' | tail -n 1; }
 client() { java ${quickJava} -cp /usr/share/java/zookeeper.jar org.apache.zookeeper.ZooKeeperMain -server ${address}:2181 "$@" 2>/dev/null | answer; }
-roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^report \\|^  /'; }
+roll() { bash "/clusters/$1/n/.services/zookeeper.sh" change 'c 1' | grep -v '^Replaced\\|^report \\|^replaced '; }
 where() { (cd /srv && find . -type f -name '*.*' ! -name '.*' -printf '%h %f\\n' | sed 's/\\.[^.]*$//' | sort -u); }
 `;
 

@@ -66,8 +66,8 @@ now; cat /etc/t/port; grep -c "a start" /calls; sed 's/-[0-9-]*.tar/.tar/' /chan
 a
 1
 Replaced files that mesosc didn't write. To restore them: tar -xf /var/lib/mesosc/replaced/a.tar -C /
-  /etc/t/java.env
-  /etc/t/port
+replaced /etc/t/java.env
+replaced /etc/t/port
 -Xmx1g
 2`);
   });

@@ -42,6 +42,8 @@ PROGRAM
   chmod +x /inject/$name
 done`;
 
+/** From `swap` and from `finish`, even if they are repeated. */
+const aside = "aside /srv/data/version-2.before-restore-DATE\naside /srv/logs/version-2.before-restore-DATE";
 const unchanged = "The data of zk was not changed here.\nexit 2";
 
 describe.skipIf(lacks("namespaces"))("a restore on one host", () => {
@@ -60,8 +62,8 @@ rm -r /var/lib/mesosc/zk.restore; step stage`;
     expect(await printedBy(server + steps)).toBe(`staged running
 stopped stopped restore
 A restore of zk was interrupted on this host. Run it again to finish it.
-The previous data was moved to /srv/data/version-2.before-restore-DATE. Remove it when you no longer need it.
-The previous data was moved to /srv/logs/version-2.before-restore-DATE. Remove it when you no longer need it.
+${aside}
+${aside}
 finished running new same zk
 data/version-2.aside/currentEpoch root
 data/version-2.aside/snapshot.100000005 root
@@ -78,6 +80,8 @@ logs/version-2/log.100000006 zookeeper
 logs/version-2/mesosc.restored zookeeper
 report zk data-id same
 report zk epoch 200000000
+${aside}
+${aside}
 unchanged
 zk is already in epoch 200000001, so a restore into epoch 200000000 would discard later writes.
 ${unchanged}`);

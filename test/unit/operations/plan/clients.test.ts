@@ -78,8 +78,8 @@ authProvider.1 = org.apache.zookeeper.server.auth.SASLAuthenticationProvider`);
 
   test("a replaced server", () => {
     expect(advice(zk(), zk("", undefined, [2, 3, 4]))).toMatchInlineSnapshot(`
-      "solr may have to change before step 1: list one of z[2..3], unless it already does; stopping z1 cuts it off if that is the last server in its list
-      solr should change after step 3: in its server list, add 10.0.0.4:2181, and remove 10.0.0.1:2181"
+      "solr may have to change before step 7: list one of z[2..3], unless it already does; stopping z1 cuts it off if that is the only running server in its list
+      solr should change after step 2: in its server list, add 10.0.0.4:2181, and remove 10.0.0.1:2181"
     `);
   });
 
@@ -276,10 +276,10 @@ test("without declared clients, the last server of an earlier list gets its own 
   const [before, after] = [zk("", "", [3, 4, 5]), zk("", "", [4, 5, 6])];
   const withHistory = stored(before, (lines) => lines.replaceAll(/"id":([45]),/g, '$&"joined":$1,'));
   expect(planJson(planFrom(withHistory, after)).outside.at(-1)?.text).toMatchInlineSnapshot(
-    `"before step 1, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` removes the last server of an earlier list, and cuts off the clients that still have that list"`,
+    `"before step 7, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` removes the last server of an earlier list, and cuts off the clients that still have that list"`,
   );
   expect(planJson(planFrom(stored(before), after)).outside.at(-1)?.text).toMatchInlineSnapshot(
-    `"before step 1, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` cuts off a client if that is the last server in its list, as after several replacements"`,
+    `"before step 7, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` cuts off a client if that is the only running server in its list, as after several replacements"`,
   );
 });
 

@@ -1,6 +1,7 @@
 // What `install = true` installs for each finding, and what it can't install.
 import { expect, test } from "vitest";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
+import { planJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { printPlan } from "../../../../src/operations/plan/output/print-plan.ts";
 import { requirementsOf } from "../../../../src/operations/preflight/requirements.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -37,7 +38,7 @@ test("a tarball comes with Java, its user and the tools", () => {
     { tarball: { url, prefix: "/opt/apache-zookeeper-3.9.7-bin" } },
     { package: "java-17-openjdk-headless" },
     { user: "zk" },
-    ...["gzip", "tar", "diffutils"].map((name) => ({ package: name })),
+    ...["gzip", "tar", "util-linux", "diffutils", "findutils"].map((name) => ({ package: name })),
   ]);
 });
 
@@ -74,11 +75,42 @@ test.each([
   expect(analysisOf(source(`${tarball}  software { ${setting} }`)).checked).toBeUndefined(),
 );
 
-test("`plan` lists software only for new and upgraded services", () => {
-  const planned = (after: string): string =>
-    printPlan(planBetween(source(tarball, "", "os = debian12"), after), "text");
-  expect(planned(source(tarball))).toMatch(/^no changes/);
-  expect(planned(source(`${tarball}  maxClientCnxns = 9`))).not.toContain("To install");
-  expect(planned(source(tarball.replace("3.9.7", "3.9.6")))).toContain("on z[1..3], where missing: ZooKeeper 3.9.6.");
-  expect(planned(source(tarball).replaceAll("1..3", "1..5"))).toContain("missing: default-jre-headless, ZooKeeper");
+test.each([
+  ["debian12", "cron"],
+  ["centos6", "cronie"],
+])("backups on %s without systemd come with %s", (os, name) => {
+  const text = source(`${tarball}  backup { to = "/backup" }`, "", `os = ${os}  init = sysv  install = true`);
+  expect(installs(text)).toContainEqual({ package: name });
+});
+
+const planned = (after: string, before = source(tarball, "", "os = debian12")) =>
+  planJson(planBetween(before, after)).steps;
+const masters = (version: string, name: string): string =>
+  source(tarball, `masters on z* { version = ${version}  software { packages = ["${name}"] } }`);
+
+test("`plan` begins with an installation only for new and upgraded services", () => {
+  expect(planned(source(tarball))).toEqual([]);
+  expect(planned(source(`${tarball}  maxClientCnxns = 9`))).toMatchObject([{ action: "restart" }]);
+  expect(planned(source(tarball.replace("3.9.7", "3.9.6"))).map(({ text }) => text)).toEqual([
+    "software: install on z[1..3], where missing: ZooKeeper 3.9.6",
+    "zookeeper: switch to 3.9.6 during a rolling restart of z[1..3], leader last",
+  ]);
+  expect(planned(source(tarball).replaceAll("1..3", "1..5"))[0]).toMatchObject({
+    action: "install",
+    nodes: ["z4", "z5"],
+    software: ["default-jre-headless", "ZooKeeper 3.9.7", "the user zk"],
+  });
+});
+
+test("on hosts with services, `plan` installs packages in the step of their role", () => {
+  expect(planned(masters("1.11.0", "mesos"))).toMatchObject([
+    { software: ["mesos"], text: expect.stringContaining("install mesos where missing, and start z[1..3]") },
+  ]);
+});
+
+test("`plan` leaves an upgrade to the operator unless the package is pinned", () => {
+  const upgrade = (name: string): string =>
+    printPlan(planBetween(masters("1.10.0", "mesos"), masters("1.11.0", name)), "text");
+  expect(upgrade("mesos")).toContain("Install the new version before");
+  expect(upgrade("mesos=1.11.0")).not.toContain("Install the new version before");
 });

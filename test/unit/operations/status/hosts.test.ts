@@ -334,6 +334,14 @@ test("an agent that runs with a different limit has drifted, and one without a p
   expect(results).not.toMatch(/a(?:3|\[2\.\.3\]) .*isn't running/);
 });
 
+test("a blank host gets the advice to apply", async () => {
+  const { write, run } = await deployed("cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1\n");
+  for (const folder of [".", "../blank"]) write(`${folder}/z1/mesosc/programs`, searched);
+  write("../blank/z1/etc/hostname", "z1\n");
+  expect((await run("status", "c.mesos", "--from", "blank")).results).toContain("If they are new, run `mesosc apply`");
+  expect((await run("status", "c.mesos", "--from", "nodes")).results).not.toContain("If they are new");
+});
+
 test("a generated container service is matched with its running container", async () => {
   const hosts = await deployed(
     "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { packaging = container }\n",

@@ -27,6 +27,7 @@ test.each([
   ["validate", "check"],
   ["diff", "plan"],
   ["deploy", "apply"],
+  ["reboot", "restart --reboot"],
 ])("%s, which other tools have, suggests %s", async (name, command) => {
   expect((await mesosc([name])).messages).toBe(`mesosc: unknown command ${name}\n  did you mean \`${command}\`?\n`);
 });

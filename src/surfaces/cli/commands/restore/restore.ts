@@ -67,7 +67,6 @@ export const restore: CliCommand = {
   summary: "Restore an ensemble from a backup or a surviving server.",
   configure(command) {
     command
-      .usage("[options] [archive] [file] [-- <ansible-playbook arguments>]")
       .argument(
         "[archive]",
         "a local file, or NODE:PATH of an archive or a data directory (default: list the copies, and ask)",
@@ -83,25 +82,27 @@ export const restore: CliCommand = {
       .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
     withSshFlags(command);
     withClusterFlags(command);
-    withPlaybookFlagHelp(command);
+    withForeignFlagHelp(command);
     withExamples(command, {
       "mesosc restore --sudo": "list all copies of the data, and restore the newest after a lost majority",
       "mesosc restore backup.tar --dry-run": "verify a backup, and show the steps",
       "mesosc restore zk1:/backup/NAME.tar --sudo": "restore an archive that is on a host",
       "mesosc restore backup.tar staging.mesos --clone": "copy the data into another cluster",
       "mesosc restore backup.tar --set down=zk3": "restore without a server that is powered off",
+      "mesosc restore backup.tar -- --become": "run ansible-playbook with these arguments",
     });
   },
   run,
 };
 
-/** The playbook's messages recommend flags of `ansible-playbook`, which users then add to this command. */
-function withPlaybookFlagHelp(command: Command): void {
+/** Users add the flags of `apply`, and those of `ansible-playbook` that the playbook's messages recommend. */
+function withForeignFlagHelp(command: Command): void {
   const inherited = command.configureOutput();
   command.configureOutput({
     outputError(text, write) {
       inherited.outputError?.(text, write);
       if (text.includes("unknown option '--become'")) write("  use --sudo\n");
+      else if (/unknown option '(-y|--yes|--allow)\b/.test(text)) write("  use --confirm with the ensemble's name\n");
       else if (/unknown option '(-e|--extra-vars|--check)/.test(text))
         write("  use --set NAME=VALUE, or put the arguments for ansible-playbook last, after `--`\n");
     },

@@ -5,7 +5,6 @@ from __future__ import annotations
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import dropwhile, takewhile
 
 from ..errors import RolloutError, UnreachableError
 from ..gate import Permit
@@ -24,6 +23,8 @@ PREFLIGHT = "tasks/preflight.sh"
 COMMAND_SECONDS = 90
 """The deadline for a command that doesn't wait for anything."""
 INSTALL_SECONDS = 1800
+REJOIN_SECONDS = 15
+"""How long a leaving server may take to rejoin, before the run does without its vote."""
 MAX_ENDPOINTS = 100
 """Each of them takes a few processes on the host."""
 PREFLIGHT_SECONDS = 60
@@ -49,7 +50,7 @@ class Host:
         try:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
             lines = self.run.project.with_current_digests(reply.lines)
-            facts = parse_facts(self.name, lines, self.run.controller.now())
+            facts = self._with_retained(parse_facts(self.name, lines, self.run.controller.now()))
             return self._with_unrecorded_members(self._with_unused_data(self._with_drift(facts))), results
         except UnreachableError as error:
             return Facts(unreachable=str(error)), None
@@ -60,6 +61,8 @@ class Host:
     def probe(self, service: str, patience: float = 0, files: str = "", **variables: object) -> Report:
         """Waits up to `patience` seconds until the service is healthy. tasks/probe.sh lists the variables."""
         texts = {"patience": str(round(patience)), **{name: str(value) for name, value in variables.items()}}
+        if service in self._retained:
+            texts["retained"] = "True"
         try:
             reply = self.run_locked(
                 Command(self.script(service, files), ("probe", service), texts, COMMAND_SECONDS + patience)
@@ -137,6 +140,19 @@ class Host:
         """Without roles, the nodes may be hosts that the cluster file no longer has."""
         return self.name in self.run.plan.nodes and bool(self.run.plan.groups)
 
+    @property
+    def _retained(self) -> list[str]:
+        plan, scope = self.run.plan, self.run.scope
+        groups = () if scope.is_restore or scope.maintenance else plan.groups
+        return [group.service for group in groups if plan.host(group.retained) == self.name]
+
+    def _with_retained(self, facts: Facts) -> Facts:
+        unchecked = self.run.options.names("unchecked")
+        services = [each for each in self._retained if each in facts.records and each not in unchecked]
+        if not services or facts.lock:
+            return facts
+        return replace(facts, retained={service: self.probe(service, REJOIN_SECONDS) for service in services})
+
     def _with_unused_data(self, facts: Facts) -> Facts:
         groups = [each for each in self.run.plan.groups if self.name in each.voters and self.name not in each.before]
         services = [
@@ -169,10 +185,11 @@ class Host:
             drift += parse_drift(subject, lines, options if isinstance(options, dict) else ())
         return replace(facts, drift=tuple(drift)) if drift else facts
 
-    def note_replaced(self, subject: str, lines: Sequence[str]) -> None:
-        """For the summary."""
-        if paths := replaced_paths(lines):
-            self.run.replaced.put(paths, f"{self.name} {subject}")
+    def note_replaced(self, subject: str, lines: Sequence[str]) -> list[str]:
+        """Stores the replaced files in a command's output for the summary, and returns the other lines."""
+        if paths := words_after("replaced", lines):
+            self.run.replaced.put(tuple(paths), f"{self.name} {subject}")
+        return [line for line in lines if not line.startswith("replaced ")]
 
     def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
         """The script is sent as input, because a requirement can contain the password of a key store."""
@@ -192,9 +209,3 @@ class Host:
             "holder": "" if self.run.is_check_mode else str(self.run.holder),
             "unchecked": " ".join(self.run.options.names("unchecked")),
         }
-
-
-def replaced_paths(lines: Sequence[str]) -> tuple[str, ...]:
-    """The list that `keep_replaced` in tasks/change.sh prints."""
-    rest = list(dropwhile(lambda line: not line.startswith("Replaced files "), lines))[1:]
-    return tuple(line.strip() for line in takewhile(lambda line: line.startswith("  /"), rest))

@@ -86,7 +86,7 @@ class Report:
 
     def describe(self, host: str) -> str:
         if self.stop and self.status == "stopped":
-            return f"{host} was stopped {self.stop}"
+            return f"{host} is out of service"
         return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
 
 

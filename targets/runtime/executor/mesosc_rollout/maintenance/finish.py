@@ -49,6 +49,8 @@ def report(task: Task) -> Result:
     ]
     if run.interrupted.get() and not failures:
         lines.append("To resume, [[again]].")
+    elif command == "stop" and not failures:
+        lines.append("Stopped services stay down, also after a reboot, until you run `mesosc start`.")
     return {"failed": bool(failures), "msg": [*lines, *summary.final_health_lines(run), *warnings]}
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
@@ -22,6 +22,8 @@ class Progress:
     id: int = 0
     """When the restart began. It exceeds all earlier IDs, whatever the controllers' clocks show."""
     is_resumed: bool = False
+    superseded: int = 0
+    """The ID of the latest restart, if that had other arguments, and has finished only some hosts."""
 
     def mark(self, facts: Facts | None, service: str = "") -> Mark:
         """`service` is empty in a step for whole hosts."""
@@ -42,13 +44,21 @@ def inspect(run: Run, facts: Mapping[str, Facts], owner: str) -> Progress:
     request, now = run.maintenance, int(run.controller.now())
     command = [owner, request["command"], request["selection"], request["run"], request["reboots"]]
     key = sha256(json.dumps(command).encode()).hexdigest()[:16]
-    marks = [mark for each in facts.values() for mark in each.marks if mark.key.startswith(f"{key}.")]
+    marks = [mark for each in facts.values() for mark in each.marks]
+    own = [each for each in marks if each.key.startswith(f"{key}.")]
+    latest = max((each.id for each in own), default=0)
+    is_resumed = bool(_unfinished(own, now)) and not request["isFresh"]
+    superseded = next((each.id for each in _unfinished(marks, now) if each.phase == "done" and each.id > latest), 0)
+    _table(run).put(Progress(key, latest if is_resumed else max(now, latest + 1), is_resumed, superseded))
+    return current(run)
+
+
+def _unfinished(marks: Sequence[Mark], now: int) -> list[Mark]:
+    """The marks of the latest restart, unless it has ended or was abandoned."""
     latest = max((each.id for each in marks), default=0)
     own = [each for each in marks if each.id == latest]
     is_open = all(each.phase != "closed" for each in own) and any(now - each.time < RESUME_SECONDS for each in own)
-    is_resumed = is_open and not request["isFresh"]
-    _table(run).put(Progress(key, latest if is_resumed else max(now, latest + 1), is_resumed))
-    return current(run)
+    return own if is_open else []
 
 
 def has_rebooted(run: Run, host: str) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timezone
 
 from .. import review
-from ..advice import offer
+from ..advice import offer, start_command
 from ..errors import RolloutError
 from ..hosts.report import NOT_RUNNING, Report
 from ..inputs_generated import Consent
@@ -107,10 +107,11 @@ class _Survey:
         else:
             step = replace(step, needs_count=0)
             count = len(remaining.intersection(group.voters))
-            rest = (
-                f"{count} of the {group.quorum} healthy voters that it needs" if group.voters else "no healthy member"
-            )
-            reasons.append(f"without {listed(hosts)}, {group.service} has {rest}")
+            rest = f": it has {count} of the {group.quorum} healthy voters that it needs" if count else ""
+            reasons.append(f"{group.service} is unavailable without {listed(hosts)}{rest}")
+            if halted := [host for host in stopped.members(self.run, group) if host not in self.nodes]:
+                advice = f"Consider running {start_command(group.service, halted)} first."
+                self.warnings.append(" ".join([*stopped.describe(self.run, group.service, halted), advice]))
         if not self._can_serve(group):
             step = replace(step, wait="later")
         if group.registers and step.ends_healthy:
@@ -151,6 +152,8 @@ class _Survey:
             if hosts:
                 self._require_deployed(group, hosts)
                 steps.append(replace(self._step("cycle", group, hosts), drains=is_for_hosts and group.registers))
+        if not steps and not finished:
+            raise RolloutError("\n".join(["None of the selected services can be restarted.", *self.warnings]))
         self._require_harmless(steps)
         if is_for_hosts:
             self._maintain_hosts(steps)
@@ -158,9 +161,14 @@ class _Survey:
             text = f"{step.service}: restart {listed(step.hosts)}{self._order([step])}"
             self._add("restart", text, [step], self._downtimes([step]))
         if self.progress.is_resumed:
-            began = f"{datetime.fromtimestamp(self.progress.id, timezone.utc):%Y-%m-%d %H:%M} UTC"
+            began = _format_time(self.progress.id)
             skips = f", and skips {listed(dict.fromkeys(finished))}" if finished else ""
             self.warnings.append(f"This resumes the restart of {began}{skips}. To start over, add --fresh.")
+        elif self.progress.superseded:
+            self.warnings.append(
+                f"The restart of {_format_time(self.progress.superseded)} is unfinished. "
+                "It had different arguments, so this restart doesn't resume it."
+            )
         if finished and not steps:
             text = "records: mark the restart as finished"
             self.entries.append(review.Entry("record", "records", tuple(sorted(selected)), text))
@@ -205,7 +213,7 @@ class _Survey:
         if len(_hosts_of(steps)) < 2:
             return ""
         is_batched = all(self.run.plan.group(step.group).is_batched for step in steps)
-        return "; a canary, then batches" if is_batched else "; one at a time, leaders last"
+        return "; a canary, then batches" if is_batched else "; one at a time, leader last"
 
     def _downtimes(self, steps: Sequence[Step]) -> list[str]:
         reasons = []
@@ -303,6 +311,10 @@ class _Survey:
         has_zookeeper = not ensembles or any(map(self._has_quorum, ensembles))
         has_masters = not masters.members or self._has_quorum(masters)
         return self._has_quorum(group) and (group in ensembles or (has_zookeeper and has_masters))
+
+
+def _format_time(seconds: int) -> str:
+    return f"{datetime.fromtimestamp(seconds, timezone.utc):%Y-%m-%d %H:%M} UTC"
 
 
 def _hosts_of(steps: Sequence[Step]) -> tuple[str, ...]:

@@ -97,11 +97,11 @@ class _Turn:
             self._drain()
             phases = {host: progress.current(run).mark(run.facts.get(host)).phase for host in self.hosts}
             due = tuple(host for host, phase in phases.items() if request["run"] and phase in ("", "running"))
-            self._act("run_command", "run the command", due, self._probe_all)
+            self._act("run_command", "run the command on", due, self._probe_all)
         if not request["reboots"]:
             self._act_on_services("restart_service", Batch.gate_calls)
             return
-        text = f"reboot, and wait up to {run.options.reboot_timeout} s for the new boot"
+        text = f"wait up to {run.options.reboot_timeout} s for the reboot of"
         self._act("reboot_host", text, () if has_rebooted else self.hosts, self._probe_all)
         self._act_on_services("await_service", lambda _: [])
 
@@ -116,7 +116,7 @@ class _Turn:
 
         drains = {index: step for index, step in self.steps.items() if step.drains}
         hosts = tuple(host for host in self.hosts if any(host in step.hosts for step in drains.values()))
-        self._act("retire_agents", "drain the agent", hosts, prepare)
+        self._act("retire_agents", "drain the agent on", hosts, prepare)
 
     def _probe_all(self) -> None:
         for index in self.steps:
@@ -135,11 +135,11 @@ class _Turn:
     def _act(
         self, task: str, text: str, hosts: tuple[str, ...], prepare: Callable[[], None], index: int | None = None
     ) -> None:
-        """Without `index`, the task is for whole hosts."""
+        """Without `index`, the task is for whole hosts, whose names follow `text`."""
         runner, step = self.runner, self.first if index is None else index
         if not hosts or runner.run().has_failed:
             return
-        action = runner.begin(self.entry, hosts, f"{listed(hosts)}: {text}" if index is None else text)
+        action = runner.begin(self.entry, hosts, f"{text} {listed(hosts)}" if index is None else text)
         prepare()
         runner.driver.in_parallel(lambda host: action.end(host, runner.perform(task, host, hosts, hosts, step)), hosts)
 

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-import re
+from collections.abc import Iterable, Mapping, Sequence
 
 from .. import finish_tasks, review
 from ..advice import flag
 from ..run import Run
+from ..steps import software_tasks
 from ..steps.bundles import describe_done
-from ..summary import elapsed_seconds, failure_lines, warning_lines
+from ..summary import elapsed_seconds, failure_lines, replaced_lines, warning_lines
 from ..task import Result, Task
 from ..wording import listed
-from . import undo, undo_summary, unloadable
+from . import start_failures, undo, undo_summary, unloadable
 from .restore_survey import Restore, restores
-from .restore_tasks import SUMMARIZED, final_reports, finished, is_abandoned
-
-MOVED = re.compile(r"The previous data was moved to (.*)\. Remove it when you no longer need it\.")
+from .restore_tasks import SUMMARIZED, final_reports, finished, is_abandoned, moved_aside
 
 
 def report(task: Task) -> Result:
@@ -33,7 +32,7 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
         if undo.is_decided(run, restore):
             return [title, *failure_lines(run), *undo_summary.undone(run, restore)]
         advice = undo_summary.not_undone(run, restore) or [unloadable.advice(run, plan.time) or _advice(run, restore)]
-        return [title, *failure_lines(run), *_changes(run), *advice]
+        return [title, *failure_lines(run), *start_failures.describe(run), *_changes(run), *advice]
     if restore.is_undoing:
         return review.lines(run, "Would do")
     if not restore.before("finished"):
@@ -58,15 +57,20 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
 def _changes(run: Run) -> list[str]:
     retired = finished(run, "retire").names()
     lines = [f"Removed the former servers on {listed(retired)}. Their data is still there."] if retired else []
+    lines += _by_line(finished(run, action).all() for action in SUMMARIZED)
+    if moved := [f"  {line}" for line in _by_line([moved_aside(run).all()])]:
+        lines += ["The previous data was moved aside. Remove it when you no longer need it:", *moved]
+    return [*software_tasks.describe_done(run), *lines, *replaced_lines(run), *describe_done(run.finished_bundles())]
+
+
+def _by_line(outputs: Iterable[Mapping[str, Sequence[str]]]) -> list[str]:
+    """Hosts with the same line share it."""
     hosts: dict[str, list[str]] = {}
-    for action in SUMMARIZED:
-        for host, own in finished(run, action).all().items():
+    for output in outputs:
+        for host, own in output.items():
             for line in own:
                 hosts.setdefault(line, []).append(host)
-    lines += [f"{listed(each)}: {line}" for line, each in hosts.items() if not MOVED.fullmatch(line)]
-    if moved := [f"  {listed(each)}: {match[1]}" for line, each in hosts.items() if (match := MOVED.fullmatch(line))]:
-        lines += ["The previous data was moved aside. Remove it when you no longer need it:", *moved]
-    return [*lines, *describe_done(run.finished_bundles())]
+    return [f"{listed(each)}: {line}" for line, each in hosts.items()]
 
 
 def _advice(run: Run, restore: Restore) -> str:
@@ -92,5 +96,4 @@ def _next_steps(restore: Restore) -> list[str]:
     if plan.clients:
         services = ",".join(dict.fromkeys(client["service"] for client in plan.clients))
         lines.append(f"Now restart the clients: [[rollout]] with {flag('restart', services)}")
-        lines += [f"  {client['service']} on {listed(client['nodes'])}: {client['effect']}" for client in plan.clients]
     return [*lines, *(f"Client {each}." for each in plan.declared_clients), plan.other_clients]

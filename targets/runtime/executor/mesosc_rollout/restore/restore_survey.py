@@ -319,8 +319,9 @@ class RestoreSurvey:
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
         warnings = start_tasks.departed_warnings(self.facts, self.ownership)
-        for host, service in self.plan.services.items():
-            warnings += [f"{each} The restore starts it again." for each in stopped.describe(run, service, [host])]
+        for service in dict.fromkeys(self.plan.services.values()):
+            stops = stopped.describe(run, service, restore.hosts("start"))
+            warnings += [f"{each} The restore starts it again." for each in stops]
         if pending := dict.fromkeys(each.host for each in changes if is_firewall(each.bundle) and each not in bundles):
             warnings.append(f"A restore closes no ports. [[Rollout]] to update the firewall on {listed(pending)}.")
         rollout = start_tasks.rollout_of(run, self.facts, self.ownership, steps, warnings, bundles)

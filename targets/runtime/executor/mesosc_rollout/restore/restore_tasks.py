@@ -10,7 +10,7 @@ from .. import finish_tasks
 from ..errors import RolloutError, UnreachableError
 from ..gate import MAX_AGE, Permit
 from ..hosts.connection import Command
-from ..hosts.report import Report
+from ..hosts.report import Report, words_after
 from ..hosts.scripts import ANY_SERVICE
 from ..run import Done, Run
 from ..steps import software_tasks
@@ -18,7 +18,7 @@ from ..steps.step_tasks import MOVE_SECONDS, STOP_SECONDS
 from ..store import Table
 from ..task import Result, Task
 from ..wording import START_AT_THE_TOP, listed
-from . import unloadable
+from . import start_failures, unloadable
 from .restore_survey import Restore, host_problem, restores
 from .restores import data_id_for
 
@@ -74,6 +74,11 @@ def is_abandoned(run: Run, restore: Restore) -> bool:
     """Whether a new restore has ended before it tried to stop a server."""
     is_staged = len(finished(run, "stage").names()) == len(restore.servers)
     return restore.is_new and (not is_staged or bool(run.interrupted.get()))
+
+
+def moved_aside(run: Run) -> Table[list[str]]:
+    """The directories with each server's previous data."""
+    return Table(run.store, "restore-aside")
 
 
 def final_reports(run: Run) -> Table[Report]:
@@ -154,12 +159,16 @@ def permit_for(task: Task, service: str, seconds: int = MAX_AGE) -> Permit:
 
 def run_command(task: Task, permit: Permit, command: Command) -> list[str]:
     reply = task.host.disrupt(permit, command)
-    lines = unloadable.note(task.run, task.host.name, reply.lines)
-    messages = [line for line in lines if line and not line.startswith("report ")]
+    run, host = task.run, task.host.name
+    lines = unloadable.note(run, host, reply.lines)
+    lines = start_failures.note(run, host, "previous" if command.words[0] == "restore_restart" else "restored", lines)
+    if paths := words_after("aside", lines):
+        moved_aside(run).put(paths, host)
+    messages = [line for line in lines if line and not line.startswith(("report ", "aside "))]
     if reply.status != 0:
         is_start = command.words[0] in ("restore_start", "restore_restart")
-        unhealthy = [task.host.name] if is_start and reply.status == UNHEALTHY else []
-        raise RolloutError(f"{task.host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
+        unhealthy = [host] if is_start and reply.status == UNHEALTHY else []
+        raise RolloutError(f"{host}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
     return messages
 
 
@@ -200,7 +209,7 @@ def _swap(task: Task, restore: Restore) -> list[str]:
     lines = on_server(task, restore, "restore_swap", run.rollout.ownership.owner, data_id=data_id_for(restore.epoch))
     for index in steps:
         _record(run, index, host.name)
-    return lines
+    return host.note_replaced(service, lines)
 
 
 def _start(task: Task, restore: Restore, expects: str = "runs") -> list[str]:

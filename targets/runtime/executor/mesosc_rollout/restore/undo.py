@@ -19,6 +19,7 @@ from ..steps.step_tasks import STOP_SECONDS
 from ..store import Table
 from ..task import Result, Task
 from ..wording import START_AT_THE_TOP, listed
+from . import start_failures
 from .restore_survey import Restore, restores
 from .restore_tasks import finished, is_halted, on_server, permit_for, run_command
 
@@ -173,7 +174,7 @@ def _revert(task: Task, restore: Restore) -> list[str]:
     run.survey.put(replace(run.rollout, steps=()))
     for service in services[host]:
         if cause := words_after("failure", _command(task, restore, "restore_revert", service)):
-            causes(run).put(cause, host)
+            causes(run).put(start_failures.note(run, host, "restored", cause), host)
     return []
 
 

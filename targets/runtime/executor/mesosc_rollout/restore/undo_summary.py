@@ -5,18 +5,18 @@ from __future__ import annotations
 from ..advice import flag
 from ..run import Run
 from ..wording import listed
-from . import undo, unloadable
+from . import start_failures, undo, unloadable
 from .restore_survey import Restore
 from .restore_tasks import finished
+from .start_failures import DATA, HEAP, has_cause
 
 OTHER_COPIES = "list the other copies of the data: mesosc restore"
-HEAP, DATA = "It ran out of memory.", "It can't load the data."
-"""From `describe_cause` in tasks/restore.sh."""
 
 
 def undone(run: Run, restore: Restore) -> list[str]:
     hosts = list(undo.reverted(run, restore))
     lines = [f"{host}: {line}" for host, own in undo.causes(run).all().items() for line in own if restore.is_undoing]
+    lines += start_failures.describe(run)
     if hosts:
         lines.append(f"No restored server accepted a write. The previous data and files are back on {listed(hosts)}.")
         lines.append(_health(run, restore))
@@ -32,7 +32,7 @@ def not_undone(run: Run, restore: Restore) -> list[str]:
         return []
     return [
         f"The previous data was not put back, because {reason}. The ensemble may be unavailable.",
-        *([] if _has(run, DATA) or _has(run, HEAP) else ["If the cause was temporary, [[again]] to resume."]),
+        *([] if has_cause(run, DATA) or has_cause(run, HEAP) else ["If the cause was temporary, [[again]] to resume."]),
         *_advice(run, restore, f"and begin anew with {flag('restore_again', restore.epoch)}"),
     ]
 
@@ -48,16 +48,11 @@ def _health(run: Run, restore: Restore) -> str:
     return f"No server of {restore.plan.ensemble} is known to be healthy. Check them with `mesosc status`."
 
 
-def _has(run: Run, cause: str) -> bool:
-    messages = [each.message.splitlines() for each in run.failures.all().values() if each.unhealthy]
-    return any(cause in lines for lines in [*messages, *undo.causes(run).all().values()])
-
-
 def _advice(run: Run, restore: Restore, then: str) -> list[str]:
     """The line with `Next:` replaces the command line's own advice, which is to repeat the command."""
-    if _has(run, HEAP):
+    if has_cause(run, HEAP):
         return ["This backup needs more memory.", f"Next: raise `jvm {{ heap }}` in the cluster file {then}"]
-    if _has(run, DATA):
+    if has_cause(run, DATA):
         alternative = unloadable.advice(run, restore.plan.time) or f"Next: {OTHER_COPIES}"
         return ["ZooKeeper can't load this archive, so don't restore it again.", alternative]
     return [

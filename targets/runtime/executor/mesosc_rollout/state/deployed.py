@@ -11,7 +11,7 @@ from ..steps import schedule
 from ..store import Table
 from ..survey.ownership import Ownership
 from . import clients, history, state_file
-from .records import Record
+from .records import Record, differences
 from .state_file import State
 
 
@@ -134,11 +134,12 @@ def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
     if planned is None:
         # An interrupted first start may have left the service running, and the plan has to remove it.
         return record or facts.pending.get(service)
-    # The host also reports different files if only the version is new.
-    is_drifted = record is not None and all(
-        record.service.get(key) == planned.service.get(key) for key in ("files", "release")
-    )
-    return record.with_drift() if record and is_drifted and facts.files.get(service) == "changed" else record
+    if record is None or facts.files.get(service) != "changed":
+        return record
+    # The host also reports different files if only the version or a secret is new, which the digest doesn't cover.
+    has_same_files = all(record.service.get(key) == planned.service.get(key) for key in ("files", "release"))
+    is_drifted = has_same_files and (service in facts.drifted or not differences(record, planned))
+    return record.with_drift() if is_drifted else record
 
 
 def _add_steps(state: State, run: Run) -> None:
@@ -155,6 +156,8 @@ def _add_steps(state: State, run: Run) -> None:
             record = run.project.record(host, step.service, step.files) if step.starts_service else None
             if record is not None:
                 _put(state, run, host, record)
+            if step.record:
+                _put(state, run, host, Record.parse(step.record))
             if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
                 clients.mark_joined(state, run.plan.address(host), step.service)
 

@@ -48,6 +48,14 @@ class Record:
         return self.fields["node"], self.fields.get("address"), self.name, self.service.get("instance")
 
     @property
+    def voters(self) -> dict[str, object]:
+        """The voters that a ZooKeeper server lists, by `server.N`."""
+        options = cast("Mapping[str, object]", self.service.get("options", {}))
+        return {
+            name: each for name, each in options.items() if name.startswith("server.") and ":observer" not in str(each)
+        }
+
+    @property
     def line(self) -> str:
         return json.dumps({**self.fields, self.kind: self.service}, separators=(",", ":"), ensure_ascii=False)
 

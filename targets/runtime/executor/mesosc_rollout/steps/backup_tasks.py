@@ -21,6 +21,8 @@ from .backups import RISKS
 
 BACKUP_SECONDS = 3600
 NO_DATA = "There is no data to back up."
+WAS_HEALTHY, WAS_NOT_HEALTHY = "last", "stopped"
+"""The occasions of a backup after the stop of a removal. src/operations/backup/metadata.ts reads them from its ID."""
 
 
 def back_up(task: Task) -> Result:
@@ -122,7 +124,7 @@ def describe(run: Run) -> list[str]:
         time = datetime.fromtimestamp(first.time, timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
         also = f" (also on {listed(each.host for each in others)})" if others else ""
         risk = RISKS.get(first.reason, "change")
-        when = "after its stop" if first.change == "stopped" else f"from {time}, before the {risk}"
+        when = "after its stop" if first.change in (WAS_HEALTHY, WAS_NOT_HEALTHY) else f"from {time}, before the {risk}"
         lines.append(f"Backup of {first.service} {when}: {first.location}{also}")
         is_restorable = first.service != run.plan.masters.service and first.reason != "manual"
         if run.has_failed and is_restorable and not _failed_while_taking(run, first):

@@ -58,8 +58,7 @@ def _apply(task: Task, change: BundleChange) -> Sequence[str]:
         reply = host.call(change.bundle, name, owner, wait=HOOK_SECONDS)
     if reply.status != 0:
         raise RolloutError("\n".join([f"Failed to {change.action} {change.name} on {host.name}.", *reply.lines[-20:]]))
-    host.note_replaced(change.bundle, reply.lines)
-    return reply.lines
+    return host.note_replaced(change.bundle, reply.lines)
 
 
 def _require_healthy(task: Task, change: BundleChange) -> None:

@@ -27,8 +27,9 @@ def with_forecast(run: Run) -> Rollout:
     refusal = first_refusal(run, first.index, first.hosts)
     if refusal is None:
         return rollout
-    if first is entries[0] or _has_lost_majority(run, first.index):
-        return replace(rollout, refusal=(refusal,))
+    is_lost = _has_lost_majority(run, first.index)
+    if first is entries[0] or is_lost:
+        return replace(rollout, refusal=(refusal,), has_lost_majority=is_lost)
     warning = f"As the hosts are now, step {review.find(run, first)[0]} would be refused. {refusal}"
     return replace(rollout, warnings=(*rollout.warnings, warning))
 

@@ -54,14 +54,14 @@ def add(task: Task) -> Result:
     items = software.of(findings)
     run.may_have_changed.put(True)
     if any("tarball" not in each for each in items):
-        _check(task, host.run_locked(_command(items)))
+        _check(task, host.run_locked(_command(task, items)))
     for prefix, tarball in {each["tarball"]["prefix"]: each["tarball"] for each in items if "tarball" in each}.items():
         file = next(file for each, file in _fetched(run).get() or () if each == tarball)
         command = Command(
             ANY_SERVICE, ("install_tarball", prefix, file.sha512), seconds=INSTALL_SECONDS, upload=file.path
         )
         _check(task, host.run_locked(command))
-    _added(run).put(software.describe(findings), host.name)
+    _note_done(task, software.describe(findings))
     preflight.check_again(task, findings, is_in_step=False)
     verdicts = preflight.Preflight(run, run.rollout)
     if verdicts.found("blocks", [host.name]) and (refusal := verdicts.refusal()):
@@ -77,7 +77,8 @@ def install_in_step(task: Task, permit: Permit) -> None:
     findings = software.replacements(task.run, task.run.step(task.step), task.host.name)
     if findings:
         task.run.may_have_changed.put(True)
-        _check(task, task.host.disrupt(permit, _command(software.of(findings))))
+        _check(task, task.host.disrupt(permit, _command(task, software.of(findings), _operators_command(task))))
+        _note_done(task, software.describe(findings))
     else:
         task.host.install(permit, _operators_command(task))
     preflight.check_again(task, findings, is_in_step=True)
@@ -92,21 +93,28 @@ def describe_done(run: Run) -> list[str]:
     ]
 
 
+def _note_done(task: Task, text: str) -> None:
+    earlier = _added(task.run).get(task.host.name)
+    _added(task.run).put(f"{earlier}, {text}" if earlier else text, task.host.name)
+
+
 def _operators_command(task: Task) -> str:
     step = task.run.step(task.step)
     return task.host_options.install_command(step.service) if step.installs_on(task.host.name) else ""
 
 
-def _command(items: Sequence[Software]) -> Command:
+def _command(task: Task, items: Sequence[Software], operators_command: str = "") -> Command:
     daemons = [each["daemon"] for each in items if "daemon" in each]
+    # The operator's command also replaces the source of an interrupted installation.
+    sources = [each for each in daemons if not task.host_options.install_command(each["services"][0])]
     lists = {
         "system_packages": [each["package"] for each in items if "package" in each],
-        "daemon_packages": [name for each in daemons for name in each["packages"]],
+        "daemon_packages": [name for each in sources for name in each["packages"]],
         "daemon_services": [name for each in daemons for name in each["services"]],
         "new_users": [each["user"] for each in items if "user" in each],
     }
     variables = {name: " ".join(software.distinct(words)) for name, words in lists.items()}
-    commands = software.distinct(each["command"] for each in daemons if each["command"])
+    commands = software.distinct(filter(None, [*(each["command"] for each in sources), operators_command]))
     variables["daemon_command"] = " && ".join(f"(\n{each}\n)" for each in commands)
     return Command(ANY_SERVICE, ("install_software",), variables, INSTALL_SECONDS)
 

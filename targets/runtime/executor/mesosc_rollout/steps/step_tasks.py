@@ -26,6 +26,9 @@ STOP_SECONDS = 600
 MOVE_SECONDS = 3600
 """The deadline for copying its data."""
 
+ABSENCE_SECONDS = 5
+"""How long a leaving leader stays down. If it returned during the election, it could win again."""
+
 ROLLED_BACK, BROKEN = 1, 3
 """The exit statuses of `change` for a service that didn't become healthy."""
 
@@ -67,7 +70,7 @@ def act(task: Task) -> Result:
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
     done, lines = TASKS[batch.step.kind.task](task, batch, permit)
     run.done(task.step).put(done, task.host.name)
-    task.host.note_replaced(batch.step.service, lines)
+    lines = task.host.note_replaced(batch.step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
     outcome = f"{done.report.describe(task.host.name)} after" if done.report else f"{task.host.name} took"
@@ -154,7 +157,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     backup_tasks.record(task, reply.lines)
     report = parse_report(step.service, reply.lines, now)
     messages = [line for line in reply.lines if line and not line.startswith(("report ", "backup "))]
-    if any(line.endswith(f"The backup of {step.service} has failed.") for line in messages):
+    if f"report {step.service} backup-failed" in reply.lines:
         messages.append(backup_tasks.skip_advice(host.name))
     if f"report {step.service} corrupt" in reply.lines:
         # The change isn't at fault, so the other hosts keep it.
@@ -194,6 +197,30 @@ def _note_rollback(task: Task, batch: Batch, began: float) -> None:
         run.warnings.put(warning, f"{host} rollback")
 
 
+def _extend(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    line, record = batch.group.added_line, batch.step.record
+    return _restart_retained(task, batch, permit, "add_voter", server_line=line, new_record=record)
+
+
+def _step_down(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
+    if permit.status != "leading":
+        return Done(task.run.controller.now(), batch.turn), []
+    return _restart_retained(task, batch, permit, "restart_service")
+
+
+def _restart_retained(task: Task, batch: Batch, permit: gate.Permit, name: str, **more: str) -> Outcome:
+    run, absence = task.run, ABSENCE_SECONDS if permit.status == "leading" else 0
+    variables = {"tries": str(run.options.timeout), "expects": "works", "absence": str(absence), **more}
+    words = (name, batch.step.service)
+    run.may_have_changed.put(True)
+    reply = task.host.disrupt(permit, Command(ANY_SERVICE, words, variables, STOP_SECONDS + run.options.timeout))
+    if reply.status != 0:
+        advice = f"Repair it, or stop {batch.step.service} there to continue with a full restart. Then [[recompile]]."
+        raise RolloutError(f"{task.host.name}: " + "\n".join([*reply.lines, advice]))
+    now = run.controller.now()
+    return Done(now, batch.turn, parse_report(batch.step.service, reply.lines, now)), []
+
+
 def _pause(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     command = Command(task.host.script(batch.step.service), ("pause",), seconds=STOP_SECONDS)
     return _finish(task, batch, task.host.disrupt(permit, command))
@@ -208,13 +235,14 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     variables["last_quorum"] = removals.last_quorum(run, step, host.name)
     command = Command(ANY_SERVICE, ("stop", run.rollout.ownership.owner, *services), variables, seconds)
     if saved := removals.backed_up_at_stop(run, step, host.name):
-        command = backup_tasks.with_last_backup(run, command, saved, "stopped")
+        occasion = backup_tasks.WAS_HEALTHY if permit.status in HEALTHY else backup_tasks.WAS_NOT_HEALTHY
+        command = backup_tasks.with_last_backup(run, command, saved, occasion)
     removals.await_batch(task, is_leader=permit.status == "leading")
     reply = host.disrupt(permit, command)
     backup_tasks.record(task, reply.lines)
     removals.record(task, reply.lines)
-    lines = [line for line in reply.lines if not line.startswith(("backup ", "kept "))]
-    if any(line.startswith("The backup of ") for line in lines):
+    lines = [line for line in reply.lines if not line.startswith(("backup ", "kept ", "report "))]
+    if any(f"report {each} backup-failed" in reply.lines for each in saved):
         lines.append(backup_tasks.skip_advice(host.name))
     return _finish(task, batch, Reply(reply.status, tuple(lines)))
 
@@ -252,4 +280,6 @@ TASKS: dict[TaskName, Callable[[Task, Batch, gate.Permit], Outcome]] = {
     "take_over": _take_over,
     "pause": _pause,
     "stop": _stop,
+    "extend": _extend,
+    "step_down": _step_down,
 }

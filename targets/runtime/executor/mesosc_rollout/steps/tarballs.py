@@ -7,7 +7,7 @@ import os
 import re
 import time
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, NoReturn
 
 from ..errors import RolloutError
 from ..inputs_generated import Tarball
@@ -23,7 +23,15 @@ class Verified(NamedTuple):
 
 
 def fetch(tarball: Tarball) -> Verified:
-    return _downloaded(tarball) if tarball["url"] else _local(tarball)
+    try:
+        return _downloaded(tarball) if tarball["url"] else _local(tarball)
+    except OSError as error:
+        advice = (
+            "To download it to a different directory, set XDG_CACHE_HOME."
+            if tarball["url"]
+            else "Correct that, or `tarball`."
+        )
+        raise RolloutError(f"The tarball of {tarball['title']} can't be accessed: {error}.\n{advice}") from error
 
 
 def _local(tarball: Tarball) -> Verified:
@@ -64,13 +72,20 @@ def _downloaded(tarball: Tarball) -> Verified:
 def _download(url: str) -> bytes:
     # Few runs download anything, and these modules are slow to load.
     from http.client import HTTPException
-    from urllib.request import urlopen
+    from urllib.request import BaseHandler, build_opener
+
+    class RequireTls(BaseHandler):
+        """Checks each request, because one redirect without TLS can lead to any other site."""
+
+        def http_request(self, _request: object) -> NoReturn:
+            raise _download_error(url, "it redirects to a URL without TLS")
+
+        ftp_request = http_request
 
     content, deadline = bytearray(), time.monotonic() + DOWNLOAD_SECONDS
+    opener = build_opener(RequireTls) if url.startswith("https:") else build_opener()
     try:
-        with urlopen(url, timeout=SILENT_SECONDS) as response:
-            if url.startswith("https:") and not response.url.startswith("https:"):
-                raise _download_error(url, "it redirects to a URL without TLS")
+        with opener.open(url, timeout=SILENT_SECONDS) as response:
             while chunk := response.read1(1 << 16):
                 content += chunk
                 if time.monotonic() > deadline or len(content) > MAX_BYTES:
@@ -78,15 +93,19 @@ def _download(url: str) -> bytes:
             if response.length:
                 raise _download_error(url, f"the connection was closed after {len(content)} bytes")
     except (OSError, HTTPException, ValueError) as error:
-        raise _download_error(url, str(getattr(error, "reason", "") or error)) from error
+        raise _download_error(url, str(getattr(error, "reason", "") or error), getattr(error, "code", 0)) from error
     return bytes(content)
 
 
-def _download_error(url: str, reason: str) -> RolloutError:
-    return RolloutError(
-        f"{url} can't be downloaded: {reason}.\n"
-        "Check `version` and the controller's connection, or set `mirror` or a local `tarball` in `software`."
-    )
+def _download_error(url: str, reason: str, status: int = 0) -> RolloutError:
+    advice = "Check the controller's connection, or set `mirror` or a local `tarball` in `software`."
+    if "CERTIFICATE_VERIFY_FAILED" in reason:
+        advice = "If the site or your proxy uses a private CA, set SSL_CERT_FILE to the PEM file of that CA."
+    elif status in (404, 410):
+        advice = "Check `version`. Mirrors keep only current versions; without `mirror`, mesosc uses Apache's archive."
+        if url.endswith(".sha512"):
+            advice += " If only this file is missing, set `sha512` in `software`."
+    return RolloutError(f"{url} can't be downloaded: {reason}.\n{advice}")
 
 
 def _verify(file: Path, source: str, checksum: str, tarball: Tarball) -> None:

@@ -49,11 +49,6 @@ def require_old_majority(
 def _deployed_voters(run: Run, group: Group, host: str, facts: Facts) -> list[str]:
     """The addresses of the voters in a server's configuration. Empty for an observer."""
     record = run.project.deployed_record(host, group.service, facts)
-    options = record.service.get("options") if record else None
-    if record is None or not isinstance(options, dict):
+    if record is None or f"server.{record.service.get('id')}" not in record.voters:
         return []
-    servers = {name: each for name, each in options.items() if name.startswith("server.")}
-    voters = {name: each for name, each in servers.items() if ":observer" not in str(each)}
-    if f"server.{record.service.get('id')}" not in voters:
-        return []
-    return [str(each.get("host") if isinstance(each, dict) else each) for each in voters.values()]
+    return [str(each.get("host") if isinstance(each, dict) else each) for each in record.voters.values()]

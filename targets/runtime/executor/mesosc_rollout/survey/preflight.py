@@ -34,7 +34,7 @@ class Preflight:
             for host, each in results
             if each is not None
             for finding in each.findings
-            if self._verdict(host, each, finding) == verdict
+            if not self._is_moved_aside(host, finding) and self._verdict(host, each, finding) == verdict
         ]
 
     def refusal(self) -> list[str]:
@@ -103,6 +103,13 @@ class Preflight:
         may_follow = any(map(software.is_daemon, planned)) if finding.is_error else bool(planned)
         return finding.may_change_by_installing and may_follow
 
+    def _is_moved_aside(self, host: str, finding: Finding) -> bool:
+        """Whether the finding is about data that a resync or a restore replaces before the service starts."""
+        if finding.code != "data-misplaced":
+            return False
+        own = [step for step in self._steps.values() if step.service == finding.service and host in step.host_set]
+        return bool(own) and (self.run.scope.is_restore or host in own[0].resync)
+
     def _errors(self, step: Step, host: str) -> Found:
         return [each for each in self.found("blocks", [host]) if each[1].service in ("", step.service)]
 
@@ -128,7 +135,7 @@ def record(task: Task, results: Results) -> None:
         for each in results.findings
         # The operator's command takes precedence over the cluster file's source of the daemon.
         if each.installs is not None
-        and not (each.service in installable and {"daemon", "tarball"} & set(each.installs))
+        and not (each.service in installable and set(each.installs) <= {"daemon", "tarball"})
     )
     task.run.preflight.put(replace(results, installable=frozenset(installable), missing=missing), task.host.name)
 

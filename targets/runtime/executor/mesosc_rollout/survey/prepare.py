@@ -32,7 +32,10 @@ def prepare(task: Task) -> Result:
     for service in services:
         _compare_secrets(task, service)
     if _records_intent(run, host.name):
-        nodes = [node for node in run.plan.nodes.items() if node[0] in run.rollout.reached]
+        # An earlier run may have started a node that is unreachable now.
+        facts = run.facts.get(host.name)
+        earlier = facts.intended.get(run.rollout.ownership.owner, frozenset()) if facts else frozenset()
+        nodes = [node for node in run.plan.nodes.items() if node[0] in run.rollout.reached or node[1] in earlier]
         # No record of an imported cluster lists the hosts that it leaves, but a restore needs their data.
         nodes += [(address, address) for address in run.rollout.ownership.departed if address in run.rollout.reached]
         words = [run.rollout.ownership.owner, *(word for node in nodes for word in node)]

@@ -54,7 +54,7 @@ def describe(findings: Sequence[Finding]) -> str:
     software = of(findings)
     daemons = [each["daemon"] for each in software if "daemon" in each]
     names = [
-        *("the rest of an interrupted installation" for each in software if not each),
+        *("the rest of an interrupted installation" for each in software if "resumes" in each),
         *sorted(each["package"] for each in software if "package" in each),
         *(f"{each['services'][0]} with its command" for each in daemons if each["command"]),
         *(name for each in daemons for name in each["packages"]),

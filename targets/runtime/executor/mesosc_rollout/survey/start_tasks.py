@@ -119,7 +119,8 @@ def inspect_hosts(run: Run) -> tuple[dict[str, Facts], Ownership]:
         raise RolloutError(problem)
     history.inspect(run, facts, found.owner, state)
     deployed.save_facts(run, found)
-    run.health.put({(host, service): report for host in facts for service, report in facts[host].reports.items()})
+    reports = {host: {**each.retained, **each.reports} for host, each in facts.items()}
+    run.health.put({(host, service): report for host in facts for service, report in reports[host].items()})
     return facts, replace(found, departed=tuple(_departed(run, found)))
 
 

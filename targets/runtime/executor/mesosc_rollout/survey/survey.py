@@ -15,6 +15,7 @@ from ..plan import Group, Step
 from ..project import Project
 from ..state.state_file import State
 from ..wording import listed
+from .overlap import Overlap
 from .ownership import Ownership
 from .progress import progress_of
 from .returning_data import ReturningData
@@ -25,7 +26,7 @@ class Survey:
     """`facts` has the hosts that were reached. The methods raise RolloutError if the plan doesn't match the hosts."""
 
     def __init__(self, project: Project, facts: Mapping[str, Facts], ownership: Ownership, options: Options) -> None:
-        self.plan, self.options, self.ownership = project.plan, options, ownership
+        self.project, self.plan, self.options, self.ownership = project, project.plan, options, ownership
         self.facts = {host: each for host, each in facts.items() if host not in ownership.aliases}
         self.progress = progress_of(project, self.facts)
         members = {(host, group.service) for group in self.plan.groups for host in group.members}
@@ -35,6 +36,8 @@ class Survey:
         """One for each step of rollout.yml: those of the plan, spare ones for each group, and one for leftovers."""
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.plan, self.facts, state)
         for group in self.plan.groups:
+            if group.retained:
+                steps = Overlap(self.project, group, self.facts).applied_to(steps, self._remaining)
             steps = self._with_repairs(steps, group)
             self._require_interrupted_hosts(steps, group)
             busy = {host for step in steps if step.service == group.service for host in step.hosts}
@@ -62,10 +65,10 @@ class Survey:
 
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
-        if step.kind.done_when == "backed_up":
-            # `BackupSurvey` decides that from the other steps.
+        if step.kind.done_when in ("backed_up", "overlap"):
+            # `BackupSurvey` or `Overlap` decides that from the other steps.
             return step
-        hosts = [self.plan.left.get(node, node) for node in step.nodes]
+        hosts = [self.plan.host(node) for node in step.nodes]
         reached = [host for host in hosts if host in self.facts]
         settled = self.ownership.aliases | self.ownership.removed
         unreachable = [host for host in hosts if host not in self.facts and host not in settled]
@@ -181,7 +184,8 @@ class Survey:
         watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
         changes = {host: self.progress[host, service].changes for host in todo}
         is_watched = any(watched[host].intersection(changes[host]) for host in todo)
-        if steps is None or is_watched or (group.voters and any(changes.values()) and self._has_vacated_hosts()):
+        is_interrupted = self._has_vacated_hosts() or (leaving and self._have_different_lists(group, new))
+        if steps is None or is_watched or (group.voters and any(changes.values()) and is_interrupted):
             raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
         parts = {
             "staying": [host for host in group.members if host not in new],
@@ -199,6 +203,12 @@ class Survey:
         facts = self.facts[host]
         is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
         return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
+
+    def _have_different_lists(self, group: Group, new: Sequence[str]) -> bool:
+        hosts = [host for host in group.voters if host not in new]
+        records = [self.project.deployed_record(host, group.service, self.facts[host]) for host in hosts]
+        records += [self.facts[host].pending.get(group.service) for host in hosts]
+        return len({frozenset(each.voters) for each in records if each}) > 1
 
     def _has_vacated_hosts(self) -> bool:
         """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""

@@ -128,6 +128,11 @@ async function status(collected: Readonly<Record<string, string>>, text = cluste
 
 const collected = { m1: listings["127.9.9.1"], m2: listings["127.9.9.2"], m3: "without root" };
 
+test("names the command that takes the first backup", async () => {
+  const { results } = await backups({ "127.9.9.1": listing({}) }, "--node", "m1");
+  expect(results).toContain("/etc/mesosc/zookeeper-backup.sh run");
+});
+
 test("status reports failed, overdue and unknown backups", async () => {
   const { exitCode, results } = await status(collected);
   expect(results.replaceAll(/ +/g, " ")).toBe(`m[1..3] zookeeper - last backup 10m ago 1 unknown, 1 with backup errors

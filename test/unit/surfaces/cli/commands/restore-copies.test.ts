@@ -135,3 +135,10 @@ test("names the writes that the survivor has accepted just before it was stopped
   const { messages } = await project({ list1: survivor, after1 }).restore(["--confirm", "main"]);
   expect(messages).toContain("zk1:/var/lib/zookeeper/version-2.x has them, up to 0x200000004");
 });
+
+test("doesn't mistake the unreadable transactions of a stopped server for later writes", async () => {
+  const list1 = `${head("stopped")}damage=its logs are misplaced\n${data("server", "", "0x100000005")}`;
+  const after1 = head("serving") + data("aside", ".x", "0x100000064");
+  const { exitCode, messages } = await project({ list1, after1, list2: survivor }).restore(["--confirm", "main"]);
+  expect([exitCode, messages]).toEqual([0, expect.not.stringContaining("accepted writes")]);
+});

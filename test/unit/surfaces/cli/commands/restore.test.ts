@@ -187,6 +187,12 @@ test("warns about a backup of a server without a quorum", async () => {
   expect((await restore(["a.tar", "--dry-run"])).results).toContain("m1 was stopped or had no quorum");
 });
 
+test.each(["stale", "stopped"])("doesn't warn if a removal has stopped a healthy server (%s)", async (mark) => {
+  const { restore } = project(backupArchive({ properties: { [mark]: "true", id: "last.1798525829" } }));
+  const { exitCode, results } = await restore(["a.tar", "--dry-run"]);
+  expect([exitCode, results]).toEqual([0, expect.not.stringContaining("was stopped")]);
+});
+
 test("warns about a backup of a stopped server", async () => {
   const { restore } = project(backupArchive({ properties: { stopped: "true" } }));
   expect((await restore(["a.tar", "--dry-run"])).results).toContain("m1 was stopped during the backup");
@@ -204,4 +210,8 @@ test("reports a missing Ansible before it changes anything", async () => {
   const { messages } = await restore(["a.tar", "--confirm", "main", "--", "-v"], { PATH: "/nonexistent" });
   expect(messages).toContain("cannot find `ansible-playbook`");
   expect(hasRun()).toBe(false);
+});
+
+test("answers --yes with the flag that confirms a restore", async () => {
+  expect((await project(backupArchive()).restore(["a.tar", "--yes"])).messages).toContain("use --confirm");
 });
