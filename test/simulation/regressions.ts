@@ -92,4 +92,11 @@ export const regressions: readonly string[] = [
   "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / s1 crashes at 45 / repeat",
   // A run that couldn't reach the new server removed it from the hosts' records.
   "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 rival-unlocks-all-but at 93 / stale-revert",
+  // While their copies were unknown, a run backed up the foreign data, and `restore` then recommended that backup.
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 serves-foreign-data at 11 / s1 loses-ssh at 48 / revert",
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 serves-foreign-data at 11 / s1 loses-mount at 48 / revert",
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 serves-foreign-data at 11 / s1 loses-mount at 48 / s3 loses-mount at 48 / revert",
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-ssh at 48 / revert",
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-mount at 48 / revert",
+  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-mount at 48 / s3 loses-mount at 48 / revert",
 ];

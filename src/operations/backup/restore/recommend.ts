@@ -78,7 +78,8 @@ function newestFirst(left: RankedCopy, right: RankedCopy): number {
 
 function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
   const servers = copies.filter(({ kind, isUnmanaged }) => kind === "server" && !isUnmanaged);
-  const backups = copies.filter(({ kind }) => kind === "backup");
+  const strays = strayBackups(copies);
+  const backups = copies.filter((copy) => copy.kind === "backup" && !strays.has(copy));
   const latestBackup = backups.toSorted((left, right) => (right.time ?? 0) - (left.time ?? 0)).slice(0, 1);
   const witnesses = [...servers, ...latestBackup];
   const ids = likeliestIds(witnesses.length > 0 ? witnesses : copies.filter(({ isUnmanaged }) => !isUnmanaged));
@@ -90,7 +91,8 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
     : identified;
 
   return (copy) => {
-    const { kind, dataId, zxid, isUnmanaged } = copy;
+    const { kind, dataId, zxid } = copy;
+    const isUnmanaged = copy.isUnmanaged === true || strays.has(copy);
     if (dataId !== undefined && ids.includes(dataId)) return ids.length === 1 ? "own" : "unknown";
     if (zxid !== undefined && epochOf(zxid) < restoreEpoch && !isUnmanaged) return "replaced";
     if (dataId !== undefined) return ids.length === 0 ? "unknown" : "foreign";
@@ -98,6 +100,21 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
     // A new member moves the data of an earlier service aside, which has no ID.
     return isUnmanaged || (kind === "aside" && id !== undefined) ? "unknown" : "own";
   };
+}
+
+/** A backup is as doubtful as the data that it was taken from. Without any ID, its name is the best evidence that there is. */
+function strayBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
+  const unidentified = copies.filter(({ dataId }) => dataId === undefined);
+  if (unidentified.length === copies.length) return new Set();
+  const doubtful = unidentified.filter(({ isUnmanaged }) => isUnmanaged);
+  return new Set(
+    unidentified.filter((copy) => copy.kind === "backup" && doubtful.some((data) => continues(data, copy))),
+  );
+}
+
+function continues({ host, zxid }: Copy, backup: Copy): boolean {
+  if (host !== backup.host || zxid === undefined || backup.zxid === undefined) return false;
+  return zxid >= backup.zxid && epochOf(zxid) === epochOf(backup.zxid);
 }
 
 /** The ID of the latest restore, which a server that missed it lacks, or else the ensemble's own, or else the most frequent ones. */

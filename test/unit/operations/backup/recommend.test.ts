@@ -29,6 +29,16 @@ test.each<[string, readonly Copy[], string | undefined]>([
   ["no data with another ID", [survivor, copy("z2", "aside", [9, 1, 200], { dataId: "b" })], "z1"],
   ["no data of an earlier service", [survivor, copy("z2", "aside", [9, 1, 200])], "z1"],
   ["no server of unknown origin", [survivor, copy("z2", "server", [9, 1, 200], { isUnmanaged: true })], "z1"],
+  [
+    "no backup of such a server",
+    [survivor, copy("z2", "server", [9, 2, 200], { isUnmanaged: true }), copy("z2", "backup", [9, 1, 200])],
+    "z1",
+  ],
+  [
+    "a backup that has outlived the reinstallation of its host",
+    [survivor, copy("z2", "server", [0, 2, 300], { isUnmanaged: true }), copy("z2", "backup", [2, 99, 200])],
+    "z2",
+  ],
   ["no backup of an earlier ensemble with this name", [survivor, copy("b", "backup", [9, 1, 5])], "z1"],
   [
     "a backup instead of a server that a package has started",
