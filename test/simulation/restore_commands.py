@@ -219,6 +219,7 @@ class RestoreShell(Shell):
             for field in ("placed", "has_drift", "deployed", "owner", "is_ended", "attempt", "has_marker"):
                 setattr(service, field, getattr(previous, field))
             service.predecessor = copy(previous.predecessor)
+            service.stopped_by = service.stopped_by or previous.stopped_by
             yield PHASE
             restore.phase = "reverted"
         self.report_progress(service)

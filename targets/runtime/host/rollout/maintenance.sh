@@ -142,7 +142,7 @@ start_and_await() {
 stop_service() {
   local problem service=$1
   open_under_lock
-  if ! problem=$(prevent_start 2>&1); then
+  if ! problem=$(prevent_start "$stopped_by" 2>&1); then
     explain "$service was not stopped, because it would start again at the next boot:" "$problem"
     exit 4
   fi
@@ -156,7 +156,7 @@ is_out_of_service() {
 }
 
 # SysV scripts and start guards read the marker themselves. A framework has no guard, and systemd would retry a guard forever.
-# No generated file changes, so this isn't drift.
+# No generated file changes, so this isn't drift. $1 is the marker's content.
 prevent_start() {
   if has_systemd; then
     mkdir -p "/etc/systemd/system/$service.service.d" &&
@@ -166,7 +166,7 @@ prevent_start() {
     # Upstart 0.6 has no override files. A job waits for the tasks that its `starting` event starts.
     store "/etc/init/mesosc-stopped-$service.conf" printf '%s\n' "start on starting $service" task \
       "exec /bin/sh -c '[ ! -e $records/$service.stopped ] || initctl stop --no-wait $service'" && initctl reload-configuration
-  fi && { is_out_of_service || store "$records/$service.stopped" printf '%s\n' "$stopped_by"; } && sync
+  fi && { is_out_of_service || store "$records/$service.stopped" printf '%s\n' "$1"; } && sync
 }
 
 allow_start() {

@@ -5,6 +5,7 @@
 #   files.tar   the files that the service had
 #   records     its records, including the start guard's marker and any interrupted change
 #   paused      a rollout had stopped it
+#   stopped     the marker of `mesosc stop`, which the restore's start removes
 #   data        the data directories that existed
 #   restored    the directories with the backup
 #
@@ -25,6 +26,7 @@ keep_previous() {
   "$1" >"$work/new.files" && print "$service.change/tried" >"$work/tried" && own_paths >"$work/own" &&
     sort -u "$work/own" "$work/new.files" >"$work/all" && pack "$work/files.tar" "$work/all" || return
   [ "$(print "$service.intact")" != paused ] || : >"$work/paused" || return
+  ! is_out_of_service || cp "$service.stopped" "$work/stopped" || return
   existing_data >"$work/data" && printf '%s\n' "${@:2}" >"$work/restored" || return
   sync && mv -T "$work" "$restoring/previous" && flush "$restoring"
 }
@@ -148,6 +150,7 @@ revert_files() {
   for kind in $kept_records; do
     rm -rf "$service.$kind" && { [ ! -e "$previous/records/$kind" ] || cp -a "$previous/records/$kind" "$service.$kind"; } || return
   done
+  [ ! -e "$previous/stopped" ] || prevent_start "$(<"$previous/stopped")" || return
   ! has_systemd || systemctl daemon-reload
   sync
 }
