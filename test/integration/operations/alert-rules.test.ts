@@ -149,6 +149,7 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
         },
         ["ZooKeeperDataCorrupt"],
       ],
+      ["old output with --ssh", timestamp("hosts", "-4000+0"), ["MesoscStatusStale"]],
       ["digests", probed([1], { mesosc_zookeeper_digest_mismatches_total: 1 }), ["ZooKeeperDigestMismatch"]],
       ["elections", probed([1], { mesosc_zookeeper_elections_total: "0+1" }), ["ZooKeeperFrequentElections"]],
     ]);

@@ -96,7 +96,7 @@ ${await print("client-config scraped.mesos --for prometheus")}
 
   // ssh.test.ts covers the metric of that alert.
   expect(rules).toMatch(/^# Only ZooKeeperDataCorrupt requires .* --ssh/m);
-  const withoutSsh = rules.replaceAll(/alert: ZooKeeperDataCorrupt\n.*?for:/gs, "");
+  const withoutSsh = rules.replaceAll(/alert: ZooKeeperDataCorrupt\n.*?for:|\w+\{[^}]*source="hosts"\}/gs, "");
   const selectors = new Set(withoutSsh.replaceAll(/,state=~"[^"]*"/g, "").match(/[\w:]+\{\w[^}]*\}/g));
   expect(selectors.size).toBeGreaterThan(20);
   const findings = async (): Promise<string[]> => {

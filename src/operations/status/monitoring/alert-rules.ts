@@ -5,7 +5,7 @@ import { formatTime } from "../../../compiler/model/timing.ts";
 import { tlsPortsOf } from "../../../compiler/model/tls/tls-ports.ts";
 import { certificateRules } from "./certificate-rules.ts";
 import { availabilityRules, availableName } from "./availability-rules.ts";
-import { endpointNames, freshOutput, ifFresh, labelsOf, sources, type Alert, type Rule } from "./rule.ts";
+import { endpointNames, endedOutput, freshOutput, ifFresh, labelsOf, sources, type Alert, type Rule } from "./rule.ts";
 import { jobName, monitoredRoles, series, type Labels, type Source } from "./series.ts";
 import { serverRules } from "./server-rules.ts";
 
@@ -21,19 +21,27 @@ export function alertRules(cluster: Cluster): string {
   const ofStatus = required.flatMap((source) =>
     statusRules(cluster, source).map((rule) => ruleYaml(rule, cluster.name, { cluster: cluster.name, source })),
   );
+  const hasOptionalSource = !required.includes("hosts") && roles.some(({ kind }) => kind === "ensemble");
+  if (hasOptionalSource) {
+    const rule = staleRule("hosts", endedOutput(cluster, "hosts"));
+    ofStatus.push(ruleYaml(rule, cluster.name, { cluster: cluster.name, source: "hosts" }));
+  }
   if (roles.some(hasTls))
     ofStatus.push(...certificateRules(cluster).map((rule) => ruleYaml(rule, cluster.name, { cluster: cluster.name })));
   groups.push({ name: cluster.name, rules: ofStatus });
-  const inputs = required.map((source) => `the output of \`${sources[source].command}\`, ${sources[source].schedule}`);
+  const inputs = required.map(describeOutput);
   if (roles.some((role) => endpointNames(role) !== undefined))
     inputs.unshift("the scrape targets from `mesosc client-config --for prometheus`");
-  const hasOptionalSource = !required.includes("hosts") && roles.some(({ kind }) => kind === "ensemble");
   return [
     `# Alert rules for cluster ${cluster.name}. Generate them again when the cluster file changes.`,
     ...inputs.map((input) => `# Requires ${input}.`),
-    ...(hasOptionalSource ? [`# Only ZooKeeperDataCorrupt requires the output of \`${sources.hosts.command}\`.`] : []),
+    ...(hasOptionalSource ? [`# Only ZooKeeperDataCorrupt requires ${describeOutput("hosts")}.`] : []),
     dump({ groups: groups.filter(({ rules }) => rules.length > 0) }, { lineWidth: -1, noRefs: true }),
   ].join("\n");
+}
+
+function describeOutput(source: Source): string {
+  return `the output of \`${sources[source].command}\`, ${sources[source].schedule}`;
 }
 
 function requiredSources(roles: readonly Role[]): readonly Source[] {
@@ -57,19 +65,24 @@ function needsSsh(member: Member): boolean {
   return member.backup !== undefined || ports.some(({ store }) => !readable.has(store.path));
 }
 
-function statusRules(cluster: Cluster, source: Source): readonly Alert[] {
+function staleRule(source: Source, expr: string): Alert {
   const { command, schedule, maxSeconds } = sources[source];
+  return {
+    alert: "MesoscStatusStale",
+    expr,
+    for: "5m",
+    severity: source === "services" ? "critical" : "warning",
+    summary: `The metrics of \`mesosc status\` are missing, or older than ${formatTime(maxSeconds * 1000)}`,
+    description: `The alerts that use them can't fire. Check that \`${command}\` runs ${schedule}, and that its output is scraped with \`honor_labels: true\`.`,
+  };
+}
+
+function statusRules(cluster: Cluster, source: Source): readonly Alert[] {
+  const { command } = sources[source];
   const problems = ifFresh(series("mesosc_service_problems", { cluster: cluster.name, source }), cluster, source);
   const unavailable = `${series(availableName, { cluster: cluster.name })} == 0`;
   return [
-    {
-      alert: "MesoscStatusStale",
-      expr: `absent(${freshOutput(cluster, source)})`,
-      for: "5m",
-      severity: source === "services" ? "critical" : "warning",
-      summary: `The metrics of \`mesosc status\` are missing, or older than ${formatTime(maxSeconds * 1000)}`,
-      description: `The alerts that use them can't fire. Check that \`${command}\` runs ${schedule}, and that its output is scraped with \`honor_labels: true\`.`,
-    },
+    staleRule(source, `absent(${freshOutput(cluster, source)})`),
     {
       alert: "MesoscProblems",
       // Unavailable services have their own alerts.

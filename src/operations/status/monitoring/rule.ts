@@ -60,6 +60,11 @@ export function freshOutput({ name }: Cluster, source: Source): string {
   return `time() - ${series("mesosc_status_timestamp_seconds", { cluster: name, source })} < ${sources[source].maxSeconds}`;
 }
 
+/** Has a sample if only old output is served. An optional source that was never set up has none. */
+export function endedOutput({ name }: Cluster, source: Source): string {
+  return `time() - max(${series("mesosc_status_timestamp_seconds", { cluster: name, source })}) >= ${sources[source].maxSeconds}`;
+}
+
 /** The textfile collector serves an old file forever, so its samples count only while the file is recent. */
 export function ifFresh(expr: string, cluster: Cluster, source: Source = "services"): string {
   return `(${expr})\nand on (job, instance) ${freshOutput(cluster, source)}`;
