@@ -5,6 +5,7 @@ import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertSucc
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { assertInSync } from "./harness/collector.ts";
 import { applyWithoutDowntime } from "./harness/driver.ts";
+import { shell, waitFor } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 function fiveServers(observers: readonly string[]): string {
@@ -77,6 +78,31 @@ for (const mode of ["follower", "leader"] as const) {
     await assertInSync(run.checkout, hosts);
   });
 }
+
+function withObserver(third: number): string {
+  const settings = `ids = { z1: 1, z2: 2, z${third}: ${third}, z4: 4 }  observers = [z4]`;
+  return clusterFile({ nodes: nodeRange(`1,2,4,${third}`), voters: `z1, z2, z${third}`, settings });
+}
+
+scenario(
+  "a killed replacement with an observer resumes",
+  { hosts: 5, servers: 4, baseline: withObserver(3) },
+  async (run) => {
+    const { z1, z2, z3, z4, z5 } = run.hosts;
+    run.workload.count(z5);
+    const killed = run.checkout.rollOut(withObserver(5), "", { driver: applyWithoutDowntime });
+    await waitFor("the fourth voter", async () =>
+      (await shell(z3, "cat /etc/zookeeper/conf/zoo.cfg")).includes("server.5"),
+    );
+    killed.kill();
+    await killed;
+    await shell(z3, "flock /var/lib/mesosc/lock true");
+    assertSucceeded(await run.checkout.rollOut(withObserver(5), "", { driver: applyWithoutDowntime }));
+    run.verified.push(z5);
+    assertNoOutage(run);
+    await assertInSync(run.checkout, [z1, z2, z4, z5]);
+  },
+);
 
 scenario("a dead voter is replaced under the same ID", { hosts: 4 }, async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
