@@ -110,7 +110,7 @@ ensemble main on zk* {
     const terminal = onTerminal(`${apply} --yes`, session);
     await terminal.until("1  zookeeper  zk");
     terminal.type("\u0003");
-    expect(await terminal.end()).toMatch(/It was interrupted.*exit 1/s);
+    expect(await terminal.end()).toMatch(/rollout was interrupted.*Current state of zookeeper.*exit 1/s);
     expect((await heaps()).sort()).toEqual(["-Xmx160m", "-Xmx160m", "-Xmx192m"]);
     expect(await onAll("find /var/lib/mesosc -name rollout")).toEqual(["", "", ""]);
     const resumed = await run(`${apply} --yes`);

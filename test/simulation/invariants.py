@@ -200,7 +200,7 @@ class Watch:
         for model in self.quorums if is_alone and self.has_disrupted else ():
             if not model.has_quorum() and any(group.service == model.name for group in run.compiled.plan.groups):
                 violate("endless downtime", f"the run has left {model.name} without a quorum")
-        if run.status == 0 and not run.flags.check and not run.flags.limit and "has paused" not in run.output:
+        if run.status == 0 and not run.flags.check and not run.flags.limit and "Still to do" not in run.output:
             self._check_success()
 
     def _check_success(self) -> None:

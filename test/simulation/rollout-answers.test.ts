@@ -183,6 +183,11 @@ const replacements = [1, 2, 3, 4].map((first) => {
   const ids = [first, first + 1, first + 2].map((id) => `z${id}: ${id}`).join(", ");
   return withSolr(cluster(`ids = { ${ids} }`, "c", `z${range} at 10.0.0.${range}`));
 });
+const solrReplaced = withSolr(replaced.source ?? "");
+const scraped = (numbers: string, more = ""): Event => ({
+  source: `${cluster(`packaging = tarball  version = 3.9.7  metrics = true ${more}`, "c", `z[${numbers}] at 10.0.0.[${numbers}]`)}client prometheus\n`,
+});
+const resumedWithScraper = [scraped("1..3"), { ...halfReplaced, ...scraped("1,2,4") }, scraped("1,2,4")];
 const addedPassword = [withSolr(cluster()), withSolr(withPassword("one"))];
 const tlsPort = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
 ssl.keyStore.location = "/etc/key.pem"  ssl.trustStore.location = "/etc/ca.pem"`;
@@ -303,6 +308,22 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "the summary doesn't warn clients about completed steps": [
     replacements.slice(0, 2),
     matching(/^(?![^]*step \d)[^]*Client solr should change: /),
+  ],
+  "a resumed replacement still tells clients to remove the old server": [
+    [withSolr(cluster()), { ...halfReplaced, ...solrReplaced }, solrReplaced],
+    matching(/has finished(?![^]*unfinished run)[^]*add `10.0.0.4:2181`, and remove `10.0.0.3:2181`/),
+  ],
+  "a resumed rollout mentions the changes to clients that its plan lacks": [
+    resumedWithScraper,
+    matching(/has finished[^]*unfinished run also affect clients/),
+  ],
+  "the next rollout doesn't": [
+    [...resumedWithScraper, scraped("1,2,4", "maxClientCnxns = 99")],
+    matching(/has finished(?![^]*unfinished run)/),
+  ],
+  "the health before a replacement doesn't count the new server": [
+    [deployed, { ...withNewId, ...reviewed }],
+    { review: expect.objectContaining({ health: [expect.stringMatching(/2 of 2 .*not deployed yet: z4/)] }) as object },
   ],
   "a later run doesn't warn clients about completed steps": [
     [...replacements.slice(0, 2), { check: true }],

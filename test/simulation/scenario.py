@@ -262,7 +262,7 @@ class Simulation:
             run = run or operator.run(flags)
             if world.violations or world.excused:
                 return
-            is_done = run.status == 0 and "has paused" not in run.output
+            is_done = run.status == 0 and "Still to do" not in run.output
             if is_done and not operator.postponed:
                 self._check_state_file()
                 return

@@ -131,6 +131,6 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
       "change",
       ...thrice("release"),
     ]);
-    expect(interrupted.summary).toContain("It was interrupted. To resume, run `mesosc apply` again.");
+    expect(interrupted.summary).toContain("To resume, run `mesosc apply` again.");
   });
 });

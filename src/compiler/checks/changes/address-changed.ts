@@ -44,7 +44,7 @@ masters on n[1..3]`,
         span,
         message: `${formatList(group.map((move) => move.name))} ${isOne ? "has a new address" : "have new addresses"}`,
         label: `${name} was at ${from}`,
-        help: "run `mesosc apply`, or follow the steps of `mesosc plan`",
+        help: "`mesosc apply` orders the steps; if you deploy manually, follow those of `mesosc plan`",
       };
     }
   },

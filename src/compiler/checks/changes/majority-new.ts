@@ -41,7 +41,7 @@ ensemble main on m[1..5]`,
             ? `no server of ensemble ${name} has its data, because ${formatList(added)} ${added.length === 1 ? "is" : "are"} new`
             : `${formatList(added)} can elect a leader without ${formatList(old)}, and without the data of ensemble ${name}`,
         label: voters.length === 1 ? "new server" : `${added.length} of ${voters.length} servers are new`,
-        help: "run `mesosc apply`, or follow the steps of `mesosc plan`",
+        help: "`mesosc apply` orders the steps; if you deploy manually, follow those of `mesosc plan`",
       };
     }
   },

@@ -2,9 +2,10 @@
 import { addressOf } from "../../../compiler/generate/connection-settings.ts";
 import { accessValue } from "../../../compiler/record/access-parts.ts";
 import type { ClientRecord } from "../../../compiler/record/record.ts";
+import { parseServerLine } from "../../../compiler/record/server-line.ts";
 import { caChange, proofChange, requires, sessionCredentials } from "./authentication.ts";
 import { timingOf, type Finding } from "./client-change.ts";
-import { addressChange, countReachable, endpointsOf, likelyTls, listText } from "./endpoints.ts";
+import { addressChange, countReachable, endpointsOf, likelyTls, listText, type Endpoint } from "./endpoints.ts";
 import { staleList } from "./stale-lists.ts";
 import { settingText, type Server, type Timeline } from "./timeline.ts";
 
@@ -68,7 +69,7 @@ function serverChanges(
   const listed = offered.filter((each) => old?.servers.includes(addressOf(each)));
   const switchesPort = hadTls !== next.tls && offered[0]?.port !== wanted[0]?.port;
   const [change] = addressChange(
-    listed.length > 0 ? listed : offered,
+    listed.length > 0 ? [...listed, ...departed(old, next, listed)] : offered,
     wanted,
     timeline,
     "session",
@@ -93,6 +94,23 @@ function serverChanges(
     : "cuts it off if that is the only running server in its list";
   const action = `list one of ${remaining}, unless it already does; stopping ${leaving} ${reason}`;
   return [{ subject: "addresses", urgency: isCertain ? "must" : "verify", after: 0, before: step, action }, own];
+}
+
+/** The servers in the client's list that an interrupted rollout has removed. */
+function departed(old: ClientRecord | undefined, next: ClientRecord, listed: readonly Endpoint[]): readonly Endpoint[] {
+  const kept = [...next.servers, ...listed.map(addressOf)].map((address) => splitAddress(address).host);
+  const all = old?.servers.map((address) => ({
+    ...splitAddress(address),
+    node: address,
+    isBound: false,
+    tls: old.tls,
+  }));
+  return all?.filter(({ host }) => !kept.includes(host)) ?? [];
+}
+
+function splitAddress(address: string): Pick<Endpoint, "host" | "port"> {
+  const { host, ports } = parseServerLine(address);
+  return { host, port: Number(ports) };
 }
 
 function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeline): readonly Finding[] {

@@ -21,6 +21,7 @@ const frameMilliseconds = 100;
 
 export class TextDisplay implements Display {
   readonly #stream: Stream;
+  readonly #services: readonly string[];
   readonly #isLive: boolean;
   readonly #running = new Map<string, { readonly event: ActionEvent; readonly since: number }>();
   #widths: readonly number[] = [];
@@ -30,7 +31,9 @@ export class TextDisplay implements Display {
   #hasLiveLine = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(stream: Stream, terminalKind: string | undefined) {
+  /** A step for whole hosts also has lines for their `services`. */
+  constructor(stream: Stream, terminalKind: string | undefined, services: readonly string[] = []) {
+    this.#services = services;
     this.#stream = stream;
     this.#isLive = stream.terminal === "terminal" && terminalKind !== "dumb";
   }
@@ -51,7 +54,7 @@ export class TextDisplay implements Display {
     const { steps } = plan;
     const widest = (texts: readonly string[]): number => texts.reduce((most, { length }) => Math.max(most, length), 0);
     const [subjects, hosts] = [steps.map(({ subject }) => subject), steps.flatMap((step) => step.hosts)];
-    this.#widths = [String(steps.length).length, widest([...subjects, "cluster"]), widest(hosts)];
+    this.#widths = [String(steps.length).length, widest([...subjects, ...this.#services, "cluster"]), widest(hosts)];
     this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
     this.status("");
     this.#stream.write(printReview(plan, this.#stream.palette));

@@ -45,11 +45,13 @@ export async function maintain(
   const files = operands.filter((operand) => /\.mesos$|\//.test(operand));
   const [given, second] = files;
   if (second !== undefined) throw new UsageError(`${visible(second)}: only one cluster file is allowed`);
-  const { results, environment } = shell;
-  const display = flags["format"] === "json" ? jsonDisplay(results) : new TextDisplay(results, environment["TERM"]);
   const inputs = { needsSecrets: true, disk: unchangingDisk() };
   const analysis = await analyzeFile(shell, given ?? onlyClusterFile(shell.folder), flags, inputs);
   const cluster = analysis.checked;
+  const services = cluster && serviceGroups(cluster).map(({ service }) => service);
+  const { results, environment } = shell;
+  const display =
+    flags["format"] === "json" ? jsonDisplay(results) : new TextDisplay(results, environment["TERM"], services);
   if (cluster === undefined) {
     printDiagnostics(shell, analysis);
     display.show(invalidCluster);

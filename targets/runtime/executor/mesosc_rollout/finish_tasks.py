@@ -30,7 +30,7 @@ def release(task: Task) -> Result:
             words = [owner, *(word for entry in hosts.items() for word in entry)]
     finally:
         release_lock(task, words)
-    if any(each.step is not None for each in run.failures.all().values()):
+    if run.interrupted.get() or any(each.step is not None for each in run.failures.all().values()):
         probe_for_summary(task)
     return {}
 

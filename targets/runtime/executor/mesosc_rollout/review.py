@@ -130,7 +130,13 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
     result, health = [], latest or run.health.get() or {}
     for group in run.plan.groups:
         reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
-        notable = [each.describe(host) for host, each in reports.items() if each.status != "working"]
+        halted = [host for host, each in reports.items() if each.is_out_of_service]
+        notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
+        notable += [
+            each.describe(host)
+            for host, each in reports.items()
+            if each.status != "working" and not each.is_out_of_service
+        ]
         count = sum(each.is_serving is True for each in reports.values())
         added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
         new = [host for host in group.members if host in added]

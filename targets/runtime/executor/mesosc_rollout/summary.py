@@ -6,7 +6,7 @@ from . import review
 from .hosts.report import Report
 from .review import health_lines
 from .run import ROLLBACK, Run
-from .state import clients, deployed
+from .state import clients, deployed, history
 from .steps import backup_tasks, boot, removals, schedule, software_tasks
 from .steps.bundles import around, describe_done, describe_planned
 from .survey.preflight import Preflight
@@ -61,14 +61,22 @@ def summary(run: Run) -> list[str]:
         todo = clients.pause_lines(run, pending[0]) if pending else []
         todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
         todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
-        return [f"The rollout has paused after {seconds} s.", *_completed(run), *filter(None, [reason]), *todo, *notes]
+        title = f"The rollout {'was interrupted' if run.interrupted.get() else 'has paused'} after {seconds} s."
+        return [title, *_completed(run), *filter(None, [reason]), *todo, *final_health_lines(run), *notes]
     title = f"The rollout has finished in {seconds} s." if _completed(run) else "No changes."
-    return [title, *_completed(run), *health_lines(run), *clients.final_lines(run), *notes]
+    return [
+        title,
+        *_completed(run),
+        *health_lines(run),
+        *clients.final_lines(run),
+        *history.inherited_advice(run),
+        *notes,
+    ]
 
 
 def _pause_reason(run: Run, pending: list[int]) -> str:
     if run.interrupted.get():
-        return "It was interrupted. To resume, [[again]]."
+        return "To resume, [[again]]."
     if not pending and (request := clients.awaited(run)):
         return request
     if not pending:

@@ -81,11 +81,15 @@ class Report:
     def is_reached(self) -> bool:
         return self.status != "unreachable"
 
+    @property
+    def is_out_of_service(self) -> bool:
+        return bool(self.stop) and self.status == "stopped"
+
     def has_exited_since(self, then: Report) -> bool:
         return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
 
     def describe(self, host: str) -> str:
-        if self.stop and self.status == "stopped":
+        if self.is_out_of_service:
             return f"{host} is out of service"
         return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
 

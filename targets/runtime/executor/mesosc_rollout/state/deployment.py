@@ -34,6 +34,8 @@ class Deployment(NamedTuple):
     """Git's IDs for the contents of the source files that differ from the commit, separated by spaces."""
     overrides: str = ""
     """The names in -D and --as, separated by spaces."""
+    client_advice: str = ""
+    """A digest of the changes to clients that the end of the rollout lists. A run inherits it from an unfinished one."""
 
     @property
     def line(self) -> str:
@@ -60,7 +62,7 @@ class Deployment(NamedTuple):
             raise NewerFormatError
         try:
             _, cluster, run, outcome, details = line.split(" ", 4)
-            fields = {**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
+            fields = {"client_advice": "", **json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
             # The commit becomes an argument of git.

@@ -13,6 +13,7 @@ from ..hosts.facts import Facts
 from ..run import ROLLBACK, Run
 from ..steps import schedule
 from ..store import Table
+from . import clients
 from .checkout import Checkout
 from .deployment import Deployment
 from .state_file import State
@@ -48,6 +49,7 @@ def inspect(run: Run, facts: Mapping[str, Facts], owner: str, state: State) -> N
         checkout.require_compiled()
     found = [each for host in facts.values() for each in host.deployments if each.cluster == cluster]
     latest = max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
+    inherited = latest.client_advice if latest and latest.outcome != "finished" else ""
     own = Deployment(
         cluster=cluster,
         run=run.holder.token,
@@ -60,6 +62,7 @@ def inspect(run: Run, facts: Mapping[str, Facts], owner: str, state: State) -> N
         commit=checkout.commit,
         uncommitted=" ".join(checkout.uncommitted),
         overrides=checkout.overrides,
+        client_advice=inherited or _client_advice(run),
     )
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
     if result.reverts and run.scope.is_restore:
@@ -93,6 +96,16 @@ def is_open(run: Run) -> bool:
     """Whether the latest deployment didn't finish. A run that verifies all hosts is then recorded, even without a step."""
     latest, is_whole = standing(run).latest, set(run.plan.nodes) <= set(run.rollout.selected) & run.rollout.reached
     return latest is not None and latest.outcome != "finished" and is_whole and not standing(run).reverts
+
+
+def inherited_advice(run: Run) -> list[str]:
+    """A plan lacks the changes to clients whose steps an earlier run has completed."""
+    if standing(run).own.client_advice == _client_advice(run):
+        return []
+    return [
+        "The steps of an earlier, unfinished run also affect clients. "
+        "Compare each client, including your monitoring, with `mesosc client-config --for NAME`."
+    ]
 
 
 def seen(run: Run) -> str:
@@ -145,6 +158,11 @@ def _goal(run: Run) -> str:
     text = "\n".join(sorted(each.line for each in records if each))
     settings, secret = _digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
     return f"{settings}.{secret[1]}.{_digest(text)}" if secret else settings
+
+
+def _client_advice(run: Run) -> str:
+    lines = clients.final_lines(run)
+    return _digest("\n".join(lines)) if lines else ""
 
 
 def _is_same_goal(left: str, right: str) -> bool:

@@ -29,6 +29,9 @@ MOVE_SECONDS = 3600
 ABSENCE_SECONDS = 5
 """How long a leaving leader stays down. If it returned during the election, it could win again."""
 
+WITHOUT_REPORT: dict[TaskName, str] = {"pause": "is stopped", "stop": "is removed", "step_down": "is not the leader"}
+"""The outcomes of the tasks that end without a health check."""
+
 ROLLED_BACK, BROKEN = 1, 3
 """The exit statuses of `change` for a service that didn't become healthy."""
 
@@ -73,10 +76,14 @@ def act(task: Task) -> Result:
     lines = task.host.note_replaced(batch.step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
-    outcome = f"{done.report.describe(task.host.name)} after" if done.report else f"{task.host.name} took"
+    outcome = (
+        done.report.describe(task.host.name)
+        if done.report
+        else f"{task.host.name} {WITHOUT_REPORT.get(batch.step.kind.task, 'is done')}"
+    )
     if batch.step.starts_service and batch.step.wait == "each" and not batch.step.kind.undoes:
         run.controller.sleep(run.options.pause)
-    return {"changed": True, "msg": [f"{outcome} {done.time - began:.1f} s", *lines]}
+    return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
 
 
 def install(task: Task, *, probes_host: bool = False) -> Result:
