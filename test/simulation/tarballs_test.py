@@ -111,8 +111,9 @@ class Tarballs(unittest.TestCase):
         self.refuses("doesn't exist", path=str(file))
         file.write_bytes(GOOD)
         self.refuses("can't be verified", path=str(file))
-        Path(f"{file}.sha512").write_text(CHECKSUM.upper())
-        self.assertEqual(self.fetch(path=str(self.folder)), file)
+        for encoding in ("ascii", "utf-8-sig", "utf-16"):
+            Path(f"{file}.sha512").write_text(f"{CHECKSUM.upper()}\r\n", encoding)
+            self.assertEqual(self.fetch(path=str(self.folder)), file)
 
 
 class TarballsWithTls(Tarballs):

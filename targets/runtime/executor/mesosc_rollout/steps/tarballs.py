@@ -141,5 +141,6 @@ def _checksum_beside(file: Path) -> str:
 
 
 def _checksum_in(content: bytes) -> str:
-    found = re.search(rb"\b[0-9a-f]{128}\b", content.lower())
+    # Windows PowerShell writes UTF-16.
+    found = re.search(rb"\b[0-9a-f]{128}\b", content.replace(b"\0", b"").lower())
     return found[0].decode() if found else ""
