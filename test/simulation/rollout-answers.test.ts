@@ -321,9 +321,9 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     [...resumedWithScraper, scraped("1,2,4", "maxClientCnxns = 99")],
     matching(/has finished(?![^]*unfinished run)/),
   ],
-  "the health before a replacement doesn't count the new server": [
+  "the health before a replacement counts the old server, and not the new one": [
     [deployed, { ...withNewId, ...reviewed }],
-    { review: expect.objectContaining({ health: [expect.stringMatching(/2 of 2 .*not deployed yet: z4/)] }) as object },
+    { review: expect.objectContaining({ health: [expect.stringMatching(/3 of 3 .*not deployed yet: z4/)] }) as object },
   ],
   "a later run doesn't warn clients about completed steps": [
     [...replacements.slice(0, 2), { check: true }],

@@ -157,8 +157,7 @@ export function playbookPlan(groups: readonly ServiceGroup[], plan: Plan | undef
 function plannedSteps({ steps, strategies, changes }: Plan, groups: readonly ServiceGroup[]): readonly PlaybookStep[] {
   return steps.flatMap((step, index) => {
     if (kindOf(step).isNodeLevel) return [];
-    // The survey decides on a full restart, and then has a different sentence.
-    const text = stepText({ ...step, replaced: undefined, retained: step.phase && step.retained });
+    const text = stepText({ ...step, omitsFallback: true });
     const phases = strategies.get(step.group)?.phases ?? [];
     return {
       ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),

@@ -69,15 +69,19 @@ function restartText(step: Step, names: Names): string {
   let pace = paceText(step, rollout.health?.leads === undefined ? "" : ", leader last");
   if (wait === "later") pace = untilNextStep;
   if (isFull) pace = " (a few seconds of downtime)";
-  else if (replaced !== undefined) pace += ` (a full restart if ${names(replaced)} can't be removed first)`;
+  else if (replaced !== undefined) pace += fallbackText(step, `${names(replaced)} can't be removed first`);
   if (retained !== undefined) pace += retainedText(step, names([retained]));
   if (cause !== undefined) pace += `, because ${cause}`;
   return `${verb} ${names(nodes)}${roleText(step)}${settingsText(step)}${pace}${resultText(step)}${moveText(step)}`;
 }
 
-function retainedText({ phase }: Step, node: string): string {
-  if (phase !== undefined) return ", with four interim voters";
-  return `, to remove ${node} from the voters (a full restart if ${node} is unhealthy)`;
+function retainedText(step: Step, node: string): string {
+  if (step.phase !== undefined) return ", with four interim voters";
+  return `, to remove ${node} from the voters${fallbackText(step, `${node} is unhealthy`)}`;
+}
+
+function fallbackText({ omitsFallback }: Step, condition: string): string {
+  return omitsFallback === true ? "" : ` (a full restart if ${condition})`;
 }
 
 function extendText({ nodes, line = "" }: Step, names: Names): string {

@@ -56,6 +56,8 @@ export interface Step {
   readonly line?: string | undefined;
   /** For a `restart` that needs the vote of a leaving server: its node. */
   readonly retained?: string | undefined;
+  /** For the text in a rollout, which has read the hosts, and has a different sentence for a full restart. */
+  readonly omitsFallback?: boolean;
   /** Whether an election could fail until all other nodes have taken the step. */
   readonly keepsLeader?: boolean;
   /** Why the replacement of a server needs this full restart. */

@@ -129,7 +129,9 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
     """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
     result, health = [], latest or run.health.get() or {}
     for group in run.plan.groups:
-        reports = {host: health[host, group.service] for host in group.members if (host, group.service) in health}
+        leaving = run.plan.host(group.retained)
+        members = [*group.members, *([leaving] if run.scope.is_review and (leaving, group.service) in health else [])]
+        reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
         halted = [host for host, each in reports.items() if each.is_out_of_service]
         notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
         notable += [
@@ -142,7 +144,7 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
         if reports:
-            result.append("; ".join([f"{group.service}: {count} of {len(group.members) - len(new)} healthy", *notes]))
+            result.append("; ".join([f"{group.service}: {count} of {len(members) - len(new)} healthy", *notes]))
     return result
 
 
