@@ -9,9 +9,10 @@ has_journal() {
   has_systemd && ! has_own_script
 }
 
-# The last messages, unless they are older than $1, in seconds since 1970.
+# The last messages in any order, unless they are older than $1, in seconds since 1970. Without --reverse, the journalctl of
+# Debian 12 prints the first lines since then.
 recent_log() (
-  if has_journal; then timeout 20 journalctl --no-pager --quiet --output=cat --unit="$service" --since="@$1" --lines=200; return; fi
+  if has_journal; then timeout 20 journalctl --no-pager --quiet --output=cat --unit="$service" --since="@$1" --reverse --lines=200; return; fi
   for log in $(log_files); do [ ! -s "$log" ] || [ "$(stat -c %Y "$log")" -lt "$1" ] || tail -n 200 "$log"; done
 )
 
