@@ -128,6 +128,23 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     await assertRestored(run, servers, backup, kept);
   });
 
+  it("that one server has missed survives the loss of another server's data", async () => {
+    const [first, , down] = servers;
+    const file = withBackups(servers);
+    const backup = await takeBackup(run, first);
+    await down.cut();
+    assertSucceeded(await restore(run, backup, file, `--set down=${down.name}`));
+    const kept = await laterWrites(run.workload);
+    await run.boot(down);
+    await untilServing(run, [down]);
+    await shell(first, "systemctl stop zookeeper; rm -r /{var/lib/zookeeper,srv/txlog}/version-2");
+    await untilServing(run, servers.slice(1));
+    expect((await run.checkout.rollOut(file)).output).toContain(`resync=${first.name}`);
+    assertSucceeded(await run.checkout.rollOut(file, `--set resync=${first.name}`));
+    await assertRestored(run, servers, backup, kept);
+    await assertInSync(run, servers, file);
+  });
+
   it("undoes a failed upgrade, from the backup that the upgrade began with", async () => {
     for (const host of servers) {
       provideVersion(host, "3.8.0", "/");

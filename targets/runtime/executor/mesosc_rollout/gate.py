@@ -14,7 +14,7 @@ from .errors import RolloutError
 from .hosts.report import NOT_RUNNING, Report
 from .mesos import lost_logs
 from .plan import Group, Step
-from .repairs import Members, foreign_hosts
+from .repairs import Members, caught_up_hosts, foreign_hosts
 from .restore import lost_majority
 from .wording import listed
 
@@ -215,15 +215,17 @@ def data_is_in_place(turn: Turn) -> str | None:
 def no_empty_majority(turn: Turn) -> str | None:
     """Members without data must not be able to elect a leader, if another member has data."""
     step, group = turn.step, turn.group
+    synced = {*turn.previous, *caught_up_hosts(turn.reports)}
     for host in [host for host in turn.hosts if host in step.resync]:
-        waiting = [each for each in step.resync if each == host or each not in turn.previous]
+        waiting = [each for each in step.resync if each == host or each not in synced]
         sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
         if len(turn.healthy(sources)) < group.quorum:
             also = [
                 f"{each} is in [[variable resync]] too" for each in waiting if each != host and each in group.voters
             ]
             found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
-            return f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
+            problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
+            return " ".join([problem, *_advice_for_sources(turn, sources)])
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
     holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
     if len(fresh) >= group.quorum and holders:
@@ -482,6 +484,19 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
     """`hosts` are unhealthy. A damaged member comes first: starting it could spread its data."""
     if turn.damaged:
         return [f"{_describe_damage(turn)}. Restore that data, or [[again]] with {turn.resync}"]
+    return _advice_to_start(turn, hosts)
+
+
+def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
+    """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
+    if set(sources).isdisjoint(turn.damaged):
+        return _advice_to_start(turn, sources)
+    unusable = set(turn.damaged).difference(caught_up_hosts(turn.reports))
+    has_quorum = len(turn.healthy([host for host in turn.group.voters if host not in unusable])) >= turn.group.quorum
+    return _advice_for_members(turn, sources) if has_quorum else []
+
+
+def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     if halted := [host for host in hosts if turn.report(host).stop]:
         return [f"Run {start_command(turn.step.service, halted)}, and [[again]]."]
     # An imported server that isn't running counts as new.

@@ -55,6 +55,18 @@ def first_data_id(owner: str, group: str, founders: Sequence[str]) -> str:
     return own[:6] + founded[6:12]
 
 
+def caught_up_hosts(reports: Mapping[str, Report]) -> list[str]:
+    """The servers that missed a restore, but serve in one epoch with a restored server. They have its data under their old ID."""
+    serving = {host: each for host, each in reports.items() if each.status in ("working", "leading") and each.epoch}
+    restored = [each for each in serving.values() if each.data_id.startswith("restore-")]
+    latest = max(restored, key=lambda each: (len(each.data_id), each.data_id), default=None)
+    return [
+        host
+        for host, each in serving.items()
+        if latest and each.epoch == latest.epoch and each.data_id != latest.data_id
+    ]
+
+
 def foreign_hosts(reports: Mapping[str, Report], first_id: str) -> list[str]:
     """The members that evidently have another cluster's data. A restore or a rename separates the ID from `first_id`."""
     counts = Counter(each.data_id for each in reports.values() if each.data_id)

@@ -9,6 +9,7 @@ from dataclasses import replace
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.report import Report
+from ..repairs import caught_up_hosts
 from ..run import Run
 from ..survey.ownership import Ownership
 from .restores import data_id_for
@@ -52,7 +53,7 @@ def _late_members(reports: Mapping[str, Report], voters: tuple[str, ...]) -> lis
     matches = [re.fullmatch(r"restore-(\d+)", each.data_id) for each in reports.values()]
     epoch = max((int(match[1]) for match in matches if match), default=0)
     restored = [host for host, each in reports.items() if each.data_id == data_id_for(epoch)]
-    if 2 * sum(host in voters for host in restored) <= len(voters):
+    if 2 * sum(host in voters for host in {*restored, *caught_up_hosts(reports)}) <= len(voters):
         return []
     others = {host: each for host, each in reports.items() if host not in restored}
     # Imported data has no ID, and neither has that of an interrupted first start.
