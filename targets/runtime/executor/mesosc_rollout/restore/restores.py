@@ -19,6 +19,10 @@ class RestoreProgress:
     """Identifies the restore. A later one has a higher epoch."""
     phase: str
 
+    @property
+    def is_unfinished(self) -> bool:
+        return self.has_reached("stopped") and not self.has_reached("undone")
+
     def has_reached(self, phase: str) -> bool:
         return PHASES.index(self.phase) >= PHASES.index(phase)
 

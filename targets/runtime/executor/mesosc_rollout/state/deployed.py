@@ -75,7 +75,9 @@ def _write(run: Run, state: State) -> None:
 
 def _imported_in_restore(state: State, run: Run) -> list[Record]:
     """Until a restore has succeeded, it may be undone. Only these records show what runs an imported server then."""
-    return [record for record in state if "predecessor" in record.service] if run.scope.is_restore else []
+    found = [each for facts in run.facts.all().values() for each in facts.restores.values()]
+    is_open = run.scope.is_restore or any(each.is_unfinished for each in found)
+    return [record for record in state if "predecessor" in record.service] if is_open else []
 
 
 def _keep(state: State, records: list[Record]) -> None:
