@@ -143,6 +143,7 @@ class Invocation:
             **self.flags.variables,
             "ansible_check_mode": self.flags.check,
             "ansible_forks": self.flags.forks,
+            "ansible_limit": ",".join(self.flags.limit) or None,
             "ansible_run_tags": self.flags.tags or ("all",),
         }
         for play in self.compiled.plays:

@@ -78,7 +78,7 @@ class Operator:
         self.project = LoadedProject(self.project.directory, compiled)
         digest = json.loads(compiled.files["restore.json"])["archive"]["sha256"]
         variables = {**flags.variables, **({"mesosc_confirm_restore": digest[:12]} if is_confirmed else {})}
-        run = self.prepare(replace(flags, variables=variables, needs_playbook=not is_confirmed))
+        run = self.prepare(replace(flags, variables=variables, needs_playbook=bool(flags.limit) or not is_confirmed))
         run.watch = RestoreWatch(run)
         run.run()
         return run

@@ -26,6 +26,7 @@ def scope_of(variable: Callable[[str], object]) -> Scope:
         hosts=names("ansible_play_hosts_all"),
         batch=names("ansible_play_batch"),
         tags=names("ansible_run_tags"),
+        limit=tuple(str(variable("ansible_limit") or "all").split(",")),
         forks=forks if isinstance(forks, int) else 1,
         is_dry_run=is_dry_run,
         shows_diff=is_dry_run or variable("ansible_diff_mode") is True,

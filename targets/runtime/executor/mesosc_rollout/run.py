@@ -64,6 +64,8 @@ class Scope:
     """How many hosts run a task at the same time."""
     is_dry_run: bool = False
     shows_diff: bool = False
+    limit: tuple[str, ...] = ("all",)
+    """The patterns of Ansible's --limit. They also apply to departed hosts, which aren't in the inventory."""
     is_restore: bool = False
     maintenance: Maintenance | None = None
     has_review: bool = False

@@ -180,7 +180,9 @@ class RestoreSurvey:
 
     def require_request(self) -> None:
         run = self.run
-        if not set(run.plan.nodes) <= set(run.scope.hosts):
+        limit = run.scope.limit
+        excluded = set() if {"all", "*"} & set(limit) else set(self.old.to_retire()).difference(run.plan.nodes, limit)
+        if excluded or not set(run.plan.nodes) <= set(run.scope.hosts):
             raise RolloutError("A restore has to find all old servers, so it can't run with [[limit]].")
         if run.is_check_mode or run.scope.has_review:
             return
