@@ -198,6 +198,9 @@ class Watch:
             self.world.last_fault, *(host.disturbed_at for host in self.world.hosts.values())
         ) < self.began and not (self.world.defect or self.world.has_rival or self.is_cut_off)
         for model in self.quorums if is_alone and self.has_disrupted else ():
+            # A failed run doesn't wait for a daemon that its former supervisor has just started again.
+            if run.status != 0 and "has started it again" in run.output and not model.has_quorum():
+                self.clock.sleep(10)
             if not model.has_quorum() and any(group.service == model.name for group in run.compiled.plan.groups):
                 violate("endless downtime", f"the run has left {model.name} without a quorum")
         if run.status == 0 and not run.flags.check and not run.flags.limit and "Still to do" not in run.output:

@@ -99,4 +99,15 @@ export const regressions: readonly string[] = [
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-ssh at 48 / revert",
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-mount at 48 / revert",
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-mount at 48 / s3 loses-mount at 48 / revert",
+  // The run failed just before the respawned daemon had a quorum again.
+  "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 respawns at 7 / check",
+];
+
+export const restoreRegressions: readonly string[] = [
+  // Removing a former server after the restore needs no software on the others.
+  "restore: fewer servers / plan / leader 2 / l1 dies at 0 / s1 lacks-software at 52 / l1 returns at 58 / repeat",
+  // One server had missed the restore, another lost its data, and neither could be resynced first.
+  "restore: with masters / check / leader 4 / s2 dies at 0 / s2 returns at 10 / s1 loses-data at 76 / repeat",
+  // A refused rollout dropped the records of imported servers, which an undo then brought back.
+  "restore: imported servers / plan / leader 6 / backup-is-corrupt at 0 / s1 is-reinstalled at 56 / s1 reboots at 114 / rollout",
 ];

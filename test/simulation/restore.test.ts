@@ -4,6 +4,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
+import { restoreRegressions } from "./regressions.ts";
 import { afterRemoval, restores, unmodeled, withMisplacedData } from "./restore-inputs.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
@@ -22,6 +23,10 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
     if (scale > 1) process.stdout.write(`restores: ${JSON.stringify(outcome.counts)}\n`);
     expect(outcome.failures).toEqual([]);
     expect(outcome.counts["faults"]).toBeGreaterThan(0);
+  });
+
+  test("keeps the invariants in the scenarios that once failed", async () => {
+    expect(await simulate({ do: "run", ...request(), scenarios: restoreRegressions })).toMatchObject({ failures: [] });
   });
 
   test("sends the same commands through the loop and through the playbook", async () => {
@@ -54,6 +59,7 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
   test("explains why it can't proceed, and what the operator has to do next", async () => {
     const expected = {
       "the same hosts / limit / leader 0": "can't run with --limit",
+      "fewer servers / limit / leader 0": "can't run with --limit",
       "the same hosts / plan / leader 0 / s3 dies at 0": "add -e mesosc_down=s3",
       "five servers / plan / leader 0 / s4 dies at 0 / s5 dies at 0": "update s5 from its old logs",
       "a clone / plan / leader 0 / s3 dies at 0": "an unrelated history",

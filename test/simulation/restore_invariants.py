@@ -61,6 +61,9 @@ class RestoreWatch(Watch):
         if run.flags.check or not run.flags.variables.get("mesosc_confirm_restore"):
             self.world.violate("unconfirmed", f"{session.label} without a confirmation")
         unready = [host.name for host in self.world.hosts.values() if host.lacks_software and host in self.observed]
+        if session.name == "stop":
+            # A former server that returns after the restore is removed without a restart of the others.
+            unready = [host for host in unready if not self.world.host(host).service(service.name).is_healthy]
         if service.pid and set(unready) & set(run.compiled.plan.nodes) and not self._was_disturbed(self.began):
             self.world.violate("late refusal", f"{session.label}, although the server can't start on {unready[0]}")
         if session.shell.predecessor_pid(service) and service.predecessor.is_disabled:
