@@ -32,6 +32,9 @@ public class LoadCheck implements InvocationHandler {
   private long time;
   private long replayed;
   private long mismatch;
+  private boolean hasFallenBack;
+  /** The snapshot's zxid if the next transactions are in no log, until a digest shows that the snapshot includes them. */
+  private long gap = -1;
 
   private LoadCheck(String[] words) {
     files = new File(words[0]);
@@ -94,10 +97,13 @@ public class LoadCheck implements InvocationHandler {
     Class<?> treeClass = Class.forName(ZOOKEEPER + "server.DataTree");
     Class<?> storeClass = Class.forName(PERSISTENCE + "FileTxnSnapLog");
     Class<?> listener = Class.forName(PERSISTENCE + "FileTxnSnapLog$PlayBackListener");
-    tree = null;
-    tree = treeClass.getConstructor().newInstance();
-    for (Method method : treeClass.getMethods()) {
-      if (method.getName().equals("addDigestWatcher")) method.invoke(tree, proxy(method.getParameterTypes()[0]));
+    // Like a server, it keeps the tree into which it has read a part of a newer snapshot.
+    hasFallenBack = tree != null;
+    if (!hasFallenBack) {
+      tree = treeClass.getConstructor().newInstance();
+      for (Method method : treeClass.getMethods()) {
+        if (method.getName().equals("addDigestWatcher")) method.invoke(tree, proxy(method.getParameterTypes()[0]));
+      }
     }
     Object store = storeClass.getConstructor(File.class, File.class).newInstance(work.getParentFile(), work.getParentFile());
     try {
@@ -119,8 +125,9 @@ public class LoadCheck implements InvocationHandler {
     // A follower that synchronizes during writes can log transactions twice (seen with 3.8.0). Their digests are outdated the second time.
     if (method.getName().equals("process") && mismatch == 0 && (Long) values[0] >= position) mismatch = (Long) values[0];
     if (method.getName().equals("onTxnLoaded")) {
-      if (mismatch != 0 && matchesTree(values[2])) mismatch = 0;
-      advance((Long) call(values[0], "getZxid"), (Long) call(values[0], "getTime"));
+      Object digest = values.length > 2 ? values[2] : null;
+      if (mismatch != 0 && matchesTree(digest)) mismatch = 0;
+      advance((Long) call(values[0], "getZxid"), (Long) call(values[0], "getTime"), digest);
     }
     return null;
   }
@@ -131,10 +138,14 @@ public class LoadCheck implements InvocationHandler {
   }
 
   /** At a truncated record, a server continues with the next log. Only a digest shows that at the end of an epoch. */
-  private void advance(long zxid, long milliseconds) {
+  private void advance(long zxid, long milliseconds, Object digest) throws Exception {
     if (zxid <= position) return;
     boolean beginsEpoch = zxid >> 32 != position >> 32;
-    if (beginsEpoch ? counterOf(zxid) > 1 : zxid != position + 1) reject("transactions are missing after " + hex(position));
+    if (beginsEpoch ? counterOf(zxid) > 1 : zxid != position + 1) {
+      if (replayed > 0) rejectGap();
+      gap = position;
+    }
+    if (gap >= 0 && matchesTree(digest)) gap = -1;
     if (beginsEpoch && replayed > 0 && mismatch == zxid) reject("a digest shows that transactions are missing after " + hex(position));
     position = zxid;
     time = Math.max(time, milliseconds);
@@ -142,7 +153,26 @@ public class LoadCheck implements InvocationHandler {
     if (stopsAtTarget && position >= target) conclude();
   }
 
-  private void conclude() {
+  private void rejectGap() {
+    if (gap >= 0) position = gap;
+    reject("transactions are missing after " + hex(position));
+  }
+
+  /** An unreadable snapshot can assign a znode to a session that doesn't exist. The server deletes that znode after loading. */
+  private void requireTrueOwners() throws Exception {
+    for (Object session : (Iterable<?>) call(tree, "getSessions")) {
+      for (Object path : (Iterable<?>) tree.getClass().getMethod("getEphemerals", long.class).invoke(tree, session)) {
+        Object node = tree.getClass().getMethod("getNode", String.class).invoke(tree, path);
+        if (node != null && !session.equals(call(node.getClass().getField("stat").get(node), "getEphemeralOwner"))) {
+          reject("the newest snapshot is unreadable, and a server would delete a znode because of it");
+        }
+      }
+    }
+  }
+
+  private void conclude() throws Exception {
+    if (gap >= 0) rejectGap();
+    if (hasFallenBack) requireTrueOwners();
     if (position < target) reject("the transactions end at " + hex(position) + ", before " + hex(target));
     // Servers keep running with a mismatch, and bugs in ZooKeeper can cause one on all of them.
     if (mismatch != 0) report("unknown", "the data loads, but differs from the leader's digest at transaction " + hex(mismatch));

@@ -1,5 +1,5 @@
 // Corrupts copies of a real server's data, and compares the load check's verdict with what a real server does.
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { installationOf } from "../../../../src/compiler/generate/installation.ts";
 import { loadVariables } from "../../../../src/compiler/generate/load-check.ts";
@@ -66,8 +66,11 @@ function pick<Item>(items: readonly Item[], random: Random): Item {
   return item;
 }
 
+function zxidOf(name: string): number {
+  return Number.parseInt(name.split(".")[1] ?? "", 16);
+}
+
 function filesOfKind(folder: string, kind: string): readonly string[] {
-  const zxidOf = (name: string): number => Number.parseInt(name.split(".")[1] ?? "", 16);
   return filesIn(folder)
     .filter((name) => name.startsWith(kind))
     .toSorted((left, right) => zxidOf(left) - zxidOf(right));
@@ -99,10 +102,34 @@ export interface Comparison {
   readonly server: "complete" | "incomplete" | "failed";
 }
 
-export async function compareWithServer({ server, folder, zxid, znodes }: Saved, seed: number): Promise<Comparison> {
+/** Gives a persistent znode an owner in the newest snapshot, which then fails its checksum. */
+export function corruptOwner(folder: string): string {
+  const name = filesOfKind(folder, "snapshot.").at(-1);
+  const file = join(folder, name ?? "");
+  const bytes = readFileSync(file);
+  // The path is followed by the data with its length, the ACL, four zxids and times, three versions, and the owner.
+  bytes[bytes.indexOf("/größe0") + Buffer.byteLength("/größe0") + 44 + 8 + 32 + 12 + 7] = 1;
+  writeFileSync(file, bytes);
+  return `a wrong owner in ${name}`;
+}
+
+/** A snapshot can include transactions after the one in its name. This leaves a snapshot with one that is in no log. */
+export function coveredGap(folder: string): string {
+  const [snapshot = "", ...older] = filesOfKind(folder, "snapshot.").toReversed();
+  const [firstLog = "", secondLog = ""] = filesOfKind(folder, "log.");
+  for (const name of [...older, firstLog]) rmSync(join(folder, name));
+  renameSync(join(folder, snapshot), join(folder, `snapshot.${(zxidOf(secondLog) - 2).toString(16)}`));
+  return `a gap that ${snapshot} covers`;
+}
+
+/** `how` is a seed, or a function that damages the directory. */
+export async function compareWithServer(
+  { server, folder, zxid, znodes }: Saved,
+  how: number | typeof corruptOwner,
+): Promise<Comparison> {
   rmSync(server.snapshots, { recursive: true });
   cpSync(folder, server.snapshots, { recursive: true });
-  const damage = corrupt(server.snapshots, seed);
+  const damage = typeof how === "number" ? corrupt(server.snapshots, how) : how(server.snapshots);
   const verdict = await loadVerdict(server.source, [server.snapshots, server.snapshots, zxid]);
   server.start();
   const state = await eventually("the server's start or exit", async () =>

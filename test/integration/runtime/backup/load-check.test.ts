@@ -1,11 +1,11 @@
 // The load check, on the data of a real server. test/scenarios/load-check.scenario.ts has more corruptions and versions.
-import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
-import { agrees, compareWithServer, loadVerdict, savedData } from "./corruptions.ts";
+import { agrees, compareWithServer, corruptOwner, coveredGap, loadVerdict, savedData } from "./corruptions.ts";
 import { filesIn } from "./script.ts";
 
 const clusterWith = (settings: string): string => `cluster c { os = debian12 }
@@ -17,6 +17,13 @@ describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load chec
   test("agrees with a real server about corrupt data", async () => {
     const saved = await savedData();
     for (const seed of [1, 2, 3]) expect(await compareWithServer(saved, seed)).toSatisfy(agrees);
+    // A server writes a snapshot of all its data when it starts. The earlier snapshots depend on timing.
+    await compareWithServer(saved, () => "no damage");
+    cpSync(saved.server.snapshots, saved.folder, { recursive: true });
+    const { server, verdict } = await compareWithServer(saved, corruptOwner);
+    expect(`${server}, ${verdict}`).toMatch(/^incomplete, no .* would delete a znode/);
+    const covered = await compareWithServer(saved, coveredGap);
+    expect(`${covered.server}, ${covered.verdict}`).toMatch(/^complete, yes /);
   });
 
   test("uses the package's JAR files and the server's limit, and changes no file", async () => {
