@@ -51,8 +51,10 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
 
 // The largest runs take longer than any timeout.
 describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
-  test("keeps the invariants in typical changes", async () => {
-    await expectNoFailures("typical changes", { changes: typicalRollouts, ...sampleSize(8, 3) });
+  // As one test, they can exceed the timeout on a busy machine.
+  test.each([1, 2, 3])("keeps the invariants in typical changes, part %i", async (part) => {
+    const changes = typicalRollouts.filter((_, index) => index % 3 === part - 1);
+    await expectNoFailures(`typical changes, part ${part}`, { changes, ...sampleSize(8, 3) });
   });
 
   test("sends the same commands through the loop and through the playbook", async () => {
