@@ -2,7 +2,13 @@
 import { describe, expect, test } from "vitest";
 import { groupBy } from "../../src/support/group-by.ts";
 import { lacks } from "../helpers/needs.ts";
-import { agrees, compareWithServer, savedData, type Comparison } from "../integration/runtime/backup/corruptions.ts";
+import {
+  agrees,
+  compareWithServer,
+  incompleteSnapshot,
+  savedData,
+  type Comparison,
+} from "../integration/runtime/backup/corruptions.ts";
 import { debianRelease, otherReleases } from "../integration/runtime/backup/ensemble.ts";
 
 const count = Number(process.env["CORRUPTIONS"] ?? 200);
@@ -14,17 +20,24 @@ const setups = [
   ...otherReleases.map((release) => ({ release, settings: "", share: 0.1 })),
 ].map((setup, index) => ({ ...setup, firstSeed: 1000 * index }));
 
+/** Only a digest can show that a snapshot includes transactions that are in no log. Versions before 3.6 have none. */
+function isUnprovable({ server, verdict }: Comparison): boolean {
+  return server === "complete" && /^no .* transactions are missing/.test(verdict);
+}
+
 describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load check", () => {
   test.each(setups)("agrees with ZooKeeper $release.version $settings", async ({ share, firstSeed, ...setup }) => {
     const saved = await savedData(setup);
     const results: Comparison[] = [];
     while (results.length < share * count) results.push(await compareWithServer(saved, firstSeed + results.length));
-    const outcomes = groupBy(results, ({ server }) => server);
+    results.push(await compareWithServer(saved, incompleteSnapshot));
+    const isExcused = (each: Comparison): boolean => /^3\.[45]\./.test(setup.release.version) && isUnprovable(each);
+    const outcomes = groupBy(results, (each) => (isExcused(each) ? "complete, but rejected" : each.server));
     console.log(
       setup.release.version,
       setup.settings,
       ...Array.from(outcomes, ([name, all]) => `${all.length} ${name}`),
     );
-    expect(results.filter((each) => !agrees(each))).toEqual([]);
+    expect(results.filter((each) => !agrees(each) && !isExcused(each))).toEqual([]);
   });
 });

@@ -67,21 +67,18 @@ public class LoadCheck implements InvocationHandler {
     // A crash can leave a log without a header. Newer servers delete it, and so does a restore.
     if (!logs.isEmpty() && logs.lastEntry().getValue().length() < LOG_HEADER_BYTES) logs.pollLastEntry();
     for (File log : logs.values()) link(log);
-    boolean hasComplete = false;
     for (Map.Entry<Long, File> snapshot : snapshots.descendingMap().entrySet()) {
       // The first zxid of an epoch isn't a transaction.
       if (counterOf(snapshot.getKey()) != 0) target = Math.max(target, snapshot.getKey());
       File link = link(snapshot.getValue());
       // If no snapshot looks complete, ZooKeeper may write a new one, which would follow the link.
       if (call(Class.forName(PERSISTENCE + "FileSnap").getConstructor(File.class).newInstance(work), "findMostRecentSnapshot") != null) {
-        hasComplete = true;
         replay(snapshot.getKey());
       }
       Files.delete(link.toPath());
     }
-    // Version 3.4 ignores incomplete snapshots, and replays the logs from the first transaction.
-    boolean hasAllLogs = logs.containsKey(1L) || logs.containsKey(0x100000001L);
-    if (snapshots.isEmpty() || !hasComplete && hasAllLogs && version.startsWith("3.4.")) replay(0);
+    // Version 3.4 also starts if all snapshots are incomplete, but its purge task then deletes the logs before them.
+    if (snapshots.isEmpty()) replay(0);
     position = -1;
     reject(snapshots.size() == 1 ? snapshots.firstEntry().getValue().getName() + " is unreadable" : "all snapshots are unreadable");
   }

@@ -1,5 +1,5 @@
 // Corrupts copies of a real server's data, and compares the load check's verdict with what a real server does.
-import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { installationOf } from "../../../../src/compiler/generate/installation.ts";
 import { loadVariables } from "../../../../src/compiler/generate/load-check.ts";
@@ -120,6 +120,14 @@ export function coveredGap(folder: string): string {
   for (const name of [...older, firstLog]) rmSync(join(folder, name));
   renameSync(join(folder, snapshot), join(folder, `snapshot.${(zxidOf(secondLog) - 2).toString(16)}`));
   return `a gap that ${snapshot} covers`;
+}
+
+/** Leaves all logs, and only the beginning of the newest snapshot. */
+export function incompleteSnapshot(folder: string): string {
+  const [snapshot = "", ...older] = filesOfKind(folder, "snapshot.").toReversed();
+  for (const name of older) rmSync(join(folder, name));
+  truncateSync(join(folder, snapshot), 100);
+  return `only a part of ${snapshot}`;
 }
 
 /** `how` is a seed, or a function that damages the directory. */

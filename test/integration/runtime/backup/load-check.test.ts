@@ -5,7 +5,15 @@ import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
-import { agrees, compareWithServer, corruptOwner, coveredGap, loadVerdict, savedData } from "./corruptions.ts";
+import {
+  agrees,
+  compareWithServer,
+  corruptOwner,
+  coveredGap,
+  incompleteSnapshot,
+  loadVerdict,
+  savedData,
+} from "./corruptions.ts";
 import { filesIn } from "./script.ts";
 
 const clusterWith = (settings: string): string => `cluster c { os = debian12 }
@@ -24,6 +32,10 @@ describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load chec
     expect(`${server}, ${verdict}`).toMatch(/^incomplete, no .* would delete a znode/);
     const covered = await compareWithServer(saved, coveredGap);
     expect(`${covered.server}, ${covered.verdict}`).toMatch(/^complete, yes /);
+    // Version 3.4 would start, without the logs that it has purged.
+    incompleteSnapshot(saved.folder);
+    const words = [saved.folder, saved.folder];
+    expect(await loadVerdict(saved.server.source, words, "load_version=3.4.14")).toMatch(/^no .* is unreadable/);
   });
 
   test("uses the package's JAR files and the server's limit, and changes no file", async () => {
