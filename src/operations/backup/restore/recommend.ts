@@ -108,12 +108,13 @@ function strayBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
   if (unidentified.length === copies.length) return new Set();
   const doubtful = unidentified.filter(({ isUnmanaged }) => isUnmanaged);
   return new Set(
-    unidentified.filter((copy) => copy.kind === "backup" && doubtful.some((data) => continues(data, copy))),
+    unidentified.filter((copy) => copy.kind === "backup" && doubtful.some((data) => mayContinue(data, copy))),
   );
 }
 
-function continues({ host, zxid }: Copy, backup: Copy): boolean {
-  if (host !== backup.host || zxid === undefined || backup.zxid === undefined) return false;
+function mayContinue({ host, zxid }: Copy, backup: Copy): boolean {
+  if (host !== backup.host) return false;
+  if (zxid === undefined || backup.zxid === undefined) return true;
   return zxid >= backup.zxid && epochOf(zxid) === epochOf(backup.zxid);
 }
 

@@ -35,6 +35,15 @@ test.each<[string, readonly Copy[], string | undefined]>([
     "z1",
   ],
   [
+    "no backup of such a server, even if its data is unreadable",
+    [
+      survivor,
+      copy("z2", "server", [9, 2, 200], { isUnmanaged: true, zxid: undefined }),
+      copy("z2", "backup", [9, 1, 200]),
+    ],
+    "z1",
+  ],
+  [
     "a backup that has outlived the reinstallation of its host",
     [survivor, copy("z2", "server", [0, 2, 300], { isUnmanaged: true }), copy("z2", "backup", [2, 99, 200])],
     "z2",
