@@ -1,4 +1,4 @@
-"""Advice in the executor's and the host scripts' messages. advice.test.ts runs this file."""
+"""Advice in the executor's and the host scripts' messages. unittest.test.ts runs this file."""
 
 from __future__ import annotations
 

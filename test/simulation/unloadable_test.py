@@ -1,4 +1,4 @@
-"""The advice after a server couldn't load a backup. unloadable.test.ts runs this file."""
+"""The advice after a server couldn't load a backup. unittest.test.ts runs this file."""
 
 from __future__ import annotations
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -55,16 +56,20 @@ def first_data_id(owner: str, group: str, founders: Sequence[str]) -> str:
     return own[:6] + founded[6:12]
 
 
+def latest_restore(reports: Mapping[str, Report]) -> tuple[int, list[str]]:
+    """Its epoch, and the members that have its data ID. 0 and none if the data was never restored."""
+    matches = {host: re.fullmatch(r"restore-(\d+)", each.data_id) for host, each in reports.items()}
+    epochs = {host: int(match[1]) for host, match in matches.items() if match}
+    latest = max(epochs.values(), default=0)
+    return latest, [host for host, epoch in epochs.items() if epoch == latest]
+
+
 def caught_up_hosts(reports: Mapping[str, Report]) -> list[str]:
     """The servers that missed a restore, but serve in one epoch with a restored server. They have its data under their old ID."""
     serving = {host: each for host, each in reports.items() if each.status in ("working", "leading") and each.epoch}
-    restored = [each for each in serving.values() if each.data_id.startswith("restore-")]
-    latest = max(restored, key=lambda each: (len(each.data_id), each.data_id), default=None)
-    return [
-        host
-        for host, each in serving.items()
-        if latest and each.epoch == latest.epoch and each.data_id != latest.data_id
-    ]
+    _, restored = latest_restore(reports)
+    epochs = {each.epoch for host, each in serving.items() if host in restored}
+    return [host for host, each in serving.items() if host not in restored and each.epoch in epochs]
 
 
 def foreign_hosts(reports: Mapping[str, Report], first_id: str) -> list[str]:

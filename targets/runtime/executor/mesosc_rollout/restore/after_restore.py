@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import replace
 
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.report import Report
-from ..repairs import caught_up_hosts
+from ..repairs import caught_up_hosts, latest_restore
 from ..run import Run
 from ..survey.ownership import Ownership
-from .restores import data_id_for
 
 
 def require_finished(run: Run, facts: Mapping[str, Facts], found: Ownership) -> None:
@@ -50,9 +48,7 @@ def mark_late_members(run: Run) -> None:
 
 def _late_members(reports: Mapping[str, Report], voters: tuple[str, ...]) -> list[str]:
     """The members whose data is from before a restore that a majority has. It may serve again, but its old logs remain."""
-    matches = [re.fullmatch(r"restore-(\d+)", each.data_id) for each in reports.values()]
-    epoch = max((int(match[1]) for match in matches if match), default=0)
-    restored = [host for host, each in reports.items() if each.data_id == data_id_for(epoch)]
+    epoch, restored = latest_restore(reports)
     if 2 * sum(host in voters for host in {*restored, *caught_up_hosts(reports)}) <= len(voters):
         return []
     others = {host: each for host, each in reports.items() if host not in restored}

@@ -1,11 +1,11 @@
-// Runs unloadable_test.py.
+// Runs the executor's unit tests, which are written in Python.
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { lacks } from "../helpers/needs.ts";
 
-test.skipIf(lacks("python3"))("a refused restore names the next best archive", () => {
+test.skipIf(lacks("python3")).each(["advice", "reports", "unloadable"])("%s_test.py passes", (name) => {
   const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
-  const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", "simulation.unloadable_test"], {
+  const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}_test`], {
     env,
     encoding: "utf8",
   });
