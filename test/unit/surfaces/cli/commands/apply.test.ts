@@ -43,7 +43,7 @@ const step = {
   details: [],
 };
 const finished = endEvent("finished", "Finished.");
-const review = (more: Partial<ReviewEvent> = {}): ExecutorEvent[] => [
+const review = (more: Partial<ReviewEvent> = {}): [ReviewEvent, ExecutorEvent] => [
   {
     type: "review",
     hosts: 3,
@@ -269,6 +269,17 @@ test("shows a batch in one live line, which the result replaces", () => {
   display.show(finished);
   expect(output.split("\r\u001b[K").at(-1)).toBe("✓ 1  zookeeper  z1  follower\n\nFinished.\n");
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test("aligns the lines of a host with those of its services", () => {
+  let output = "";
+  const write = (text: string): string => (output += text);
+  const display = new TextDisplay({ palette: plain, terminal: "no terminal", write }, "", ["zookeeper"]);
+  const [event] = review({ steps: [{ ...step, subject: "host" }] });
+  display.show({ ...event, type: "plan", cluster: "c", changes: [], outside: [], connectionErrors: [] });
+  output = "";
+  for (const subject of ["host", "zookeeper"]) display.show({ ...action("done", ""), subject });
+  expect(output).toBe("done    1  host       z1\ndone    1  zookeeper  z1\n");
 });
 
 test("logs the start of a batch once, and names each host once", () => {
