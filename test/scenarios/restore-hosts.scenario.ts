@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { prepareE2eSuite } from "../e2e/boot/e2e-cluster.ts";
 import type { Node } from "../e2e/boot/node.ts";
-import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
+import { assertFailed, assertSucceeded, isServing } from "./harness/assertions.ts";
 import { removeSoftware, serveRepository } from "./harness/blank-hosts.ts";
 import { ignorePreflight } from "./harness/cluster-files.ts";
 import { openEnvironment } from "./harness/environment.ts";
@@ -71,5 +71,17 @@ describe.skipIf(lacks(...rollouts))("recovery", () => {
     expect(result.output).toContain("Installed on");
     await assertRestored(run, [z2, z3, z4], other);
     await assertInSync(run, [z2, z3, z4], file);
+  });
+
+  it("accepts a limit for Ansible only if it includes the former servers", async () => {
+    const { z2, z4 } = run.hosts;
+    const other = await takeOffsiteBackup(run, z2);
+    run.checkout.write("prod.mesos", withBackups(servers));
+    const command = `mesosc restore ${other.archive} prod.mesos --confirm main --ssh-config "$SSH_CONFIG" -- --limit`;
+    for (const limit of ["z?", `all,!${z4.address}`])
+      expect((await run.checkout.run(`${command} '${limit}'`)).output).toContain("has to find all old servers");
+    assertSucceeded(await run.checkout.run(`${command} zookeeper`));
+    expect(await isServing(run, z4)).toBe(false);
+    await assertRestored(run, servers, other);
   });
 });

@@ -143,7 +143,6 @@ class Invocation:
             **self.flags.variables,
             "ansible_check_mode": self.flags.check,
             "ansible_forks": self.flags.forks,
-            "ansible_limit": ",".join(self.flags.limit) or None,
             "ansible_run_tags": self.flags.tags or ("all",),
         }
         for play in self.compiled.plays:
@@ -181,13 +180,14 @@ class Invocation:
     def new_run(self, scope: Scope) -> Run:
         return Run(self.project, self.store, Controller(self, self.flags.variables.get), self.holder, scope)
 
+    def _scope(self, variables: Variables) -> Scope:
+        return playbook.scope_of(variables.get, lambda host: not self.flags.limit or host in self.flags.limit)
+
     def _lookup(self, template: str, variables: Variables) -> Sequence[Any]:
         name, argument = _lookup_call(template)
         if name == "nodes":
             return list(self.compiled.plan.nodes)
-        return playbook.LOOKUPS[name](
-            self.new_run(playbook.scope_of(variables.get)), int(variables.get(argument, argument))
-        )
+        return playbook.LOOKUPS[name](self.new_run(self._scope(variables)), int(variables.get(argument, argument)))
 
     def _name(self, name: str, variables: Variables) -> str:
         return self._lookup(name, variables)[0] if name.startswith("{{") else name
@@ -221,12 +221,10 @@ class Invocation:
             for item in self._lookup(task["loop"], variables) if "loop" in task else [{}]:
                 self.tasks.append((name, host, " ".join(filter(None, map(item.get, ("do", "node", "name"))))))
                 if ACTION in task:
-                    step, scope = variables.get("mesosc_step", 0), playbook.scope_of(variables.get)
+                    step, scope = variables.get("mesosc_step", 0), self._scope(variables)
                     self.perform(item.get("do", task[ACTION]["do"]), item.get("node", host), step, scope)
                     if item.get("do") == "announce":
-                        playbook.LOOKUPS["step_title"](
-                            self.new_run(playbook.scope_of(variables.get)), variables["mesosc_step"]
-                        )
+                        playbook.LOOKUPS["step_title"](self.new_run(self._scope(variables)), variables["mesosc_step"])
                 elif item["name"] not in self.inventory:
                     self.inventory.append(item["name"])
                     variables["ansible_play_hosts_all"].append(item["name"])

@@ -14,7 +14,7 @@ from .survey import prepare, start_tasks
 from .task import Call
 
 
-def scope_of(variable: Callable[[str], object]) -> Scope:
+def scope_of(variable: Callable[[str], object], is_in_limit: Callable[[str], bool]) -> Scope:
     """From Ansible's own variables."""
 
     def names(name: str) -> tuple[str, ...]:
@@ -26,7 +26,7 @@ def scope_of(variable: Callable[[str], object]) -> Scope:
         hosts=names("ansible_play_hosts_all"),
         batch=names("ansible_play_batch"),
         tags=names("ansible_run_tags"),
-        limit=tuple(str(variable("ansible_limit") or "all").split(",")),
+        is_in_limit=is_in_limit,
         forks=forks if isinstance(forks, int) else 1,
         is_dry_run=is_dry_run,
         shows_diff=is_dry_run or variable("ansible_diff_mode") is True,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Protocol
@@ -64,8 +64,8 @@ class Scope:
     """How many hosts run a task at the same time."""
     is_dry_run: bool = False
     shows_diff: bool = False
-    limit: tuple[str, ...] = ("all",)
-    """The patterns of Ansible's --limit. They also apply to departed hosts, which aren't in the inventory."""
+    is_in_limit: Callable[[str], bool] = lambda _: True
+    """Ansible's --limit also applies to departed hosts, although `hosts` lists them all."""
     is_restore: bool = False
     maintenance: Maintenance | None = None
     has_review: bool = False

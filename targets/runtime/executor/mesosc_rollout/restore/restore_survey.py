@@ -180,9 +180,7 @@ class RestoreSurvey:
 
     def require_request(self) -> None:
         run = self.run
-        limit = run.scope.limit
-        excluded = set() if {"all", "*"} & set(limit) else set(self.old.to_retire()).difference(run.plan.nodes, limit)
-        if excluded or not set(run.plan.nodes) <= set(run.scope.hosts):
+        if not all(map(run.scope.is_in_limit, self.old.to_retire())) or not set(run.plan.nodes) <= set(run.scope.hosts):
             raise RolloutError("A restore has to find all old servers, so it can't run with [[limit]].")
         if run.is_check_mode or run.scope.has_review:
             return

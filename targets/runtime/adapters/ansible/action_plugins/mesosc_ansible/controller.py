@@ -11,6 +11,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from ansible.errors import AnsibleError
+from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible.utils.display import Display
@@ -57,6 +58,19 @@ class AnsibleController:
     def variable_names(self) -> list[str]:
         return list(map(str, self.variables))
 
+    def is_in_limit(self, host: str) -> bool:
+        """Plugins have no access to the run's inventory, so a copy evaluates the patterns."""
+        limit, groups = self.variable("ansible_limit"), self.variable("groups")
+        if not limit or not isinstance(groups, Mapping):
+            return True
+        inventory = InventoryManager(self.loader, parse=False)
+        for group, members in groups.items():
+            inventory.add_group(group)
+            for member in members:
+                inventory.add_host(member, group=group)
+        inventory.subset(limit)
+        return any(each.name == host for each in inventory.get_hosts())
+
     def read(self, path: str) -> bytes:
         try:
             return Path(self.loader.get_real_file(f"{self.project}/{path}")).read_bytes()
@@ -80,4 +94,5 @@ def current_run(controller: AnsibleController) -> Run:
     store, parent = FileStore(directory), multiprocessing.parent_process()
     # The name of Ansible's temporary directory has a random part.
     holder = Holder.of_run(store, parent.pid or 0 if parent else os.getpid(), str(directory))
-    return Run(Project(controller.project), store, controller, holder, scope_of(controller.variable))
+    scope = scope_of(controller.variable, controller.is_in_limit)
+    return Run(Project(controller.project), store, controller, holder, scope)
