@@ -131,6 +131,19 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     expect(endedTasks(before)).toEqual([]);
   });
 
+  scenario("the masters are rolled back while the elected one can't read the registry", async (_, before) => {
+    const peers = masters().map(({ address }) => address);
+    const rule = `iif != lo ip saddr { ${peers.join(", ")} } tcp dport 5050 reject with tcp reset`;
+    for (const host of masters())
+      await shell(host, `nft 'table inet fault { chain input { type filter hook input priority 0; ${rule}; }; }'`);
+    const result = await rollOut({ masters: `${deployed.masters}  registry_fetch_timeout = 5min` }, "--set tries=20");
+    for (const host of masters()) await shell(host, "nft delete table inet fault; systemctl restart mesos-master");
+    assertFailed(result);
+    expect(result.output).toContain("Rolled back");
+    expect(result.output).not.toContain("Not rolled back");
+    expect(endedTasks(before)).toEqual([]);
+  });
+
   scenario("a dead master is replaced, and boots again", async ({ z1, z3 }, before) => {
     await z3.cut();
     assertSucceeded(await rollOut({ on: ["z1", "z2", "z6"] }, `--set down=${z3.address}`));
@@ -235,10 +248,17 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     await shell(z5, "systemctl stop ssh-of-the-test");
     assertFailed(await rollOut(change));
     // The rollout pauses for the clients while the masters accept both protocols.
-    await rollOut(change, "--set down=z5");
+    expect((await rollOut(change, "--set down=z5 --set tries=300")).output).toContain("again to resume");
     const { output } = await checkout.run("mesosc status prod.mesos --timeout 20");
     expect(output).toMatch(/z5 .*TLS off, not optional/);
     expect(output).toContain("TLS optional, not required");
+    const refused = await rollOut(change, "--set clients_updated=all");
+    assertFailed(refused);
+    expect(refused.output).toContain("z5 can't be reached, but is still registered");
+    expect(await activeAgents()).toBe(2);
+    await serveSsh(currentRun().folders[0], [z5]);
+    assertSucceeded(await rollOut(change, "--set clients_updated=all --set tries=300"));
+    assertSucceeded(await checkout.run("mesosc status prod.mesos --timeout 20"), "status");
     expect(endedTasks(before)).toEqual([]);
   });
 });

@@ -25,13 +25,35 @@ const exits = (host: string, status: string, seconds: number) => [
 describe.skipIf(lacks("python3"))("masters with TLS", () => {
   test.each([
     ["one master stalls", exits("a", "starting", 60), "abc", []],
-    ["two masters stall", [...exits("a", "starting", 60), ...exits("b", "starting", 60)], "abc", ["b"]],
+    ["a master loses its first write", exits("a", "starting", 18), "abc", []],
+    ["all masters stall", ["a", "b", "c"].flatMap((host) => exits(host, "starting", 60)), "abc", ["c"]],
     ["a master exits right after its election", exits("a", "starting", 2), "abc", ["a"]],
     ["a leader exits after its recovery", [["a", 0, "starting"], ...exits("a", "leading", 60)], "abc", ["a"]],
     ["a standby exits", exits("a", "working", 60), "abc", ["a"]],
     ["the next leader may have the old settings", exits("a", "starting", 60), "ab", ["a"]],
   ])("the exits that fail a step if %s", async (_, probes, changed, expected) => {
     expect(await executorResult(watch(probes, changed))).toEqual(expected);
+  });
+
+  test.each([
+    ["rollback", "working", true],
+    ["rollback", "restarting", true],
+    ["rollback", "leading", false],
+    ["rollback", "unknown", false],
+    ["rollback", "stopped", false],
+    ["restart", "working", false],
+  ])("a %s beside a master that isn't ready and one that is %s passes the gate: %s", async (action, status, passes) => {
+    const script = `
+from dataclasses import fields
+from mesosc_rollout.gate import Turn, quorum_remains
+from mesosc_rollout.hosts.report import Report
+from mesosc_rollout.plan import Step
+turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
+    step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", first_data_id="",
+    group=Fake(voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(differ_from=lambda _: False),
+    reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
+result = quorum_remains(Turn(**turn)) is None`;
+    expect(await executorResult(script)).toBe(passes);
   });
 
   test.each([

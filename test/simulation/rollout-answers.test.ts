@@ -649,13 +649,17 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     [deployed, { source: changed, stateEdit: ['"host":"10.0.0.2"', '"host":"z2"'] }],
     restarted,
   ],
-  "a second stalled master rolls the step back": [
-    [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 2 }],
+  "the last master validates a step if the others stall": [
+    [threeMasters, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 2 }],
+    { status: 0 },
+  ],
+  "a step is rolled back if all masters stall": [
+    [threeMasters, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 3 }],
     { status: 2, ...matching(/^(?![^]*after the rollback)[^]*has exited since its restart[^]*Rolled back/) },
   ],
   "a rollback after which no master leads is reported": [
     [{ source: `${cluster()}masters on z*` }, { source: `${cluster()}masters on z* { cluster = x }`, stalls: 99 }],
-    { status: 2, ...saying("The cluster is not healthy after the rollback.") },
+    { status: 2, ...matching(/^(?![^]*Not rolled back)[^]*The cluster is not healthy after the rollback/) },
   ],
   "a service is enabled at boot without a restart": [
     [deployed, { hosts: { z2: { disabled: ["zookeeper"] } } }],

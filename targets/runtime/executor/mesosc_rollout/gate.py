@@ -318,7 +318,7 @@ def quorum_remains(turn: Turn) -> str | None:
         healthy = turn.healthy(step.needs_of, without=host)
         if turn.report(host).is_leader:
             healthy += [each for each in step.shut_out if turn.report(each).status == "starting"]
-        if len(healthy) >= step.needs_count or _is_expendable(turn, host):
+        if len(healthy) >= step.needs_count or _is_expendable(turn, host) or _rolls_back_leaderless_masters(turn):
             continue
         others = [each for each in step.needs_of if each != host and each not in healthy]
         problem = (
@@ -535,6 +535,12 @@ def _resync_before_membership_change(turn: Turn) -> str:
     if is_possible or is_down or 2 * len(set(present.voters).difference(damaged)) <= len(present.voters):
         return ""
     return f"The members of {step.service} can't change: {_describe_damage(turn)}. {present.advice(group, turn.resync)}"
+
+
+def _rolls_back_leaderless_masters(turn: Turn) -> bool:
+    """If the new settings keep every master from leading, the elected one is never ready, and there is no service to protect."""
+    is_leaderless = all(turn.report(host).status in ("working", "starting", "restarting") for host in turn.group.voters)
+    return turn.step.kind.undoes and turn.group.is_registrar and is_leaderless
 
 
 def _is_expendable(turn: Turn, host: str) -> bool:

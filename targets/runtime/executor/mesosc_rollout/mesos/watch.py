@@ -17,8 +17,8 @@ from ..task import Task
 from .goal import FAILOVER_SECONDS, Goal, Shortfall, warn_of_uncounted_agents, without_failed_agents
 from .roster import NoRoster, Roster
 
-STALL_SECONDS = 30
-"""An elected master that takes this long to read the registry has probably lost its request; see `Watch._has_stalled`."""
+STALL_SECONDS = 10
+"""An elected master that takes this long to recover the registry has probably lost a request; see `Watch._has_stalled`."""
 
 
 @dataclass(frozen=True)
@@ -40,8 +40,8 @@ def watchers(run: Run) -> list[str]:
     return [host for host in masters.members if host in run.rollout.reached and host not in joining]
 
 
-def stalled_master(run: Run, index: int) -> Table[str]:
-    """The one master whose exit doesn't fail a checkpoint. Unlike the watch, it is still needed after the goal is reached."""
+def stalled_masters(run: Run, index: int) -> Table[bool]:
+    """The masters whose exit doesn't fail a checkpoint. Unlike the watch, they are still needed after the goal is reached."""
     return Table(run.store, f"stalled{index}")
 
 
@@ -53,7 +53,7 @@ class Watch:
         self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
         self.start: Table[float] = Table(run.store, f"watch{index}")
         self.unready_since: Table[float | None] = Table(run.store, f"unready{index}")
-        self.stalled = stalled_master(run, index)
+        self.stalled = stalled_masters(run, index)
 
     @property
     def verdict(self) -> Verdict:
@@ -89,13 +89,13 @@ class Watch:
 
     def _find_exit(self, task: Task) -> Verdict | None:
         for (host, service), then in self.changed.items():
-            if host != task.host.name or host == self.stalled.get():
+            if host != task.host.name or self.stalled.get(host):
                 continue
             report = task.host.probe(service)
             if not report.has_exited_since(then):
                 self._track_readiness(host, report)
             elif self._has_stalled(host, report):
-                self.stalled.put(host)
+                self.stalled.put(True, host)
             else:
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
@@ -109,15 +109,15 @@ class Watch:
     def _has_stalled(self, host: str, report: Report) -> bool:
         """Whether a master has exited because of a race in Mesos, so that the next leader can validate the settings.
 
-        When the old leader's session expires, the masters reconnect to each other. That can drop the new leader's first request,
-        which it never repeats, so it aborts after `registry_fetch_timeout`. TLS handshakes make this likely (seen with 1.11.0).
+        When the old leader's session expires, the masters reconnect to each other. That can drop the new leader's first read
+        or write, which it never repeats, so it aborts after 60 or 20 seconds by default. TLS handshakes make this likely, even in
+        consecutive elections (seen with 1.11.0).
         """
         masters, since = self.run.plan.masters, self.unready_since.get(host)
-        has_successor = len(masters.members) > 1 and all(
+        has_successor = len(self.stalled.names()) + 1 < len(masters.members) and all(
             (each, masters.service) in self.changed for each in masters.members
         )
-        is_first = self.stalled.get() is None
-        return is_first and has_successor and since is not None and report.time - since >= STALL_SECONDS
+        return has_successor and since is not None and report.time - since >= STALL_SECONDS
 
     def _poller(self, task: Task) -> Callable[[bool], Verdict | None]:
         def poll(is_overdue: bool) -> Verdict | None:

@@ -13,7 +13,7 @@ from ..gate import is_known_relapse, relapse
 from ..hosts.report import Report
 from ..mesos import drain, lost_logs, registration
 from ..mesos.goal import Goal, goal_after, require_no_cut_off_agents
-from ..mesos.watch import Watch, stalled_master, watchers, with_framework_leaders
+from ..mesos.watch import Watch, stalled_masters, watchers, with_framework_leaders
 from ..plan import Group, Step
 from ..repairs import first_data_id, foreign_hosts
 from ..restore import lost_majority
@@ -280,9 +280,9 @@ def evaluate(task: Task) -> Result:
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
     run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
     forget_copied_data(run)
-    stalled = stalled_master(run, task.step).get()
-    if stalled is not None:
-        key = (stalled, run.plan.masters.service)
+    stalled = sorted(stalled_masters(run, task.step).names())
+    for master in stalled:
+        key = (master, run.plan.masters.service)
         checks = {**checks, key: replace(checks[key], after_change=None)}
     problems: dict[str, list[str]] = {}
     unhealthy = []
@@ -307,9 +307,8 @@ def evaluate(task: Task) -> Result:
     _require_one_leader(run, reports)
     if checkpoint.finished is not None:
         deployed.save(run)
-    if stalled is None:
-        return {}
-    return {"msg": [f"The master on {stalled} timed out reading the registry, and exited. Another master took over."]}
+    notes = [f"The master on {host} timed out recovering the registry, and exited." for host in stalled]
+    return {"msg": [" ".join([*notes, "Another master took over."])]} if stalled else {}
 
 
 def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[list[str], list[str]]:
