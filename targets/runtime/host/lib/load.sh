@@ -56,14 +56,19 @@ run_load_check() {
   megabytes=$(spare_megabytes)
   [ "$megabytes" -ge 128 ] || { echo "unknown - 0 the host can spare only $megabytes MB of memory"; return; }
   # The JVM needs memory besides its heap. Untouched heap costs nothing, and growing it would copy the data.
-  megabytes=$((megabytes - 64)) initial=$((64 + (bytes >> 19)))
+  megabytes=$((megabytes * 15 / 16 - 64)) initial=$((64 + (bytes >> 19)))
   [ $seconds -le 1800 ] || seconds=1800
   [ -z "$load_options" ] || mapfile -t properties <<<"$load_options"
   # These versions run without a snapshot, and a newer one may be installed already.
   [[ ! $load_version =~ ^3\.(4\.|5\.[0-2]$) ]] || properties+=(-Dzookeeper.snapshot.trust.empty=true)
-  options=("-Xmx${megabytes}m" "-Xms$((initial < megabytes ? initial : megabytes))m" -Xmn24m -XX:+UseSerialGC -XX:-UsePerfData)
-  # The optimizing compiler only pays off for large data.
-  [ "$bytes" -gt $((256 << 20)) ] || options+=(-XX:TieredStopAtLevel=1)
+  options=("-Xmx${megabytes}m" "-Xms$((initial < megabytes ? initial : megabytes))m" -Xmn24m -XX:-UsePerfData)
+  if [ "$bytes" -gt $((256 << 20)) ]; then
+    # Copying the tree into the old generation takes a third of the time. So do it once, on two cores, and in large blocks.
+    options+=(-XX:+IgnoreUnrecognizedVMOptions -XX:MaxTenuringThreshold=0 -XX:+UseParallelGC -XX:ParallelGCThreads=2)
+    options+=(-XX:OldPLABSize=65536 -XX:+UseTransparentHugePages)
+  else
+    options+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
+  fi
   options+=(-XX:+SuppressFatalErrorMessage "-Dfile.encoding=$1" "-Djava.io.tmpdir=$links/work" "${properties[@]}")
   words=(LoadCheck "$links/files" "$links/work" "$load_version" "$zxid" "$extent")
   # The service's user may own the JAR files, so root must not run them.

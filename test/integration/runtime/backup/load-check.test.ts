@@ -1,5 +1,5 @@
 // The load check, on the data of a real server. test/scenarios/load-check.scenario.ts has more corruptions and versions.
-import { cpSync, chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, chmodSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -43,6 +43,8 @@ describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load chec
     const { folder, zxid } = await savedData({ settings: `${limit}  snapshot.compression.method = snappy` }, 3e6);
     // A crash can leave this file, which newer servers delete.
     writeFileSync(join(folder, "log.ff"), "");
+    // Large data gets other options for the JVM. Zeros at the end of a log are preallocated space.
+    truncateSync(join(folder, "log.1"), 300e6);
     const before = filesIn(folder);
     const verdict = await loadVerdict(clusterWith(limit), [folder, folder]);
     expect(verdict).toMatch(new RegExp(`^yes ${zxid} (0|\\d{10}) ZooKeeper 3\\.\\d\\.\\d+ loads the data$`));
