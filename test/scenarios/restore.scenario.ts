@@ -139,7 +139,9 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     await untilServing(run, [down]);
     await shell(first, "systemctl stop zookeeper; rm -r /{var/lib/zookeeper,srv/txlog}/version-2");
     await untilServing(run, servers.slice(1));
-    expect((await run.checkout.rollOut(file)).output).toContain(`resync=${first.name}`);
+    const { output } = await run.checkout.rollOut(file);
+    expect(output).toContain(`the data on ${down.name} is from before the last restore`);
+    expect(output).toContain(`resync=${first.name}`);
     assertSucceeded(await run.checkout.rollOut(file, `--set resync=${first.name}`));
     await assertRestored(run, servers, backup, kept);
     await assertInSync(run, servers, file);

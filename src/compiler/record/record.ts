@@ -158,7 +158,7 @@ export interface PeerCredentials {
   readonly accepts: readonly RecordText[];
 }
 
-/** The playbook stores this instead of a digest if files were edited on the host. */
+/** A rollout stores this instead of a digest if the host is out of sync. */
 export const driftedFiles = "drifted";
 
 /** Marks collected files that differ from the generated ones. It never equals a digest. */

@@ -57,7 +57,7 @@ function rowWithExample(changes: Group<PlannedChange>): Row {
 
 export const fileReasons: Readonly<Record<NonNullable<PlannedChange["files"]>, string>> = {
   changed: "same settings, different files",
-  drifted: "files edited on the host (drift)",
+  drifted: "out of sync on the host (drift)",
   unknown: "same settings, deployed files unknown",
 };
 

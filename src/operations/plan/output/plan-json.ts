@@ -51,7 +51,8 @@ interface ChangeJson extends Pick<PlannedChange, "node" | "kind"> {
   }[];
   /**
    * A reason for the restart other than `differences`. `changed`: the settings are the same, but the generated files differ.
-   * `drifted`: files were edited on the host. `unknown`: the settings are the same, and the deployed files weren't recorded.
+   * `drifted`: the host is out of sync, as after a manual edit, a reinstallation or a missed restore.
+   * `unknown`: the settings are the same, and the deployed files weren't recorded.
    */
   readonly files?: PlannedChange["files"];
   /** What runs the imported daemon until a step hands it over to the service. */

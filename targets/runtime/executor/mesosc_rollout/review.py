@@ -237,6 +237,9 @@ def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
         yield f"backs up the data on {listed(saving)} after the stop"
     if returning := [host for host in hosts if host in step.returning]:
         yield f"starts with the data that is on {listed(returning)}"
+    resynced = {host: run.facts.get(host) for host in hosts if host in step.resync}
+    if late := [host for host, facts in resynced.items() if facts and step.service in facts.missed_restore]:
+        yield f"the data on {listed(late)} is from before the last restore"
 
 
 def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:

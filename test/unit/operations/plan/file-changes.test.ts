@@ -51,7 +51,7 @@ test("the plan is empty after a rollout", async () => {
 
 test.each([
   ["changed", ',"files":"0123"', "same settings, different files"],
-  ["drifted", ',"files":"drifted"', "files edited on the host (drift)"],
+  ["drifted", ',"files":"drifted"', "out of sync on the host (drift)"],
   ["unknown", "", "same settings, deployed files unknown"],
 ])("%s files are a restart step with a reason", async (files, field, reason) => {
   const { folder, run, compile, rollOut, plan } = project(ensemble);
