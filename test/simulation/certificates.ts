@@ -10,7 +10,7 @@ export async function provideCertificates(folder: string): Promise<void> {
   // All operators share the digest key, without which a rotation is blocked.
   mkdirSync(join(folder, "out"), { recursive: true });
   writeFileSync(join(folder, "out/.mesosc.key"), `${"0".repeat(64)}\n`, { mode: 0o600 });
-  if (existsSync(join(folder, "new"))) return;
+  if (!source.includes("tls = true") || existsSync(join(folder, "new"))) return;
   for (const name of ["old", "new"]) {
     writeFileSync(join(folder, "issue.mesos"), source.replace(/"(?:old|new)"/, `"${name}"`));
     await mesosc(["certs", "issue.mesos"], { folder });

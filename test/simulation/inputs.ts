@@ -358,11 +358,11 @@ export const typicalRollouts: readonly Rollout[] = [
   withNewId(membership("servers", 2, 1, 1)),
 ];
 
-function withCa(directory: "old" | "new", servers: number): string {
+function withCa(directory: "old" | "new", servers: number, options = "tls = true"): string {
   const numbers = Array.from({ length: servers }, (_, index) => index + 1);
   return `cluster c { os = debian12  certificates { directory = "${directory}" } }
 ${numbers.map((each) => `node s${each} at 10.0.0.${each}`).join("\n")}
-ensemble main on s* { tls = true  ids = { ${numbers.map((each) => `s${each}: ${each}`).join(", ")} } }
+ensemble main on s* { ${options}  ids = { ${numbers.map((each) => `s${each}: ${each}`).join(", ")} } }
 `;
 }
 
@@ -373,3 +373,33 @@ export const caRotations: readonly Rollout[] = [3, 5].map((servers) => ({
   before: withCa("old", servers),
   after: withCa("new", servers),
 }));
+
+const users = 'users { app = "12345678" }';
+const peerUsers = 'peer_users { quorum = "87654321" }';
+const ownClientTls = `clientPort = 0  secureClientPort = 2281  ssl.keyStore.location = "/k"  ssl.trustStore.location = "/t"
+  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory  ssl.clientAuth = none`;
+const tlsChanges = {
+  "no TLS": ["", ""],
+  "own certificates": ["", `${tls}  ${ownClientTls}`],
+  "TLS on": ["", "tls = true"],
+  "TLS off": ["tls = true", ""],
+} as const;
+const passwordChanges = {
+  "no passwords": ["", ""],
+  "client passwords": ["", users],
+  "optional client passwords": [users, `${users}  sessionRequireClientSASLAuth = false`],
+  "peer passwords": ["", peerUsers],
+  "all passwords": ["", `${users}  ${peerUsers}`],
+} as const;
+
+/** Their transition rules share phases, and most of them stop for clients. */
+export const securityChanges: readonly Rollout[] = Object.entries(tlsChanges)
+  .flatMap(([tlsName, [oldTls, newTls]]) =>
+    Object.entries(passwordChanges).map(([name, [oldPasswords, newPasswords]]) => ({
+      name: `${tlsName}, ${name}`,
+      service: "zookeeper",
+      before: withCa("old", 3, `${oldTls}  ${oldPasswords}`),
+      after: withCa("old", 3, `${newTls}  ${newPasswords}`),
+    })),
+  )
+  .filter(({ before, after }) => before !== after);

@@ -5,7 +5,16 @@ import { isFull, seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { planOf, type ClusterChange } from "./changes.ts";
 import { simulate } from "./driver.ts";
-import { caRotations, changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./inputs.ts";
+import {
+  caRotations,
+  changeOf,
+  changesOf,
+  kinds,
+  observerChangesOf,
+  securityChanges,
+  typicalRollouts,
+  type Kind,
+} from "./inputs.ts";
 import { regressions } from "./regressions.ts";
 
 const { SIMULATE: size, SCENARIO: traced, MODE: mode } = process.env;
@@ -30,8 +39,8 @@ function membershipChanges(kind: Kind): readonly ClusterChange[] {
 
 function changesIn(scenarios: readonly string[]): readonly object[] {
   const names = new Set(scenarios.map((each) => each.split(" / ")[0]));
-  return [...typicalRollouts, ...caRotations, ...kinds.flatMap(membershipChanges)].filter(({ name }) =>
-    names.has(name),
+  return [...typicalRollouts, ...caRotations, ...securityChanges, ...kinds.flatMap(membershipChanges)].filter(
+    ({ name }) => names.has(name),
   );
 }
 
@@ -73,6 +82,12 @@ describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {
 
   test.each(caRotations)("keeps the invariants with $name", async (change) => {
     await expectNoFailures(change.name, { changes: [change], ...sampleSize(6, 2) });
+  });
+
+  test("resumes the reviewed plan after a stop for clients", async () => {
+    const sample = { changes: securityChanges, singles: 0, pairs: 0 };
+    const { failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...sample });
+    expect(failures).toEqual([]);
   });
 
   // Unlike a run, a review takes no lock, so it reads hosts that have no records at all.

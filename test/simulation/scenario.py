@@ -164,6 +164,7 @@ class Simulation:
         first = self.operator.run(self._first_flags())
         # The steps after a stop for clients get faults too.
         if not self.injected and "Reconfigure them, and " in first.output:
+            self._check_resumed_plan()
             first = self.operator.run(self._first_flags())
         self.first_points = list(world.points)
         self._await_rival()
@@ -287,6 +288,16 @@ class Simulation:
                 operator.compile(self.change.after)
             run = None
         world.violate("no end", operator.runs[-1].output)
+
+    def _check_resumed_plan(self) -> None:
+        """After a stop for clients, `mesosc apply` plans again. That must leave the rest of the reviewed plan."""
+        project = self.operator.project
+        stop = next(index for index, step in enumerate(project.plan.steps) if step.clients)
+        reviewed = project.plan.steps[stop + 1 :]
+        resumed = compile_cached(self.folder / "compiler", self.operator.source, project.state).plan.steps
+        before, after = ([(step.action, step.nodes, step.clients) for step in each] for each in (reviewed, resumed))
+        if before != after:
+            self.world.violate("resumed plan", f"{[step.text for step in resumed]} instead of {before}")
 
     def _check_removed_hosts(self) -> None:
         """The plan still has the steps that removed a host, but a later run has no reason to contact it."""

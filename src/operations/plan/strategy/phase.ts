@@ -9,6 +9,7 @@ import {
   type SettingName,
 } from "../../../compiler/record/setting-name.ts";
 import { defaultOf, isRecordText, printRecordValue } from "../../../compiler/record/value.ts";
+import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { isKnown, Secret } from "../../../support/secret.ts";
 import { versionOf, type PlannedChange } from "../changes/planned-change.ts";
 import { PemFile } from "../certificates/pem-file.ts";
@@ -79,6 +80,13 @@ export function hasReached(phase: Phase, change: PlannedChange): boolean {
   };
   const unchanged = settings.filter((setting) => findSetting(change.changes, setting) === undefined);
   return change.changes.every(waitsForLater) && unchanged.every((setting) => isFinalValue(setting, change));
+}
+
+/** Whether a change only ends a phase: it replaces one of its interim values, or removes a setting that it keeps. */
+export function endsPhase({ settings, keeps = [] }: PhaseFacts, change: Change, target: DaemonTarget): boolean {
+  const name = printSettingName(change, target);
+  if (Object.hasOwn(settings, name)) return isSameText(settings[name], change.before);
+  return change.after === undefined && keeps.some((pattern) => matches(name, pattern));
 }
 
 /** Whether the phase gives the service the configuration of the cluster file. */

@@ -1,10 +1,21 @@
 // Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
 import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { majority } from "../../../compiler/model/voters.ts";
-import { readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
+import type { Change } from "../../../compiler/record/compare.ts";
+import { isSameSetting, readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import { quorumOption, votersByPhase } from "./membership.ts";
-import { finalValue, hasReached, isFinal, type FinalSettings, type Phase, type RotationPhase } from "./phase.ts";
+import { lastPhasesOf } from "./transition-rules.ts";
+import {
+  endsPhase,
+  finalValue,
+  hasReached,
+  isFinal,
+  settingsIn,
+  type FinalSettings,
+  type Phase,
+  type RotationPhase,
+} from "./phase.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 
 /** Transition rules, a membership change and a CA rotation share phases. `changes` belong to one group; `voters` are its final voters. */
@@ -45,9 +56,25 @@ function quorumSetting([first]: readonly PlannedChange[], voters: readonly strin
 
 /** An interrupted rollout may have completed the first phases, and the last ones may equal the cluster file. */
 function withoutRedundant(phases: readonly Phase[], changes: readonly PlannedChange[]): readonly Phase[] {
+  if (phases.every((phase) => changes.every((change) => isReadyForClients(phase, change)))) return [];
   const first = phases.findIndex((phase) => !changes.every((change) => hasReached(phase, change)));
   const last = phases.findLastIndex((phase) => !changes.every((change) => isFinal(phase, change)));
   return first === -1 ? [] : phases.slice(first, last + 1);
+}
+
+/**
+ * Whether a phase exists only for clients, and would give them nothing new. After their pause, the other rules that shared the phase
+ * no longer apply, but their interim settings remain. The final restart ends those.
+ */
+function isReadyForClients(phase: Phase, change: PlannedChange): boolean {
+  if (phase.voters !== undefined || phase.rotation !== undefined) return false;
+  if (!phase.facts.every(({ until }) => until === "clients")) return false;
+  const { target } = change;
+  const own = settingsIn(phase, change);
+  const isLeftover = (each: Change): boolean =>
+    !own.some((setting) => isSameSetting(setting, each)) &&
+    lastPhasesOf(target).some((last) => endsPhase(last, each, target));
+  return hasReached(phase, { ...change, changes: change.changes.filter((each) => !isLeftover(each)) });
 }
 
 /** Undefined if no transition rule has phases. */

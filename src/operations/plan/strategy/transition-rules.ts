@@ -1,5 +1,5 @@
 // Finds the transition rules that apply to a change, for which a plain rolling restart isn't enough.
-import { familyOf, type TransitionRule, type OptionFacts } from "../../../compiler/catalog/option.ts";
+import { familyOf, type TransitionRule, type OptionFacts, type PhaseFacts } from "../../../compiler/catalog/option.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { featureOf, type Member } from "../../../compiler/model/cluster.ts";
 import { effectiveText as effectiveSetting } from "../../../compiler/model/member-settings.ts";
@@ -185,6 +185,11 @@ export function watchedSettings(target: DaemonTarget, members: readonly Member[]
  */
 export function watchedOwnSettings({ id }: Member): readonly string[] {
   return id === undefined ? [] : ["id", `server.${String(id)}`];
+}
+
+/** The last phase of each of the daemon's rules. */
+export function lastPhasesOf(target: DaemonTarget): readonly PhaseFacts[] {
+  return rulesOf(target).flatMap(({ rule }) => rule.rounds?.at(-1) ?? []);
 }
 
 /** A rule, the option or variable that declares it, and the setting whose change triggers it. */
