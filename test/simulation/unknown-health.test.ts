@@ -46,6 +46,15 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     });
   });
 
+  test("a refusal doesn't suggest a restore for servers that only reject the credentials", async () => {
+    const decide = `
+    from mesosc_rollout import gate
+    group = Fake(voters=["z1"], is_registrar=False, service="zookeeper")
+    turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), present=None, report=lambda _: report)
+    return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
+    expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: true, refused: false });
+  });
+
   test("a rerun keeps the backup of an earlier run only if the ensemble is known not to serve", async () => {
     const decide = `
     backup = Fake(service="zookeeper", host="z1", change="c", time=0, origin="")

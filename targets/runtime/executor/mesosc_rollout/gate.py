@@ -153,7 +153,9 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
             return postponed
         members = [host for host in {*turn.group.voters, *turn.step.needs_of} if host not in turn.joining]
         reports = {host: turn.report(host) for host in members}
-        suspects = [host for host in members if host in turn.damaged or not turn.report(host).is_serving]
+        # A member that rejects the credentials runs, so only its data can be in doubt.
+        running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
+        suspects = [host for host in members if host in turn.damaged or host not in running]
         has_majority = not members or 2 * len(suspects) < len(members)
         recovery = lost_logs if turn.group.is_registrar else lost_majority
         advised = refusal if has_majority else f"{refusal}\n{recovery.POSSIBLE_LOSS}"
