@@ -50,7 +50,7 @@ from mesosc_rollout.hosts.report import Report
 from mesosc_rollout.plan import Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
     step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", first_data_id="",
-    group=Fake(voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(differ_from=lambda _: False),
+    group=Fake(voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(stranded=(), differ_from=lambda _: False),
     reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);

@@ -101,6 +101,11 @@ export const regressions: readonly string[] = [
   "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck at 2 / s2 has-foreign-data at 11 / s1 loses-mount at 48 / s3 loses-mount at 48 / revert",
   // The run failed just before the respawned daemon had a quorum again.
   "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 respawns at 7 / check",
+  // The downtime began although a later restart was certain to be refused.
+  "servers: s1 l1 p1 p2 p3 p4 / plan / leader 5 / p3 rejects-probes at 150 / s1 hangs at 349 / revert",
+  // The advice counted a new voter that nobody listed yet, and that couldn't rejoin without the damaged server.
+  "servers: s1 s2 j1 l1 p1 p2 / plan / leader 5 / s2 corrupts-data at 100 / p1 reboots at 186 / revert",
+  "servers: 3 stay, 2 join, 0 leave / plan / leader 0 / s2 corrupts-data at 20 / j1 reboots at 70 / recompile",
 ];
 
 export const restoreRegressions: readonly string[] = [

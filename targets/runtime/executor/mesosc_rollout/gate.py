@@ -381,6 +381,11 @@ def downtime_will_end(turn: Turn) -> str | None:
         refusal = rule(upcoming)
         if refusal is not None:
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
+    if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
+        later = [*(step.hosts if step.starts_service else ()), *turn.upcoming]
+        members = tuple(host for host in later if host not in turn.joining)
+        if refusal := hosts_are_ready(replace(turn, step=replace(step, action="restart"), hosts=members)):
+            return f"This step takes {step.service} down until its members have restarted. {refusal}"
     if step.changes_membership and set(turn.upcoming).intersection(turn.damaged):
         return " ".join([f"This step takes {step.service} down.", *_advice_for_members(turn, ())])
     required = min(group.quorum, turn.simultaneous)
@@ -548,6 +553,8 @@ def _rolls_back_leaderless_masters(turn: Turn) -> bool:
 def _is_expendable(turn: Turn, host: str) -> bool:
     """Whether the host is known to serve no clients, so that the step can only help."""
     step, group, report = turn.step, turn.group, turn.report(host)
+    if host in turn.present.stranded and host not in group.voters:
+        return True
     if step.kind.shrinks:
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
         return report.status in NOT_RUNNING or is_outsider

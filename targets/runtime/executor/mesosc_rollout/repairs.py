@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from typing import Literal
 
 from .advice import placeholder
 from .hosts.report import Report
@@ -20,11 +21,25 @@ class Members:
 
     voters: tuple[str, ...] = ()
     observers: tuple[str, ...] = ()
+    stranded: tuple[str, ...] = ()
+    """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
 
     @staticmethod
-    def of(records: Mapping[str, Record | None]) -> Members:
-        observers = tuple(node for node, record in records.items() if record and _is_observer(record))
-        return Members(tuple(node for node in records if node not in observers), observers)
+    def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Members:
+        """`records` are by host. `waiting` has the hosts that are running but not ready."""
+        voters, observers, stranded = [], [], []
+        for host, record in records.items():
+            role = _role_in(record, record)
+            if host in waiting and role == "voter":
+                seen = {_role_in(other, record) for name, other in records.items() if name != host}
+                if seen in ({"observer"}, {"absent"}):
+                    stranded.append(host)
+                    role = seen.pop()
+            if role == "observer":
+                observers.append(node_of(host))
+            elif role != "absent":
+                voters.append(node_of(host))
+        return Members(tuple(voters), tuple(observers), tuple(stranded))
 
     def differ_from(self, group: Group) -> bool:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
@@ -45,9 +60,15 @@ def quorum_in(record: Record) -> int:
     return int(quorum) if quorum.isdecimal() else 0
 
 
-def _is_observer(record: Record) -> bool:
-    options = record.service.get("options")
-    return isinstance(options, dict) and ":observer" in str(options.get(f"server.{record.service.get('id')}"))
+def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:
+    """What one server's list says about a member. Masters and standalone servers have no list."""
+    options = listing.service.get("options") if listing and listing.voters else None
+    if member is None or not isinstance(options, dict):
+        return "unknown"
+    line = options.get(f"server.{member.service.get('id')}")
+    if line is None:
+        return "unknown" if listing is member else "absent"
+    return "observer" if ":observer" in str(line) else "voter"
 
 
 def first_data_id(owner: str, group: str, founders: Sequence[str]) -> str:

@@ -99,13 +99,14 @@ class Batch:
         run, step = self.run, self.step
         probes = [*(run.probes(self.index).get() or ()), *([Probe(self.turn, host, own)] if own else [])]
         order, done = run.scope.hosts, set(run.done(self.index).names())
+        reports = {probe.host: probe.report for probe in probes if probe.turn == self.turn}
         return Turn(
             step=step,
             group=self.group,
             batch=self.hosts,
             hosts=(*self.hosts, *filter(None, [step.source])) if self.is_probed_together else (host,),
             probes=[(probe.host, probe.report) for probe in probes],
-            reports={probe.host: probe.report for probe in probes if probe.turn == self.turn},
+            reports=reports,
             previous=self.previous,
             unfinished=[each for each in order[: order.index(self.turn)] if each not in done],
             joining=self.joining,
@@ -115,7 +116,7 @@ class Batch:
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             leaving=self._leaving if self.group.voters else (),
             configured_quorum=self._configured_quorum(host),
-            present=self._present(),
+            present=self._present(reports),
             first_data_id=first_data_id(run.rollout.ownership.owner, step.group, self._founders()),
             forks=run.scope.forks,
             timeout=run.options.timeout,
@@ -191,10 +192,13 @@ class Batch:
         is_first_start = self.step.joins and self.step.wait == "together"
         return sorted(map(self.run.plan.address, self.group.voters)) if is_first_start else []
 
-    def _present(self) -> Members:
+    def _present(self, reports: dict[str, Report]) -> Members:
         if not self.group.voters:
             return Members()
-        return Members.of({self.run.plan.node(host): self._deployed(host) for host in self._present_hosts})
+        records = {host: self._deployed(host) for host in self._present_hosts}
+        latest = {host: reports.get(host) or self.run.report(host, self.group.service) for host in records}
+        waiting = [host for host, each in latest.items() if each and each.status == "starting"]
+        return Members.of(records, waiting, self.run.plan.node)
 
     def _missing(self) -> list[str]:
         # A membership change that can't be finished doesn't begin.
