@@ -166,7 +166,8 @@ function unlistedVoters({ restarting, staying, after, mustRestartTogether }: Sta
 
 /**
  * The first server that restarts with the new list needs a majority of that list, which can require one new voter. Several new
- * voters could form a majority with that server while the old servers still accept writes.
+ * voters could form a majority with that server while the old servers still accept writes. Even one is a risk: servers with the old
+ * list can't follow it if it is elected. So a promoted observer waits too, despite the stall that docs/reference/changes.md describes.
  */
 function earlyVoters(stage: Stage): readonly PlannedChange[] {
   const { staying, after, restarting, promoting, target } = stage;
