@@ -132,3 +132,18 @@ scenario(
     await assertInSync(run.checkout, remaining);
   },
 );
+
+scenario("a voter loses its data after the first new voter has joined", { hosts: 5 }, async (run) => {
+  const { checkout, hosts } = run;
+  const five = clusterFile({ nodes: nodeRange("1..5") });
+  await checkout.rollOut(five, "--node z4");
+  assert.equal(await modeOf(run.lab, hosts.z4), "follower");
+  await shell(hosts.z1, "systemctl stop zookeeper; rm -r /var/lib/zookeeper/version-2");
+  await shell(hosts.z4, "systemctl restart zookeeper");
+  await waitFor("z4 to wait for a quorum", async () => (await modeOf(run.lab, hosts.z4)) === "not serving");
+
+  assert.include((await checkout.rollOut(five)).output, "make z1,z2,z3 the only voters");
+  assertSucceeded(await checkout.rollOut(clusterFile(), "--set resync=z1"));
+  assertSucceeded(await checkout.rollOut(five));
+  run.verified.push(hosts.z4, hosts.z5);
+});
