@@ -2,6 +2,7 @@
 import { chmodSync, existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
+import { lacks } from "../../../helpers/needs.ts";
 import { Project } from "./project.ts";
 
 const text = `cluster c { os = debian12 }
@@ -50,7 +51,7 @@ async function deployed(): Promise<Project> {
 
 const loseController = "git clean -qfdx -e /hosts -e /bin";
 
-test("secrets/ is all that a checkout needs besides Git", async () => {
+test.skipIf(lacks("git"))("secrets/ is all that a checkout needs besides Git", async () => {
   const project = await deployed();
   expect(project.sh("find . -type f -perm 600 ! -path './out/*' ! -path './secrets/*'")).toBe("");
   expect(project.sh("git ls-files secrets; git grep -l -e 'PRIVATE KEY' -e t0k || true")).toBe("");
@@ -65,7 +66,7 @@ test("secrets/ is all that a checkout needs besides Git", async () => {
   expect((await run(project, "certs")).output).toContain("z1.crt has no readable certificate");
 });
 
-test("a different key in out/ doesn't replace the one in secrets/", async () => {
+test.skipIf(lacks("git"))("a different key in out/ doesn't replace the one in secrets/", async () => {
   const project = await deployed();
   const key = project.read("secrets/out.digest-key");
   project.write("out/.mesosc.key", `${"1".repeat(64)}\n`);
@@ -86,26 +87,29 @@ test("a directory that has its keys keeps them, and a scratch compile creates no
   expect(existsSync(project.path("secrets"))).toBe(false);
 });
 
-test("--recover fetches the keys and passwords, even after a premature new CA, and makes a rotation possible", async () => {
-  const project = await deployed();
-  project.sh(`${loseController}; mv hosts/127.9.9.2 hosts/down`);
-  const ca = project.read("certs/c/ca.pem");
-  const partial = await run(project, "certs --recover --new-ca", {});
-  expect(partial).toMatchObject({ exitCode: 1, output: expect.stringContaining("cannot read z2") as string });
-  expect(partial.output).toContain('export TOKEN="$(cat secrets/env-TOKEN)"');
-  expect([project.read("secrets/app"), project.read("secrets/env-TOKEN")]).toEqual([`${password}\n`, `${token}\n`]);
-  expect(project.read("certs/c/ca.pem")).toBe(ca);
+test.skipIf(lacks("git"))(
+  "--recover fetches the keys and passwords, even after a premature new CA, and makes a rotation possible",
+  async () => {
+    const project = await deployed();
+    project.sh(`${loseController}; mv hosts/127.9.9.2 hosts/down`);
+    const ca = project.read("certs/c/ca.pem");
+    const partial = await run(project, "certs --recover --new-ca", {});
+    expect(partial).toMatchObject({ exitCode: 1, output: expect.stringContaining("cannot read z2") as string });
+    expect(partial.output).toContain('export TOKEN="$(cat secrets/env-TOKEN)"');
+    expect([project.read("secrets/app"), project.read("secrets/env-TOKEN")]).toEqual([`${password}\n`, `${token}\n`]);
+    expect(project.read("certs/c/ca.pem")).toBe(ca);
 
-  project.sh("mv hosts/down hosts/127.9.9.2");
-  await run(project, "certs --new-ca");
-  expect((await run(project, "plan")).output).toContain("fetch them from the hosts with `mesosc certs --recover`");
-  expect(await run(project, "certs --recover")).toMatchObject({ exitCode: 0 });
-  const { output } = await run(project, "plan");
-  expect(output).toContain("the old and the new CA are both trusted");
-  expect(output).not.toMatch(/way-unsafe|may have to change|auth.login.config/);
-});
+    project.sh("mv hosts/down hosts/127.9.9.2");
+    await run(project, "certs --new-ca");
+    expect((await run(project, "plan")).output).toContain("fetch them from the hosts with `mesosc certs --recover`");
+    expect(await run(project, "certs --recover")).toMatchObject({ exitCode: 0 });
+    const { output } = await run(project, "plan");
+    expect(output).toContain("the old and the new CA are both trusted");
+    expect(output).not.toMatch(/way-unsafe|may have to change|auth.login.config/);
+  },
+);
 
-test("--recover takes nothing from the hosts of another cluster", async () => {
+test.skipIf(lacks("git"))("--recover takes nothing from the hosts of another cluster", async () => {
   const project = await deployed();
   project.sh(`${loseController}; sed -i 's/"cluster":"c"/"cluster":"other"/' hosts/*/records`);
   expect((await run(project, "certs --recover")).output).toContain("belongs to the cluster other");

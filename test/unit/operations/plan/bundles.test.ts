@@ -8,6 +8,7 @@ import schema from "../../../../src/operations/plan/plan.schema.generated.json" 
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run as runProgram } from "../../../helpers/installed.ts";
+import { lacks } from "../../../helpers/needs.ts";
 
 const cluster = (settings: string): string => `cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
@@ -61,7 +62,7 @@ describe("plan", () => {
     expect(outcome.exitCode).toBe(1);
   });
 
-  test("as Markdown and JSON, from an archive and from a revision", async () => {
+  test.skipIf(lacks("git"))("as Markdown and JSON, from an archive and from a revision", async () => {
     const { folder, run, change } = project(hourly);
     for (const words of [["init"], ["add", "."], ["commit", "-m", "first"]])
       expect(runProgram("git", ["-C", folder, "-c", "user.name=a", "-c", "user.email=a@b", ...words]).status).toBe(0);

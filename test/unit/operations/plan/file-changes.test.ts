@@ -6,6 +6,7 @@ import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run as runProgram } from "../../../helpers/installed.ts";
+import { lacks } from "../../../helpers/needs.ts";
 
 const ensemble = `cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
@@ -84,7 +85,7 @@ agents on ${agents} { environment { TOKEN = secret("env:PW") } }
 framework marathon on m[1..2] { environment { TOKEN = secret("env:PW") } }
 `;
 
-test("--since compares the files of both revisions", async () => {
+test.skipIf(lacks("git"))("--since compares the files of both revisions", async () => {
   const { folder, plan } = project(mesos("debian12", "a1"));
   const git = (...words: readonly string[]): void =>
     expect(runProgram("git", ["-C", folder, "-c", "user.name=a", "-c", "user.email=a@b", ...words]).status).toBe(0);
