@@ -1,55 +1,58 @@
 // A Vite plugin with which Node itself loads src/ and grammar/. Vitest's module runner would request each module from the
 // main process, and call a getter for each use of an import.
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { build } from "esbuild";
+import { transform, version } from "esbuild";
+import glob from "fast-glob";
 import type { Plugin } from "vitest/config";
 
 const root = join(import.meta.dirname, "..");
 /** Vitest leaves the modules below node_modules to Node. */
 const cache = join(root, "node_modules/.cache/sources");
 
-/** Translates each source to one module with a source map. */
-async function transpile(): Promise<void> {
-  const { outputFiles } = await build({
-    absWorkingDir: root,
-    entryPoints: ["src/**/*.ts", "grammar/*.ts"],
-    outdir: cache,
-    outExtension: { ".js": ".mjs" },
-    target: `node${process.versions.node}`,
-    sourcemap: "inline",
-    sourcesContent: false,
-    write: false,
-  });
-  for (const { path, text } of outputFiles) {
-    const original = join(root, relative(cache, dirname(path)));
-    const code = text
-      .replace(/((?:from |import\(?\s*)"\.[^"]*)\.ts"/g, '$1.mjs"')
-      .replace(/from "(\.[^"]*\.json)"/g, `from "${relative(dirname(path), original)}/$1"`)
-      .replaceAll("import.meta.dirname", () => JSON.stringify(original));
-    update(path, code);
-  }
+const read = (path: string): string => readFileSync(path, "utf8");
+const moduleOf = (source: string): string => join(cache, source.replace(/ts$/, "mjs"));
+
+const tsconfigRaw = read(join(root, "tsconfig.json"));
+/** Everything besides its source that a module depends on. */
+const tools = [root, process.version, version, tsconfigRaw, read(join(root, ".config/native-sources.ts"))].join();
+
+async function transpileAll(): Promise<void> {
+  const sources = glob.sync(["src/**/*.ts", "grammar/*.ts"], { cwd: root });
+  await Promise.all(sources.map(transpile));
   // An import of a deleted source must fail.
-  const current = new Set(outputFiles.map(({ path }) => path));
-  for (const name of readdirSync(cache, { recursive: true, encoding: "utf8" }))
-    if (name.endsWith(".mjs") && !current.has(join(cache, name))) rmSync(join(cache, name), { force: true });
+  const current = new Set(sources.map(moduleOf));
+  for (const path of glob.sync("**/*.mjs", { cwd: cache, absolute: true }))
+    if (!current.has(path)) rmSync(path, { force: true });
 }
 
-/** Replaces the file atomically, because another test run may be reading it. */
-function update(path: string, text: string): void {
-  if (existsSync(path) && readFileSync(path, "utf8") === text) return;
+/** Translates a source to one module with a source map, unless the digest at the module's end is current. */
+async function transpile(source: string): Promise<void> {
+  const [original, path] = [join(root, source), moduleOf(source)];
+  const text = read(original);
+  const digest = `// ${createHash("sha256").update(tools).update(text).digest("hex")}\n`;
+  if (existsSync(path) && read(path).endsWith(digest)) return;
+  const sourcefile = relative(dirname(path), original);
+  const target = `node${process.versions.node}`;
+  const options = { loader: "ts", sourcemap: "inline", sourcesContent: false } as const;
+  const code = (await transform(text, { ...options, sourcefile, target, tsconfigRaw })).code
+    .replace(/((?:from |import\(?\s*)"\.[^"]*)\.ts"/g, '$1.mjs"')
+    .replace(/from "(\.[^"]*\.json)"/g, `from "${dirname(sourcefile)}/$1"`)
+    .replaceAll("import.meta.dirname", () => JSON.stringify(dirname(original)));
+  // Another test run may be reading the module.
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.${process.pid}`, text);
+  writeFileSync(`${path}.${process.pid}`, code + digest);
   renameSync(`${path}.${process.pid}`, path);
 }
 
 export const nativeSources: Plugin = {
   name: "native sources",
   enforce: "pre",
-  configResolved: transpile,
+  configResolved: transpileAll,
   resolveId(specifier, importer) {
     if (importer === undefined || !specifier.startsWith(".")) return undefined;
     const path = relative(root, join(dirname(importer), specifier));
-    return /^(src|grammar)\/.*\.ts$/.test(path) ? join(cache, path.replace(/ts$/, "mjs")) : undefined;
+    return /^(src|grammar)\/.*\.ts$/.test(path) ? moduleOf(path) : undefined;
   },
 };
