@@ -52,20 +52,23 @@ def run(request: Request) -> object:
     for change in campaign.changes.values() if "singles" in request else ():
         campaign.run(change, request["singles"], request["pairs"])
     for scenario in request.get("scenarios", ()):
-        campaign.record(Scenario.parse(scenario))
+        campaign.record(Scenario.parse(scenario), is_written=True)
     return {"counts": campaign.counts, "failures": campaign.failures}
 
 
 def trace(request: Request) -> object:
-    return _campaign(request).simulate(Scenario.parse(request["scenario"]), is_traced=True).world.trace
+    simulation = _campaign(request).simulate(Scenario.parse(request["scenario"]), is_traced=True)
+    return [*simulation.world.trace, *(f"VIOLATION: missed fault: {each}" for each in simulation.missed_faults())]
 
 
 def summaries(request: Request) -> object:
     """The summary of the first run in each scenario of a restore."""
-    campaign, scenarios = _campaign(request), map(Scenario.parse, request["scenarios"])
-    return [
-        RestoreSimulation(campaign.folder, campaign.changes[each.change], each).begin().output for each in scenarios
-    ]
+    campaign, outputs = _campaign(request), []
+    for scenario in map(Scenario.parse, request["scenarios"]):
+        simulation = RestoreSimulation(campaign.folder, campaign.changes[scenario.change], scenario)
+        outputs.append(simulation.begin().output)
+        simulation.require_all_faults()
+    return outputs
 
 
 def mutate(request: Request) -> object:
@@ -78,7 +81,9 @@ def mutate(request: Request) -> object:
 def record(request: Request) -> object:
     """The first run of a scenario, for the real Ansible to repeat."""
     with with_playbook():
-        first = _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0]
+        simulation = _campaign(request).simulate(Scenario.parse(request["scenario"]))
+    simulation.require_all_faults()
+    first = simulation.runs[0]
     replies: dict[str, list[object]] = {}
     for _, session in first.sessions:
         reply = asdict(session.reply) if session.reply else {"lines": None}

@@ -24,7 +24,9 @@ from mesosc_rollout.task import Result, Task
 
 from .clock import Fork, Waiter
 from .compiler import LoadedProject
+from .host import Host as SimulatedHost
 from .invariants import Watch
+from .moments import CommandMoments
 from .session import Session
 from .world import World
 
@@ -49,6 +51,8 @@ class Flags:
     """Whether a separate review precedes the run; see apply.py."""
     needs_playbook: bool = False
     maintenance: Maintenance | None = None
+    title: str = ""
+    """What the names of moments call the run; by default `Moments.title`."""
 
 
 @dataclass
@@ -80,15 +84,24 @@ class Connection:
     invocation: Invocation
     run_state: Run
     node: str
-    step: int | None
+    task: str
+    step: int
 
     def run(self, command: Command) -> Reply:
         invocation = self.invocation
         invocation.check_killed()
-        host = invocation.world.hosts[invocation.compiled.plan.address(self.node)]
-        session = Session(invocation, host, command, None if self.step is None else self.run_state.step(self.step))
+        step = self.run_state.step(self.step) if self.task in tasks.IN_STEPS else None
+        session = Session(invocation, invocation.host(self.node), command, step, self._moments(command))
         invocation.sessions.append((self.node, session))
         return session.send()
+
+    def _moments(self, command: Command) -> CommandMoments | None:
+        """The commands that only read details for a message have none."""
+        name, store = command.words[0], self.invocation.store
+        is_outside_steps = store.keys("released") or not store.keys("survey")
+        if name in ("drift", "errors_since_change") or (name == "probe" and is_outside_steps):
+            return None
+        return self.invocation.moments.of_command(self.run_state, self.task, self.step, self.node, command)
 
     def shell(self, line: str, seconds: float) -> Reply:
         """Any command other than `true` installs all software."""
@@ -131,7 +144,11 @@ class Invocation:
         self.sessions: list[tuple[str, Session]] = []
         self.installed: list[tuple[str, str]] = []
         self.watch = Watch(self)
+        self.moments = world.moments.of_next_run(flags.title, lambda node: self.host(node).name)
         self._waiters: set[Waiter] = set()
+
+    def host(self, node: str) -> SimulatedHost:
+        return self.world.hosts[self.compiled.plan.address(node)]
 
     def advised(self, *names: str) -> dict[str, str]:
         """The first of these variables that the summary advises, with its value."""
@@ -233,7 +250,7 @@ class Invocation:
 
     def perform(self, action: str, node: str, step: int, scope: Scope) -> Result:
         run, variables = self.new_run(scope), self.flags.variables
-        connection = Connection(self, run, node, step if action in tasks.IN_STEPS else None)
+        connection = Connection(self, run, node, action, step)
         inventory = variables.get("mesosc_inventory", run.plan.inventory)
         result = tasks.perform(action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory))
         if action == "report":

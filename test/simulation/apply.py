@@ -64,7 +64,9 @@ class Apply(Invocation):
         self.forecast: tuple[str, ...] = ()
         self.began, approval = self.world.clock.now, ANY
         if self.flags.is_reviewed:
+            self.moments.review = "the review"
             self._roll_out(None)
+            self.moments.review = ""
             for _, session in [each for each in self.sessions if each[1].name not in READING]:
                 self.world.violate("check mode", f"{session.label} in a review")
             if self.status != 0 or self.is_interrupted():

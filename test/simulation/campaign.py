@@ -14,8 +14,11 @@ from mesosc_rollout.runner import Runner
 
 from .faults import FROM_THE_START, INTERRUPTION, OF_ONE_HOST, WITHOUT_VICTIM
 from .mesos_faults import kinds_at
+from .moments import START
 from .operators import with_playbook
 from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation
+
+MAX_DRAWS = 3
 
 
 class Campaign:
@@ -49,41 +52,83 @@ class Campaign:
                 break
         return simulation
 
-    def record(self, scenario: Scenario) -> Simulation:
+    def record(self, scenario: Scenario, *, is_written: bool = False) -> Simulation:
+        """A written scenario fails if one of its faults doesn't happen. A sampled one is reported without that fault."""
         is_compared = self.compares and scenario.start != "review" and INTERRUPTION not in str(scenario)
         simulation = self.compare_drivers(scenario) if is_compared else self.simulate(scenario)
         self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
         self.counts.update(filter(None, [simulation.world.excused]))
-        for invariant, message in list(simulation.world.violations.items())[:1]:
+        problems = list(simulation.world.violations.items())
+        if is_written:
+            problems += [("missed fault", each) for each in simulation.missed_faults()]
+        else:
+            self.counts["missed faults"] += len(simulation.missed_faults())
+            scenario = replace(scenario, faults=tuple(simulation.happened))
+        for invariant, message in problems[:1]:
             self.failures.append({"scenario": str(scenario), "invariant": invariant, "message": message})
         return simulation
 
+    def record_with(self, earlier: Simulation, fault: Fault, **changes: str) -> Simulation:
+        """Adds a fault at one of `earlier.later_moments`. That moment comes again, because runs are repeatable."""
+        return self.record(replace(earlier.scenario, faults=(*earlier.happened, fault), **changes))
+
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""
-        chance = random.Random(f"{self.seed} {change.name}")
-        base = Scenario(change.name, change.start, favorite=chance.randrange(14))
-        plain = self.record(base)
+        sample = _Sample(self, change)
         self.counts["changes"] += 1
-        faults = list(single_faults(plain)) if singles != 0 or pairs else []
-        for start in STARTS[1:] if singles is None else ():
-            self.record(replace(base, start=start))
-        for fault in faults if singles is None else ():
-            self.record(replace(base, faults=(fault,), reaction=chance.choice(REACTIONS)))
-        by_kind: dict[str, list[Fault]] = {}
-        for fault in faults:
-            by_kind.setdefault(fault.kind, []).append(fault)
-        for count in [*[1] * (singles or 0), *[2] * pairs]:
-            chosen = [chance.choice(by_kind[chance.choice(list(by_kind))]) for _ in range(count)]
-            start = chance.choice(STARTS) if chance.random() < 0.3 else change.start
-            ordered = tuple(sorted(chosen, key=lambda each: each.point))
-            self.record(replace(base, start=start, faults=ordered, reaction=chance.choice(REACTIONS)))
+        if singles is None:
+            sample.run_all_single_faults()
+        # The first fault of a pair is one of the single faults.
+        for number in range(max(singles or 0, pairs)):
+            single = sample.add_any_fault(sample.without_faults())
+            if number < pairs:
+                sample.add_any_fault(single)
         # Preflight stops most runs with an unready host at once, so a third as many scenarios are enough.
         for _ in range(pairs // 3):
-            unready = Fault("lacks-software", 0, chance.choice(_victims(plain)))
-            other = chance.choice(by_kind[chance.choice(list(by_kind))])
             # A service that is down from the start makes the run a repair.
-            both = (unready, replace(other, point=0) if other.victim else other)
-            self.record(replace(base, start=chance.choice(STARTS), faults=both, reaction=chance.choice(REACTIONS)))
+            sample.add_any_fault(sample.with_unready_host(), [START])
+
+
+class _Sample:
+    """Builds the scenarios of one change fault by fault, each from the moments of the scenario before it."""
+
+    def __init__(self, campaign: Campaign, change: Change) -> None:
+        self.campaign, self.chance = campaign, random.Random(f"{campaign.seed} {change.name}")
+        self.base = Scenario(change.name, change.start, favorite=self.chance.randrange(14))
+        self.plain = campaign.record(self.base)
+
+    def run_all_single_faults(self) -> None:
+        for start in STARTS[1:]:
+            self.campaign.record(replace(self.base, start=start))
+        for fault in faults_at(self.plain.later_moments, self.plain):
+            self._add(self.plain, fault)
+
+    def without_faults(self) -> Simulation:
+        start = self.chance.choice(STARTS) if self.chance.random() < 0.3 else self.base.start
+        if start == self.base.start and not self.plain.has_reacted:
+            return self.plain
+        return self.campaign.record(replace(self.base, start=start, reaction=self.chance.choice(REACTIONS)))
+
+    def with_unready_host(self) -> Simulation:
+        unready = Fault("lacks-software", START, self.chance.choice(victims_in(self.plain)))
+        start, reaction = self.chance.choice(STARTS), self.chance.choice(REACTIONS)
+        return self.campaign.record(replace(self.base, start=start, faults=(unready,), reaction=reaction))
+
+    def add_any_fault(self, earlier: Simulation, moments: Sequence[str] = ()) -> Simulation:
+        """Each kind is equally likely. A fault that has nothing to act on is drawn again."""
+        by_kind: dict[str, list[Fault]] = {}
+        for fault in faults_at(moments or earlier.later_moments, self.plain):
+            by_kind.setdefault(fault.kind, []).append(fault)
+        for _ in range(MAX_DRAWS):
+            simulation = self._add(earlier, self.chance.choice(by_kind[self.chance.choice(list(by_kind))]))
+            if simulation.injected > earlier.injected:
+                break
+        return simulation
+
+    def _add(self, earlier: Simulation, fault: Fault) -> Simulation:
+        """If there was a reaction, it has to stay, because the moment may be in it."""
+        reaction = earlier.scenario.reaction if earlier.has_reacted else self.chance.choice(REACTIONS)
+        return self.campaign.record_with(earlier, fault, reaction=reaction)
 
 
 def _transcript(simulation: Simulation) -> Iterator[object]:
@@ -93,10 +138,10 @@ def _transcript(simulation: Simulation) -> Iterator[object]:
     yield simulation.operator.project.state
 
 
-def single_faults(plain: Simulation) -> Iterator[Fault]:
-    """Each fault of each host at each moment of a run without faults."""
+def faults_at(moments: Sequence[str], plain: Simulation) -> Iterator[Fault]:
+    """Each fault of each host at each of the moments. `plain` is the same change without faults."""
     files = plain.operator.project.compiled.final_files().values()
-    victims = _victims(plain)
+    victims = victims_in(plain)
     is_irrelevant = {
         **dict.fromkeys(("respawns", "shares-unit"), not plain.change.imported),
         "fills-backup-disk": not plain.change.has_backup,
@@ -104,16 +149,17 @@ def single_faults(plain: Simulation) -> Iterator[Fault]:
         "serves-foreign-data": plain.change.service != "zookeeper",
         **dict.fromkeys(("has-foreign-data", "corrupts-data"), plain.change.service == "mesos-slave"),
     }
-    yield from map(Fault, FROM_THE_START)
-    for point in range(len(plain.first_points) + 1):
+    for moment in moments:
+        if moment == START:
+            yield from map(Fault, FROM_THE_START)
         for kind in [kind for kind in OF_ONE_HOST if not is_irrelevant.get(kind)]:
-            yield from (Fault(kind, point, victim) for victim in victims)
-        yield from (Fault(kind, point) for kind in kinds_at(point, plain))
+            yield from (Fault(kind, moment, victim) for victim in victims)
+        yield from (Fault(kind, moment) for kind in kinds_at(moment, plain))
         for kind in [kind for kind in WITHOUT_VICTIM if not is_irrelevant.get(kind)]:
-            if point or kind not in ("controller-is-killed", INTERRUPTION):
-                yield Fault(kind, point)
+            if moment != START or kind not in ("controller-is-killed", INTERRUPTION):
+                yield Fault(kind, moment)
 
 
-def _victims(plain: Simulation) -> list[str]:
+def victims_in(plain: Simulation) -> list[str]:
     services = [host.service(plain.change.service) for host in plain.world.hosts.values()]
     return [service.host.name for service in services if service.deployed is not None or service.is_ended]

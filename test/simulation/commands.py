@@ -24,8 +24,6 @@ from .host import HEALTHY, Archive, Attempt, Bundle, Data, Host, Restore, Servic
 Value = TypeVar("Value")
 Waiting = Generator[float, None, Value]
 
-PHASE = 0.11
-"""A wait between two effects of a disruptive command. Faults are injected there too."""
 PROBE_SECONDS = 10
 DISRUPTIVE = ("change", "revert", "pause", "hand_over", "take_over", "stop", "add_voter")
 
@@ -36,6 +34,17 @@ def is_uninstalled(requirement: RequirementJson, host: Host) -> bool:
         return requirement["claim"].split(" ")[2] not in host.installed
     tarball = requirement["failures"].get("missing", {}).get("installs", {}).get("tarball")
     return tarball is not None and tarball["prefix"] not in host.installed
+
+
+class Stage(float):
+    """A short wait between two effects of a command. Faults are injected there too, so it is named after the first."""
+
+    name: str
+
+    def __new__(cls, name: str) -> Stage:
+        stage = super().__new__(cls, 0.11)
+        stage.name = name
+        return stage
 
 
 class ExitError(Exception):
@@ -190,7 +199,7 @@ class Shell:
         ):
             self.world.violate("ungated installation", f"{host.name} runs a service")
         host.is_installing, host.installing_daemons = True, [*host.installing_daemons, *daemons]
-        yield PHASE
+        yield Stage("installing")
         if command != "false" or not was_interrupted:
             host.is_installing, host.installing_daemons = False, []
         if command == "false":
@@ -204,7 +213,7 @@ class Shell:
         yield from self.open_under_lock()
         if prefix in self.host.installed and not self.host.lacks_software:
             raise ExitError(2, f"{prefix} exists, but is not a complete installation. Move it aside.")
-        yield PHASE
+        yield Stage("unpacking")
         self.require_space(4)
         self.host.installed.append(prefix)
         self.host.lacks_software = []
@@ -232,10 +241,10 @@ class Shell:
             raise ExitError(failure, self.obstacle(service))
         self.require_space(failure)
         predecessor.is_saved = predecessor.is_disabled = True
-        yield PHASE
+        yield Stage("predecessor disabled")
         if self.predecessor_pid(service):
             self.stop_service(service)
-            yield PHASE
+            yield Stage("predecessor stopped")
             if predecessor.respawns:
                 service.start_predecessor()
                 raise ExitError(failure, "The imported daemon was stopped, but something has started it again.")
@@ -372,7 +381,7 @@ class Shell:
         if host.rejects_bundles:
             raise ExitError(1, "Rolled back; no service was restarted.")
         host.bundles.setdefault(name, Bundle(owner, self.bundle)).is_interrupted = True
-        yield PHASE
+        yield Stage("replacing")
         host.bundles[name] = Bundle(owner, self.bundle, temporary_rules=host.bundles[name].temporary_rules)
         host.drifted_bundles = [each for each in host.drifted_bundles if each != name]
 
@@ -381,7 +390,7 @@ class Shell:
         if name in self.host.bundles:
             self.host.bundles[name].is_interrupted = True
             self.require_space(4)
-            yield PHASE
+            yield Stage("removing")
             del self.host.bundles[name]
 
     def do_removed_lines(self, name: str) -> None:
@@ -447,9 +456,9 @@ class Shell:
             if host.rejects_backups or not (host.is_mounted and service.data and has_script):
                 return False
             archive = Archive(service.name, *wanted, replace(service.data), self.clock.now)
-            yield PHASE
+            yield Stage("data read")
             host.archives.append(archive)
-            yield PHASE
+            yield Stage("archived")
         if archive not in host.open_backups:
             if not host.is_writable:
                 return False
@@ -632,7 +641,7 @@ class Shell:
         if "drain_seconds" in self.variables and service.name == self.world.agents.name:
             self.world.agents.retire(service, self.variables.get("drained") == "True")
             self.stop_service(service)
-            yield PHASE
+            yield Stage("agent retired")
             service.identity = ""
 
     # change.sh, await.sh and rollback.sh
@@ -653,7 +662,7 @@ class Shell:
         if not attempt.is_saved:
             attempt.is_saved, attempt.former, attempt.had_drift = True, service.placed, service.has_drift
         service.owner = owner if service.owner is None else service.owner
-        yield PHASE
+        yield Stage("files saved")
         yield from self.retire(service)
         attempt.identity = "" if "drain_seconds" in self.variables else attempt.identity
         try:
@@ -667,9 +676,9 @@ class Shell:
         yield from self.put_in_place(attempt)
         service.is_paused = False
         service.stopped_by = "" if self._is_set("resync") else service.stopped_by
-        yield PHASE
+        yield Stage("files placed")
         self.stop_service(service)
-        yield PHASE
+        yield Stage("stopped")
         identity = "" if self._is_set("fresh") else attempt.identity
         is_started = self.restart_cleanly(service)
         reached = (yield from self.await_health(service, identity, is_urgent=True)) if is_started else None
@@ -679,7 +688,7 @@ class Shell:
             if service.logs_corruption and (status == 3 or attempt.before not in HEALTHY):
                 raise ExitError(status, f"report {service.name} corrupt")
             raise ExitError(status, "Correct the cluster file or the host.")
-        yield PHASE
+        yield Stage("started")
         self.finish(attempt, owner, reached)
 
     def restart_cleanly(self, service: Service) -> bool:
@@ -706,7 +715,7 @@ class Shell:
         service = self.service
         if self._is_set("fresh") and (not attempt.is_emptied or self._is_set("resync")):
             self.stop_service(service)
-            yield PHASE
+            yield Stage("stopped for new data")
             if not attempt.is_emptied:
                 attempt.is_emptied, attempt.backup = True, (service.data, service.has_marker, service.identity)
                 service.replace_data(None)
@@ -716,7 +725,7 @@ class Shell:
             service.has_marker = False
         elif service.placed and service.placed.directories != self.files.directories:
             self.stop_service(service)
-            yield PHASE
+            yield Stage("stopped for the move")
         service.placed, service.has_drift = self.files, False
 
     def await_health(self, service: Service, identity: str, *, is_urgent: bool = False) -> Waiting[str | None]:
@@ -755,7 +764,7 @@ class Shell:
     def roll_back(self, service: Service) -> Waiting[bool]:
         attempt, is_restored = service.attempt, True
         self.stop_service(service)
-        yield PHASE
+        yield Stage("stopped for the rollback")
         service.is_paused = attempt.before == "paused"
         if not self.host.is_writable:
             service.start()
@@ -766,7 +775,7 @@ class Shell:
             service.aside = [each for each in service.aside if each is not data]
             service.replace_data(data)
             attempt.is_emptied = False
-        yield PHASE
+        yield Stage("rolled back")
         if self.has_predecessor(service) and attempt.before != "paused":
             service.predecessor.is_disabled = False
         if attempt.before in HEALTHY:
@@ -790,7 +799,7 @@ class Shell:
         if service.attempt.previous:
             self.require_space(4)
         service.deployed = service.attempt.previous
-        yield PHASE
+        yield Stage("record reverted")
         if not (yield from self.roll_back(service)):
             raise ExitError(3, "Rolled back, but the service is not healthy with its previous files either.")
         self.report(service, (yield from self.state(service)), self.files)
@@ -800,13 +809,13 @@ class Shell:
     def do_pause(self) -> Waiting[None]:
         yield from self.open_records()
         self.service.is_paused = True
-        yield PHASE
+        yield Stage("marked")
         yield from self.stop_predecessor(self.service, failure=1)
         self.stop_service(self.service)
 
     def do_hand_over(self) -> Waiting[None]:
         yield from self.do_pause()
-        yield PHASE
+        yield Stage("paused")
         if self.service.data is None or not self.host.is_mounted:
             self.lines.append("data AAAA")
             raise ExitError(2, "tar: Cannot open: No such file or directory")
@@ -816,7 +825,7 @@ class Shell:
         yield from self.open_records()
         yield from self.stop_predecessor(self.service, failure=1)
         self.stop_service(self.service)
-        yield PHASE
+        yield Stage("stopped")
         self.service.replace_data(Data(**json.loads(self.command.input)))
         self.service.has_marker = False
         self.world.masters.copied(self.service)
@@ -829,7 +838,7 @@ class Shell:
                 yield from self.stop_predecessor(service)
                 was_running = bool(service.pid)
                 self.stop_service(service)
-                yield PHASE
+                yield Stage("stopped")
                 if self.has_last_backup(service) and not (yield from self.take_backup(service)):
                     if was_running:
                         service.start()
@@ -840,7 +849,7 @@ class Shell:
                 self.require_space(4)
                 restore = self.keep_retired(service)
                 service.placed = None
-                yield PHASE
+                yield Stage("files removed")
                 self.host.open_backups = [each for each in self.host.open_backups if each.service != service.name]
                 if service.deployed and service.data and self.host.is_mounted:
                     self.lines.append(f"kept {service.name} /data/{service.name}")

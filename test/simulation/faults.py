@@ -85,8 +85,7 @@ def loses_data(simulation: Simulation, host: Host) -> None:
 
 def corrupts_data(simulation: Simulation, host: Host) -> None:
     service = _service(simulation, host)
-    if service.data:
-        host.world.model(service).corrupt(service)
+    host.world.model(service).corrupt(service)
 
 
 def is_reinstalled(simulation: Simulation, host: Host) -> None:
@@ -123,9 +122,7 @@ def is_stopped(simulation: Simulation, host: Host) -> None:
 
 
 def is_overloaded(simulation: Simulation, host: Host) -> None:
-    process = _service(simulation, host).process
-    if process:
-        process.is_overloaded = True
+    _service(simulation, host).process.is_overloaded = True
 
 
 def rejects_probes(_: Simulation, host: Host) -> None:
@@ -134,49 +131,43 @@ def rejects_probes(_: Simulation, host: Host) -> None:
 
 def is_started_by_hand(simulation: Simulation, host: Host) -> None:
     service = _service(simulation, host)
-    if service.process and not host.is_busy:
-        files = service.process.files
-        service.kill()
-        service.launch(files, is_manual=True)
+    files = service.process.files
+    service.kill()
+    service.launch(files, is_manual=True)
 
 
 def respawns(simulation: Simulation, host: Host) -> None:
-    predecessor = _service(simulation, host).predecessor
-    if predecessor:
-        predecessor.respawns = True
+    _service(simulation, host).predecessor.respawns = True
 
 
 def shares_unit(simulation: Simulation, host: Host) -> None:
-    predecessor = _service(simulation, host).predecessor
-    if predecessor:
-        predecessor.is_shared = True
+    _service(simulation, host).predecessor.is_shared = True
 
 
 def has_foreign_data(simulation: Simulation, host: Host) -> None:
     """An operator stops the service, and restores the backup of a different cluster."""
     service = _service(simulation, host)
-    if _has_peers(service) and not host.is_busy:
-        service.kill()
-        host.world.model(service).destroy(service)
-        service.data = Data(writes=0, position=9 * EPOCH, is_initialized=True, id="other", is_foreign=True)
+    service.kill()
+    host.world.model(service).destroy(service)
+    service.data = Data(writes=0, position=9 * EPOCH, is_initialized=True, id="other", is_foreign=True)
 
 
 def serves_foreign_data(simulation: Simulation, host: Host) -> None:
     """A ZooKeeper server runs standalone with unrelated data, which has no ID."""
     service = _service(simulation, host)
-    if service.name == "zookeeper" and service.process and _has_peers(service) and not host.is_busy:
-        record = service.process.files.record
-        options = {name: value for name, value in record.service["options"].items() if not name.startswith("server.")}
-        files = replace(service.placed, line=Record(record.fields, {**record.service, "options": options}).line)
-        has_foreign_data(simulation, host)
-        service.data.id, service.placed, service.has_drift = "", files, True
-        service.start()
+    record = service.process.files.record
+    options = {name: value for name, value in record.service["options"].items() if not name.startswith("server.")}
+    files = replace(service.placed, line=Record(record.fields, {**record.service, "options": options}).line)
+    has_foreign_data(simulation, host)
+    service.data.id, service.placed, service.has_drift = "", files, True
+    service.start()
 
 
 def all_are_overloaded(simulation: Simulation, _: Host) -> None:
     for host in simulation.world.hosts.values():
         host.disturb()
-        is_overloaded(simulation, host)
+        if _service(simulation, host).process:
+            is_overloaded(simulation, host)
 
 
 def power_fails(simulation: Simulation, _: Host) -> None:
@@ -271,9 +262,38 @@ FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START, "lacks-software": l
 FAULTS.update(MESOS_FAULTS)
 
 
+def can_happen(kind: str, simulation: Simulation, host: Host | None) -> bool:
+    """Whether the fault has something to act on now."""
+    world = simulation.world
+    if kind.startswith("rival"):
+        return not world.has_rival
+    if kind == "certificates-expire":
+        return any(each.process and each.process.files.has_peer_tls for each in world.services())
+    if kind in ("controller-is-killed", INTERRUPTION):
+        return any(run.status is None and not run.is_killed for run in simulation.operator.runs[-1:])
+    if host is None:
+        return True
+    service = host.services.get(simulation.change.service) or Service(host, simulation.change.service)
+    is_replaceable = _has_peers(service) and not host.is_busy
+    conditions = {
+        "corrupts-data": service.data,
+        "crashes": service.process,
+        "is-stopped": service.process or service.restart_token,
+        "is-overloaded": service.process,
+        "is-started-by-hand": service.process and not host.is_busy,
+        "respawns": service.predecessor,
+        "shares-unit": service.predecessor,
+        "has-foreign-data": is_replaceable,
+        "serves-foreign-data": is_replaceable and service.process and service.name == "zookeeper",
+        "drops-connection": host.sessions,
+    }
+    return bool(conditions.get(kind, True))
+
+
 def repair(world: World) -> None:
     """Repairs what the playbook can't. Lost data stays lost, and stopped services stay stopped."""
-    world.faults, world.defect, world.latency, world.holds_next_command = {}, "", 0, False
+    world.moments.close()
+    world.defect, world.latency, world.holds_next_command = "", 0, False
     world.agents.repair()
     for host in world.hosts.values():
         host.has_ssh, host.is_writable, host.rejects_probes, host.lacks_software = True, True, False, []

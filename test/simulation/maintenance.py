@@ -13,14 +13,14 @@ from mesosc_rollout.runner import Event
 
 from .ansible import Flags
 from .apply import READING, Apply
-from .campaign import Campaign, single_faults
+from .campaign import Campaign, faults_at
 from .faults import repair
 from .host import Service
 from .invariants import Watch
 from .mutations import MUTATIONS, Disable, Witness
 from .operators import Operator, holder_for
 from .quorum import Quorum
-from .scenario import Change, Scenario, Simulation
+from .scenario import Change, Fault, Scenario, Simulation
 from .session import Session
 
 ACTIONS = {
@@ -31,16 +31,17 @@ ACTIONS = {
     "start_service": ("reboot", "start"),
     "stop_service": ("stop",),
 }
+REACTIONS = ("repeat", "stale-checkout")
 NEED_ROLLOUT = {"loses-data", "corrupts-data", "is-reinstalled", "has-foreign-data", "serves-foreign-data"}
 NEED_ROLLOUT |= {"is-started-by-hand"}
 """After these faults, a maintenance has to be safe, but needn't finish."""
 
 _REBOOT = "maintain zookeeper: restart --run --reboot"
 MAINTENANCE_RULES: dict[str, tuple[Disable, Witness]] = {
-    "quorum": (MUTATIONS["quorum_remains"], Witness(_REBOOT, ("z3 is-stopped",), first_point=15)),
+    "quorum": (MUTATIONS["quorum_remains"], Witness(_REBOOT, ("z3 is-stopped before the cycle of zookeeper on z2",))),
     "resume": (
         lambda: patch.object(progress, "RESUME_SECONDS", 0),
-        Witness(_REBOOT, ("controller-is-killed",), first_point=40),
+        Witness(_REBOOT, ("controller-is-killed before the cycle of zookeeper on z3",)),
     ),
     "skip": (lambda: patch.object(stopped, "members", lambda *_: []), Witness("maintain zookeeper: stop z1", ())),
 }
@@ -105,13 +106,9 @@ class Maintain(Apply):
 class MaintenanceSimulation(Simulation):
     def run(self) -> None:
         world, line = self.world, self.change.start
-        for fault in self.scenario.faults:
-            world.faults.setdefault(fault.point, []).append(lambda fault=fault: self._inject(fault))
-        for inject in world.faults.pop(0, ()):
-            inject()
-            world.clock.sleep(25)
+        self.schedule_faults()
         is_done = self._maintain(self.operator, line)
-        self.first_points = list(world.points)
+        self.has_reacted, world.moments.title = not is_done, "reaction"
         if not is_done and not self.injected:
             world.violate("no end", self.runs[-1].output)
         if not is_done and self.scenario.reaction == "stale-checkout":
@@ -131,7 +128,7 @@ class MaintenanceSimulation(Simulation):
                 world.violate("second reboot", host.name)
 
     def _maintain(self, operator: Operator, line: str) -> bool:
-        flags = Flags(maintenance=request_for(line, operator.project.plan), is_reviewed=not self.scenario.faults)
+        flags = Flags(maintenance=request_for(line, operator.project.plan), is_reviewed=self.scenario.start == "review")
         run = Maintain(operator.name, self.world, operator.project, holder_for(operator.name, self.world), flags)
         operator.runs.append(run)
         run.run()
@@ -180,9 +177,22 @@ class MaintenanceCampaign(Campaign):
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         chance = random.Random(f"{self.seed} {change.name}")
         base = Scenario(change.name, favorite=chance.randrange(14))
-        faults = [each for each in single_faults(self.record(base)) if not each.kind.startswith(("rival", "files-"))]
-        kills = [each for each in faults if each.kind == "controller-is-killed"]
-        samples = [[each] for each in (faults if singles is None else chance.sample(faults, singles))]
-        samples += [[chance.choice(kills), chance.choice(faults)] for _ in range(pairs)]
-        for chosen in samples:
-            self.record(replace(base, faults=tuple(chosen), reaction=chance.choice(("repeat", "stale-checkout"))))
+        self.record(replace(base, start="review"))
+        plain = self.record(base)
+        faults = _faults_after(plain, plain)
+        for fault in faults if singles is None else chance.sample(faults, singles):
+            self.record_with(plain, fault, reaction=chance.choice(REACTIONS))
+        for _ in range(pairs):
+            kill = chance.choice([each for each in faults if each.kind == "controller-is-killed"])
+            # A run that is killed has few moments left, so the kill comes second half of the time.
+            is_killed_first = chance.random() < 0.5
+            first = self.record_with(
+                plain, kill if is_killed_first else chance.choice(faults), reaction=chance.choice(REACTIONS)
+            )
+            later = [each for each in _faults_after(first, plain) if is_killed_first or each.kind == kill.kind]
+            if later:
+                self.record_with(first, chance.choice(later))
+
+
+def _faults_after(earlier: Simulation, plain: Simulation) -> list[Fault]:
+    return [each for each in faults_at(earlier.later_moments, plain) if not each.kind.startswith(("rival", "files-"))]

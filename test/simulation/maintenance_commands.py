@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from .commands import PHASE, ExitError, Waiting
+from .commands import ExitError, Stage, Waiting
 from .host import Service
 from .restore_commands import RestoreShell
 
@@ -28,7 +28,7 @@ class MaintenanceShell(RestoreShell):
 
     def do_run_command(self) -> Waiting[None]:
         yield from self.do_note_progress("running")
-        yield PHASE
+        yield Stage("running")
         yield COMMAND_SECONDS
         if self.command.input == b"false":
             raise ExitError(3, "The command has failed with exit status 1.")
@@ -50,7 +50,7 @@ class MaintenanceShell(RestoreShell):
         yield from self.do_note_progress("rebooting")
         for name in names:
             self.stop_service(host.service(name))
-            yield PHASE
+            yield Stage("stopped")
         if not host.ignores_reboots:
             host.after(SHUTDOWN_SECONDS, shut_down)
 
@@ -63,15 +63,15 @@ class MaintenanceShell(RestoreShell):
         yield from self.open_under_lock()
         self.require_space(4)
         service.placed, service.has_drift = replace(service.placed, line=line), True
-        yield PHASE
+        yield Stage("files placed")
         yield from self.restart_as_deployed(service)
-        yield PHASE
+        yield Stage("started")
         self.require_space(4)
         service.deployed = replace(service.deployed, line=line)
 
     def restart_as_deployed(self, service: Service) -> Waiting[None]:
         self.stop_service(service)
-        yield PHASE
+        yield Stage("stopped")
         if absence := int(self.variables.get("absence", 0)):
             yield absence
         yield from self.start_and_await(service, service.identity)
@@ -79,7 +79,7 @@ class MaintenanceShell(RestoreShell):
     def do_start_service(self, name: str) -> Waiting[None]:
         yield from self.open_under_lock()
         self.host.service(name).stopped_by = ""
-        yield PHASE
+        yield Stage("unmarked")
         yield from self.start_and_await(self.host.service(name), "")
 
     def start_and_await(self, service: Service, identity: str) -> Waiting[None]:
@@ -96,7 +96,7 @@ class MaintenanceShell(RestoreShell):
         if not service.stopped_by:
             self.require_space(4)
             service.stopped_by = self.variables["stopped_by"]
-        yield PHASE
+        yield Stage("marked")
         yield from self.retire(service)
         self.stop_service(service)
         self.report_process(service, "stopped")

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from mesosc_rollout.steps.recovery import UNHEALTHY
 
 from .host import Host
+from .moments import START, Moments
 
 if TYPE_CHECKING:
     from .ansible import Invocation
@@ -54,9 +55,9 @@ def _departed_master_returns(simulation: Simulation, _: Host) -> None:
     for host in dead:
         host.power_off()
     world.clock.sleep(25)
-    faults, world.faults = world.faults, {}
+    moments, world.moments = world.moments, Moments()
     simulation.run_with({"mesosc_down": [host.address for host in dead]})
-    world.points, world.faults = [], faults
+    world.moments = moments
     for host in dead:
         host.power_on()
     operator.compile()
@@ -75,14 +76,14 @@ RETURN = "departed-master-returns"
 MESOS_FAULTS = {**OF_AGENTS, **OF_FRAMEWORKS, RETURN: _departed_master_returns}
 
 
-def kinds_at(point: int, plain: Simulation) -> list[str]:
+def kinds_at(moment: str, plain: Simulation) -> list[str]:
     """The faults that can affect a run like this one, at that moment."""
     plan = plain.runs[0].compiled.plan
     kinds = list(OF_AGENTS) if _agent_hosts(plain.world) else []
-    if point == 0 and any(step.drains for step in plan.steps):
+    if moment == START and any(step.drains for step in plan.steps):
         kinds += OF_FRAMEWORKS
     # Without a firewall, nothing can keep it from voting.
-    if point == 0 and plan.left and plan.masters.members and "firewall" in plain.change.after:
+    if moment == START and plan.left and plan.masters.members and "firewall" in plain.change.after:
         kinds.append(RETURN)
     return kinds
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
@@ -23,15 +23,17 @@ Disable = Callable[[], AbstractContextManager[object]]
 
 @dataclass(frozen=True)
 class Witness:
-    """Scenarios that should require a rule. For a fault without a moment, the search tries every moment of the run."""
+    """A scenario that requires a rule."""
 
     change: str
     faults: tuple[str, ...]
-    """`s1 dies`, or `s1 dies at 0`."""
+    """As in a scenario, but without a moment, a fault happens at the start."""
     reaction: str = "repeat"
     start: str = "plan"
-    first_point: int = 1
-    """The search starts at this moment, and tries the earlier ones last."""
+
+    @property
+    def scenario(self) -> Scenario:
+        return Scenario(self.change, self.start, 0, tuple(map(Fault.parse, self.faults)), self.reaction)
 
 
 def _without_rule(rule: object) -> Disable:
@@ -100,67 +102,77 @@ REPLACEMENT = "servers: 2 stay, 1 join, 1 leave"
 MASTERS = "another limit: 3 stay, 0 join, 0 leave"
 UPGRADE = "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave"
 FIVE = "a setting: 5 stay, 0 join, 0 leave"
+LAST_PROBE = "before the 2nd probe on s2 in the restart of mesos-master"
 
 WITNESSES: dict[str, Witness] = {
-    "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but",), first_point=21),
-    "hosts_are_ready": Witness(RESTART, ("s2 rejects-probes at 0",)),
-    "retained_server_can_vote": Witness(f"new ID, {REPLACEMENT}", ("l1 rejects-probes",), first_point=41),
-    "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes",), first_point=28),
-    "membership_change_reaches_all": Witness("servers: 1 stay, 2 join, 0 leave", ("j1 dies at 0",)),
-    "port_is_owned": Witness(RESTART, ("s2 is-started-by-hand at 0",)),
-    "data_is_in_place": Witness(
-        RESTART, ("s1 is-reinstalled at 0", "s2 is-reinstalled at 0", "s3 dies at 0"), start="full-restart"
+    "lock_is_held": Witness(FIVE, ("s3 rival-unlocks-all-but before the change on s2 in the restart of zookeeper",)),
+    "hosts_are_ready": Witness(RESTART, ("s2 rejects-probes",)),
+    "retained_server_can_vote": Witness(
+        f"new ID, {REPLACEMENT}", ("l1 rejects-probes during the change on j1 (stopped) in the start of zookeeper",)
     ),
-    "members_share_one_history": Witness(RESTART, ("s2 has-foreign-data at 0",)),
-    "no_empty_majority": Witness(RESTART, ("s1 loses-data at 0", "s2 loses-data at 0", "s3 dies at 0"), start="resync"),
-    "quorum_remains": Witness(RESTART, ("s2 dies at 0",)),
+    "previous_hosts_are_healthy": Witness(FIVE, ("s2 crashes after the change on s2 in the restart of zookeeper",)),
+    "membership_change_reaches_all": Witness("servers: 1 stay, 2 join, 0 leave", ("j1 dies",)),
+    "port_is_owned": Witness(RESTART, ("s2 is-started-by-hand",)),
+    "data_is_in_place": Witness(RESTART, ("s1 is-reinstalled", "s2 is-reinstalled", "s3 dies"), start="full-restart"),
+    "members_share_one_history": Witness(RESTART, ("s2 has-foreign-data",)),
+    "no_empty_majority": Witness(RESTART, ("s1 loses-data", "s2 loses-data", "s3 dies"), start="resync"),
+    "quorum_remains": Witness(RESTART, ("s2 dies",)),
     "downtime_will_end": Witness("servers: 1 stay, 2 join, 0 leave", (), start="limit"),
-    "host_can_rejoin": Witness("a setting with TLS: 3 stay, 0 join, 0 leave", ("certificates-expire at 0",)),
-    "facts_are_fresh": Witness(MASTERS, ("command-is-slow", "s3 dies"), first_point=21),
-    "checkpoint": Witness(RESTART, ("s1 crashes",), first_point=48),
-    "agents_are_back": Witness("masters with agents", ("files-prevent-registration at 0",)),
-    "registration_deadline": Witness("agents: 3 change, 1 joins", ("files-prevent-registration at 0",)),
+    "host_can_rejoin": Witness("a setting with TLS: 3 stay, 0 join, 0 leave", ("certificates-expire",)),
+    "facts_are_fresh": Witness(MASTERS, (f"command-is-slow {LAST_PROBE}", f"s3 dies {LAST_PROBE}")),
+    "checkpoint": Witness(
+        RESTART, ("s1 crashes after the probe of zookeeper on s1 in the check after the restart of zookeeper",)
+    ),
+    "agents_are_back": Witness("masters with agents", ("files-prevent-registration",)),
+    "registration_deadline": Witness("agents: 3 change, 1 joins", ("files-prevent-registration",)),
     "drain": Witness("agents: 2 are replaced", ()),
-    "skipped_agents": Witness("agents: between two restarts of the masters", ("an-agent-loses-ssh at 0",)),
-    "dead_agents": Witness("masters with agents", ("an-agent-dies at 0",)),
-    "hung_agents": Witness("masters with agents", ("an-agent-hangs at 0",)),
-    "departed_masters": Witness("firewall, masters: 2 stay, 1 join, 1 leave", ("departed-master-returns at 0",)),
-    "leader_after_rollback": Witness("masters with agents", ("files-prevent-registration at 0",)),
-    "acknowledgements": Witness("agents: 2 are replaced", ("kills-are-not-acknowledged at 0",)),
-    "relocation": Witness("agents: 2 are replaced", ("tasks-do-not-return at 0",)),
-    "permit": Witness(RESTART, ("command-is-stuck",), first_point=14),
+    "skipped_agents": Witness("agents: between two restarts of the masters", ("an-agent-loses-ssh",)),
+    "dead_agents": Witness("masters with agents", ("an-agent-dies",)),
+    "hung_agents": Witness("masters with agents", ("an-agent-hangs",)),
+    "departed_masters": Witness("firewall, masters: 2 stay, 1 join, 1 leave", ("departed-master-returns",)),
+    "leader_after_rollback": Witness("masters with agents", ("files-prevent-registration",)),
+    "acknowledgements": Witness("agents: 2 are replaced", ("kills-are-not-acknowledged",)),
+    "relocation": Witness("agents: 2 are replaced", ("tasks-do-not-return",)),
+    "permit": Witness(RESTART, ("command-is-stuck before the change on s2 in the restart of zookeeper",)),
     "handover": Witness(f"imported, {RESTART}", ()),
-    "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh at 0",)),
-    "drift": Witness(RESTART, ("controller-is-killed",), "stale-revert", first_point=16),
-    "preflight": Witness(REPLACEMENT, ("s2 lacks-software at 0",)),
-    "host_is_ready": Witness(RESTART, ("s1 is-stopped at 0", "s2 lacks-software at 0")),
-    "intent": Witness(GROWTH, ("controller-is-killed",), "stale-revert", first_point=22),
+    "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh",)),
+    "drift": Witness(
+        RESTART,
+        ("controller-is-killed during the change on s2 (files saved) in the restart of zookeeper",),
+        "stale-revert",
+    ),
+    "preflight": Witness(REPLACEMENT, ("s2 lacks-software",)),
+    "host_is_ready": Witness(RESTART, ("s1 is-stopped", "s2 lacks-software")),
+    "intent": Witness(
+        GROWTH,
+        ("controller-is-killed during the change on j1 (files saved) in the start of zookeeper",),
+        "stale-revert",
+    ),
     "backup": Witness(UPGRADE, ()),
-    "backup_is_kept": Witness(UPGRADE, ("controller-is-killed at 60",)),
+    "backup_is_kept": Witness(UPGRADE, ("controller-is-killed before the check after the restart of zookeeper",)),
     "firewall_opens": Witness(f"firewall, {GROWTH}", ()),
     "probes_after_stop": Witness("resync, servers: 3 stay, 0 join, 0 leave", (), start="forced-resync"),
     "review_is_complete": Witness(f"firewall, {GROWTH}", ()),
-    "approval": Witness("resync, servers: 3 stay, 0 join, 0 leave", ("s1 is-edited",), start="review"),
+    "approval": Witness(
+        "resync, servers: 3 stay, 0 join, 0 leave",
+        ("s1 is-edited after the gather on s1 in the review",),
+        start="review",
+    ),
     "consent": Witness(RESTART, (), start="full-restart"),
-    "interruption": Witness("servers: 1 stay, 2 join, 0 leave", ("operator-interrupts",)),
-    "interrupted_rollback": Witness(RESTART, ("files-fail-in-leader at 0", "operator-interrupts")),
+    "interruption": Witness(
+        "servers: 1 stay, 2 join, 0 leave", ("operator-interrupts before the restart of zookeeper on s1",)
+    ),
+    "interrupted_rollback": Witness(
+        RESTART, ("files-fail-in-leader", "operator-interrupts before the restart of zookeeper on s1")
+    ),
 }
 
 
-def _scenarios(campaign: Campaign, witness: Witness) -> Iterator[Scenario]:
-    base = Scenario(witness.change, witness.start, reaction=witness.reaction)
-    is_timed = all(" at " in fault for fault in witness.faults)
-    points = [0] if is_timed else range(1, len(campaign.simulate(base).first_points))
-    for point in sorted(points, key=lambda each: each < witness.first_point):
-        texts = (fault if " at " in fault else f"{fault} at {point}" for fault in witness.faults)
-        yield replace(base, faults=tuple(map(Fault.parse, texts)))
-
-
 def detect(campaign: Campaign, name: str, disable: Disable, witness: Witness) -> str:
-    """The invariants that are violated in the first scenario that passes with the rule, and fails without it."""
-    for scenario in _scenarios(campaign, witness):
-        with disable():
-            violations = campaign.simulate(scenario).world.violations
-        if violations and not campaign.simulate(scenario).world.violations:
-            return ", ".join(violations)
-    raise AssertionError(f"No scenario fails without the rule {name}.")
+    """The invariants that the witness violates without the rule. With the rule, it has to pass."""
+    intact = campaign.simulate(witness.scenario)
+    intact.require_all_faults()
+    if intact.world.violations:
+        raise AssertionError(f"The witness of {name} fails with the rule too: {intact.world.violations}")
+    with disable():
+        return ", ".join(campaign.simulate(witness.scenario).world.violations)

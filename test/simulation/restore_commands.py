@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import copy
 from dataclasses import replace
 
-from .commands import PHASE, ExitError, Shell, Waiting
+from .commands import ExitError, Shell, Stage, Waiting
 from .compiler import Files
 from .host import Data, Restore, Service
 from .zookeeper import EPOCH
@@ -73,10 +73,10 @@ class RestoreShell(Shell):
         service = self.service
         self.require_space(4)
         service.is_paused = service.restore.is_held = True
-        yield PHASE
+        yield Stage("held")
         yield from self.stop_predecessor(service)
         self.stop_service(service)
-        yield PHASE
+        yield Stage("stopped")
         if service.process:
             raise ExitError(4, f"{service.name} is stopped, but its port is held by a process.")
 
@@ -90,7 +90,7 @@ class RestoreShell(Shell):
             raise ExitError(2, "The backup can't be unpacked on this host.")
         restore.phase, restore.staged, restore.previous, restore.failure = "", None, None, ()
         self.require_space(2)
-        yield PHASE
+        yield Stage("unpacking")
         restore.staged = Data(self.world.ensemble.backup, int(epoch) * EPOCH + FENCE, mark=int(epoch))
         restore.staged.is_corrupt = bool(getattr(self.world.ensemble, "flaw", ""))
         restore.backup, restore.epoch, restore.phase = backup, int(epoch), "staged"
@@ -125,7 +125,7 @@ class RestoreShell(Shell):
             self.refuse_later_epoch(epoch)
             restore.previous, restore.has_lost_previous = _saved(service) if restore.intact else None, False
         restore.phase, restore.intact = "swapping", ""
-        yield PHASE
+        yield Stage("previous data saved")
         service.placed = service.deployed = self.files
         service.owner, service.attempt, service.undo, service.has_drift, service.is_ended = (
             owner,
@@ -134,12 +134,12 @@ class RestoreShell(Shell):
             False,
             False,
         )
-        yield PHASE
+        yield Stage("files placed")
         if restore.staged:
             service.replace_data(replace(restore.staged, id=self.variables["data_id"]))
             service.has_marker, restore.staged = False, None
             self.world.ensemble.swapped(restore.epoch)
-        yield PHASE
+        yield Stage("data swapped")
         restore.phase = "swapped"
         self.end_restore_command()
 
@@ -150,7 +150,7 @@ class RestoreShell(Shell):
             self.require_restored_data()
             self.require_space(4)
             service.restore.phase = "started"
-            yield PHASE
+            yield Stage("marked")
         if service.restore.is_held:
             service.is_paused = service.restore.is_held = False
         service.stopped_by = ""
@@ -210,17 +210,17 @@ class RestoreShell(Shell):
             service.is_paused = restore.is_held = True
             restore.phase, previous = "reverting", restore.previous
             self.world.undone.add(restore.epoch)
-            yield PHASE
+            yield Stage("marked")
             self.stop_service(service)
             if service.data is None or service.data.mark == restore.epoch:
                 service.data = None if restore.has_lost_previous else previous.data
-            yield PHASE
+            yield Stage("data reverted")
             self.require_space(4)
             for field in ("placed", "has_drift", "deployed", "owner", "is_ended", "attempt", "has_marker"):
                 setattr(service, field, getattr(previous, field))
             service.predecessor = copy(previous.predecessor)
             service.stopped_by = service.stopped_by or previous.stopped_by
-            yield PHASE
+            yield Stage("files reverted")
             restore.phase = "reverted"
         self.report_progress(service)
         self.report_host(service)
@@ -232,7 +232,7 @@ class RestoreShell(Shell):
             service.is_paused, restore.is_held = restore.previous.restore.intact == "paused", False
             if not service.is_paused and self.has_predecessor(service):
                 service.predecessor.is_disabled = False
-            yield PHASE
+            yield Stage("unmarked")
             if not (service.is_paused or service.stopped_by or service.process) and (
                 service.deployed or self.has_predecessor(service)
             ):

@@ -17,40 +17,38 @@ def _returning(target: object, name: str, result: object = None) -> Disable:
 
 
 SAME, MOVED = "restore: the same hosts", "restore: new hosts, and the old ones run"
-LAST_SWAP, FIRST_REVERT = 70, 150
-"""Roughly, as numbers of points."""
 
 RULES: dict[str, tuple[Disable, Witness]] = {
     "confirmation": (_returning(RestoreSurvey, "require_request"), Witness(SAME, (), start="unconfirmed")),
     "resume": (_returning(RestoreSurvey, "resumed_epoch"), Witness(SAME, ())),
     "new_epoch": (_returning(RestoreSurvey, "new_epoch", 2), Witness(SAME, ())),
-    "late_server": (_returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies at 0",))),
+    "late_server": (_returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies",))),
     "old_quorum": (
         _returning(OldServers, "require_no_quorum"),
-        Witness(MOVED, ("l1 loses-ssh at 0", "l2 loses-ssh at 0")),
+        Witness(MOVED, ("l1 loses-ssh", "l2 loses-ssh")),
     ),
     "same_voters": (
         _returning(OldServers, "require_harmless_returns"),
-        Witness("restore: more servers", ("s2 dies at 0",)),
+        Witness("restore: more servers", ("s2 dies",)),
     ),
     "unknown_servers": (_returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
     "retire": (lambda: patch.dict(restore_tasks.ACTIONS, retire=lambda *_: []), Witness(MOVED, ())),
     "preflight": (
         lambda: patch.object(RestoreSurvey, "_checked", lambda _, rollout: rollout),
-        Witness(SAME, ("s2 lacks-software at 0",)),
+        Witness(SAME, ("s2 lacks-software",)),
     ),
     "rollout_refuses": (
         _returning(after_restore, "require_finished"),
-        Witness(SAME, ("killed-at-first-stop at 0",), "rollout", "one-fork"),
+        Witness(SAME, ("killed-at-first-stop",), "rollout", "one-fork"),
     ),
-    "undo": (_returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt at 0",))),
+    "undo": (_returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
     "undo_without_writes": (
         _returning(RestoreShell, "undo_state", "possible"),
-        Witness(SAME, ("probes-are-rejected",), first_point=LAST_SWAP),
+        Witness(SAME, ("probes-are-rejected during the restore_start on s1 (marked)",)),
     ),
     "undo_is_final": (
         lambda: patch.object(RestoreSurvey, "phases", lambda *_: {}),
-        Witness(SAME, ("backup-is-corrupt at 0", "controller-is-killed"), first_point=FIRST_REVERT),
+        Witness(SAME, ("backup-is-corrupt", "controller-is-killed after the restore_revert on s1 in the undo")),
     ),
-    "resync": (_returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies at 0",))),
+    "resync": (_returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies",))),
 }

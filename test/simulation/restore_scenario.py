@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
 from mesosc_rollout.restore.start_failures import DATA, HEAP
 
 from .ansible import Flags, Invocation
-from .campaign import Campaign
+from .campaign import Campaign, victims_in
 from .compiler import CompileError
 from .faults import FAULTS, INTERRUPTION, is_reinstalled, repair
 from .invariants import records_in
+from .moments import START
 from .operators import LOCK_LEASE
 from .restore_invariants import RestoredEnsemble
 from .scenario import MAX_RUNS, Change, Fault, Scenario, Simulation
@@ -56,10 +57,7 @@ class RestoreSimulation(Simulation):
         """The disaster, and the first run."""
         world, start = self.world, self.scenario.start
         self._suffer_disaster()
-        for fault in self.scenario.faults:
-            world.faults.setdefault(fault.point, []).append(lambda fault=fault: self._inject(fault))
-        for inject in world.faults.pop(0, ()):
-            inject()
+        self.schedule_faults(pause=0)
         world.clock.sleep(1)
         self.before = self._servers()
         nodes = tuple(self.operator.project.plan.nodes)
@@ -76,7 +74,7 @@ class RestoreSimulation(Simulation):
         # A run that asks for a flag has changed nothing, so the faults are still to come.
         for _ in range(2):
             first = self._restore(Flags(forks=first.flags.forks)) if self._add_advised_flag(first) else first
-        self.first_points = list(world.points)
+        world.moments.title = "reaction"
         self._await_rival()
         world.clock.sleep(5)
         self._check_undo(first)
@@ -153,7 +151,6 @@ class RestoreSimulation(Simulation):
         for host in servers if disaster == "destroyed" else ():
             host.power_off()
             self.destroyed.append(host.address)
-        world.points = []
 
     def _fail_upgrade(self) -> None:
         """The new version stops working after the first server, and the run is killed on the second one."""
@@ -176,23 +173,28 @@ class RestoreSimulation(Simulation):
             host.service(self.ensemble.name).stop()
         operator.source = self.change.after
 
+    def _can_happen(self, fault: Fault) -> bool:
+        if fault.victim and self.world.host(fault.victim).address in self.destroyed:
+            return False
+        # Before the restore has the lock, the colleague's rollout would be a scenario of its own.
+        if fault.kind == "rival-runs" and not any(host.lock for host in self.world.hosts.values()):
+            return False
+        return super()._can_happen(fault)
+
     def _inject(self, fault: Fault) -> None:
         host = self.world.host(fault.victim) if fault.victim else None
-        if host and host.address in self.destroyed:
-            return
         if host:
             host.disturb()
         if fault.kind == "killed-at-first-stop":
             self.world.on_stop.append(lambda _: self.operator.runs[0].kill())
             return
         if fault.kind in FLAWS:
-            self.ensemble.flaw, self.injected = FLAWS[fault.kind], self.injected + 1
+            self.ensemble.flaw = FLAWS[fault.kind]
             return
         if fault.kind == "probes-are-rejected":
             for each in self.world.hosts.values():
                 each.rejects_probes = True
                 each.disturb()
-            self.injected += 1
             return
         if fault.kind == "returns":
             host.power_on()
@@ -204,11 +206,6 @@ class RestoreSimulation(Simulation):
             restore.staged, restore.has_lost_previous = None, True
         for address in self.destroyed:
             self.world.hosts[address].has_ssh = False
-
-    def start_rival(self, reverts: bool, unlocks: bool, unreachable: tuple[str, ...]) -> None:
-        """Before the restore has the lock, the colleague's rollout would be a scenario of its own."""
-        if any(host.lock for host in self.world.hosts.values()):
-            super().start_rival(reverts, unlocks, unreachable)
 
     def _restore(self, flags: Flags, *, is_confirmed: bool = True) -> Invocation:
         return self.operator.restore(replace(flags, variables=dict(self.variables)), is_confirmed=is_confirmed)
@@ -291,24 +288,37 @@ class RestoreCampaign(Campaign):
         self._sample(replace(base, faults=(Fault(chance.choice(list(FLAWS))),)), chance, singles, pairs)
 
     def _sample(self, base: Scenario, chance: random.Random, singles: int | None, pairs: int) -> None:
-        faults = list(_single_faults(self.record(base)))
-        samples = [[fault] for fault in (faults if singles is None else chance.sample(faults, singles))]
-        for _ in range(pairs):
-            first, second = chance.sample(faults, 2)
-            # A host that is down from the start, and may return at any moment, is a late server.
-            absent = chance.choice([each.victim for each in faults if each.victim])
-            late = [Fault("dies", 0, absent), Fault("returns", first.point, absent)]
-            samples.append([*late, second] if chance.random() < 0.5 else [first, second])
-        for sample in samples:
+        plain = self.record(base)
+        victims = victims_in(plain)
+
+        def vary() -> Simulation:
             start = chance.choice(STARTS) if chance.random() < 0.3 else "plan"
-            ordered = tuple(sorted([*base.faults, *sample], key=lambda each: each.point))
-            self.record(replace(base, start=start, faults=ordered, reaction=chance.choice(REACTIONS)))
+            return plain if start == "plan" else self.record(replace(base, start=start))
+
+        def add(earlier: Simulation, **changes: str) -> Simulation:
+            return self.record_with(earlier, chance.choice(list(_faults_at(earlier.later_moments, victims))), **changes)
+
+        for fault in _faults_at(plain.later_moments, victims) if singles is None else ():
+            self.record_with(plain, fault, reaction=chance.choice(REACTIONS))
+        for _ in range(singles or 0):
+            add(vary(), reaction=chance.choice(REACTIONS))
+        for _ in range(pairs):
+            earlier, reaction = vary(), chance.choice(REACTIONS)
+            if chance.random() < 0.5:
+                add(add(earlier, reaction=reaction))
+                continue
+            # A host that is down from the start, and may return at any moment, is a late server.
+            absent = chance.choice(victims)
+            earlier = self.record_with(earlier, Fault("dies", START, absent), reaction=reaction)
+            if chance.random() < 0.5:
+                add(self.record_with(earlier, Fault("returns", chance.choice(earlier.later_moments), absent)))
+            else:
+                earlier = add(earlier)
+                self.record_with(earlier, Fault("returns", chance.choice(earlier.later_moments), absent))
 
 
-def _single_faults(plain: Simulation) -> Iterator[Fault]:
-    services = [host.service(plain.change.service) for host in plain.world.hosts.values()]
-    victims = [service.host.name for service in services if service.deployed is not None or service.is_ended]
-    for point in range(len(plain.first_points) + 1):
-        yield from (Fault(kind, point, victim) for kind in OF_ONE_HOST for victim in victims)
+def _faults_at(moments: Sequence[str], victims: Sequence[str]) -> Iterator[Fault]:
+    for moment in moments:
+        yield from (Fault(kind, moment, victim) for kind in OF_ONE_HOST for victim in victims)
         # Each of these is as likely as a fault of any host.
-        yield from (Fault(kind, point) for kind in WITHOUT_VICTIM for _ in victims if point)
+        yield from (Fault(kind, moment) for kind in WITHOUT_VICTIM for _ in victims if moment != START)

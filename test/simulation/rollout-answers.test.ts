@@ -34,7 +34,7 @@ interface Event {
   /** The seconds since the previous run. */
   readonly after?: number;
   /** The moment at which the controller is killed. */
-  readonly killedAt?: number;
+  readonly killed?: string;
   readonly isReadOnly?: boolean;
   /** Runs in the checkout after the compile, with the functions of `GIT` in table.py. */
   readonly shell?: string;
@@ -90,8 +90,8 @@ const changed = cluster("maxClientCnxns = 99");
 const replaced: Event = { source: cluster("", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 const withNewId: Event = { source: cluster("ids = { z4: 4 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 /** z3 is removed, and z4 has not started. */
-const halfReplaced: Event = { ...replaced, killedAt: 33 };
-const killed: Event = { source: changed, killedAt: 7 };
+const halfReplaced: Event = { ...replaced, killed: "before the start of zookeeper on z4" };
+const killed: Event = { source: changed, killed: "after the survey" };
 const bob: Event = { by: "bob", source: changed, stateOf: "alice" };
 
 const restarted = { status: 0, changed: ["change z1", "change z2", "change z3"] };
@@ -442,7 +442,11 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     refused("alice:1 has been rolling out since"),
   ],
   "a review waits for the change of a killed run": [
-    [deployed, { source: changed, killedAt: 17 }, reviewed],
+    [
+      deployed,
+      { source: changed, killed: "during the change on z2 (files placed) in the restart of zookeeper" },
+      reviewed,
+    ],
     { status: 0, changed: ["change z1", "change z3"] },
   ],
   "a review reports a colleague's lock, before any question": [
@@ -853,11 +857,20 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     stale,
   ],
   "a stale checkout lacks a change that was killed": [
-    [...team, { source: changed, killedAt: 20 }, { by: "bob", after: 700 }],
+    [
+      ...team,
+      { source: changed, killed: "after the change on z2 in the restart of zookeeper" },
+      { by: "bob", after: 700 },
+    ],
     { ...refused(", unfinished): zookeeper: rolling restart"), keptState: true },
   ],
   "a run without steps ends the history of one that was killed after its last step": [
-    [deployed, { source: changed, killedAt: 49 }, { source: changed, ...reviewed }, reviewed],
+    [
+      deployed,
+      { source: changed, killed: "before the check after the restart of zookeeper" },
+      { source: changed, ...reviewed },
+      reviewed,
+    ],
     { ...unchanged, outcomes: all.map(() => "finished started finished") },
   ],
   "a stale checkout reverts on request": [
@@ -1032,7 +1045,7 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
     { consents: ["downtime"], ...saying("downtime), because z3 is not a healthy voter") },
   ],
   "the leader waits until the others have the address of a new server": [
-    [deployed, { ...replaced, killedAt: 54 }, { ...replaced, limit: ["z1"] }],
+    [deployed, { ...replaced, killed: "before the restart of zookeeper on z2" }, { ...replaced, limit: ["z1"] }],
     refused("an election can fail until z2 has the address of the new server"),
   ],
   "a read-only project": [

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import copy
 import json
+from collections import Counter
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 
 from .ansible import Flags, Invocation
 from .backups import BackupWatch
 from .clock import Fork
 from .compiler import CompileError, compile_cached
-from .faults import FAULTS, FROM_THE_START, INTERRUPTION, OF_ONE_HOST, repair
+from .faults import FAULTS, FROM_THE_START, INTERRUPTION, OF_ONE_HOST, can_happen, repair
 from .host import Predecessor
 from .invariants import records_in
+from .moments import FIRST_WORDS, START, Moments
 from .operators import Operator
 from .restore_invariants import RestoredEnsemble
 from .world import World
@@ -50,17 +52,19 @@ class Change:
 @dataclass(frozen=True)
 class Fault:
     kind: str
-    point: int = 0
-    """The number of the moment in `World.points`; 0 is before the run."""
+    moment: str = START
     victim: str = ""
 
     def __str__(self) -> str:
-        return f"{self.victim} {self.kind} at {self.point}".strip()
+        return f"{self.victim} {self.kind} {self.moment}".strip()
 
     @staticmethod
     def parse(text: str) -> Fault:
-        *victim, kind, _, point = text.split()
-        return Fault(kind, int(point), "".join(victim))
+        """Without a moment, the fault happens at the start."""
+        words = text.split()
+        end = next((index for index, word in enumerate(words) if word in FIRST_WORDS), len(words))
+        *victim, kind = words[:end]
+        return Fault(kind, " ".join(words[end:]) or START, "".join(victim))
 
 
 STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync", "review")
@@ -104,7 +108,7 @@ def deployed_world(folder: Path, change: Change, favorite: int) -> tuple[World, 
     world.clock.sleep(100)
     state = _as_imported(world, state) if change.imported else state
     world.add_hosts(compile_cached(folder / "compiler", change.after, state).plan.nodes)
-    world.points, world.first_pid = [], world.next_number()
+    world.moments, world.first_pid = Moments(), world.next_number()
     return world, state
 
 
@@ -141,8 +145,53 @@ class Simulation:
         if change.has_backup:
             members = {(each.host.name, each.name) for each in self.world.services() if each.data}
             self.world.backups = BackupWatch(self.operator.project.plan.change, members)
-        self.injected = 0
-        self.first_points: list[str] = []
+        self.happened: list[Fault] = []
+        self.later_moments_begin = 0
+        """The index in `Moments.passed` of the moment of the last fault."""
+        self.has_reacted = False
+        self._due: list[Fault] = []
+
+    @property
+    def injected(self) -> int:
+        return len(self.happened)
+
+    @property
+    def later_moments(self) -> list[str]:
+        """The moments at which one more fault could follow, including that of the last one."""
+        return self.world.moments.passed[self.later_moments_begin :]
+
+    def missed_faults(self) -> list[str]:
+        """Why each fault of the scenario that hasn't happened was missed."""
+        missed = Counter(self.scenario.faults) - Counter(self.happened)
+        return [
+            f"{fault}: {'it had nothing to act on' if fault in self._due else 'the moment never came'}"
+            for fault in missed
+        ]
+
+    def require_all_faults(self) -> None:
+        if missed := self.missed_faults():
+            raise AssertionError(f"{self.scenario} has missed a fault. {missed[0]}")
+
+    def schedule_faults(self, pause: float = 25) -> None:
+        """Starts naming the moments, and injects the faults that precede the first run, each with a pause."""
+        world = self.world
+        world.moments = Moments()
+
+        def inject(fault: Fault) -> None:
+            self._due.append(fault)
+            if not self._can_happen(fault):
+                world.log(f"NO FAULT: {fault}")
+                return
+            world.log(f"FAULT: {fault}")
+            self.happened.append(fault)
+            self.later_moments_begin = len(world.moments.passed) - 1
+            self._inject(fault)
+            if fault.moment == START and pause:
+                world.clock.sleep(pause)
+
+        for fault in self.scenario.faults:
+            world.moments.on(fault.moment, partial(inject, fault))
+        world.moments.reach(START)
 
     @property
     def runs(self) -> list[Invocation]:
@@ -156,17 +205,12 @@ class Simulation:
 
     def run(self) -> None:
         world = self.world
-        for fault in self.scenario.faults:
-            world.faults.setdefault(fault.point, []).append(lambda fault=fault: self._inject(fault))
-        for inject in world.faults.pop(0, ()):
-            inject()
-            world.clock.sleep(25)
+        self.schedule_faults()
         first = self.operator.run(self._first_flags())
         # The steps after a stop for clients get faults too.
         if not self.injected and "Reconfigure them, and " in first.output:
             self._check_resumed_plan()
             first = self.operator.run(self._first_flags())
-        self.first_points = list(world.points)
         self._await_rival()
         if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "tags"):
             self._react()
@@ -174,6 +218,7 @@ class Simulation:
             world.clock.sleep(150)
             self._finish(Flags())
         else:
+            world.moments.close()
             self._finish(Flags(), first)
             self._check_removed_hosts()
         if self.change.removes and not (world.violations or world.excused):
@@ -195,10 +240,9 @@ class Simulation:
 
     def start_rival(self, reverts: bool, unlocks: bool, unreachable: tuple[str, ...]) -> None:
         """A colleague starts a run while this one is in progress."""
-        if self.world.has_rival:
-            return
         source = self.change.before if reverts and self.change.before else self.change.after
-        run = self.checkout("carol", source, self.committed_state).prepare(Flags({"mesosc_unlock": unlocks}))
+        flags = Flags({"mesosc_unlock": unlocks}, title="rival's run")
+        run = self.checkout("carol", source, self.committed_state).prepare(flags)
         run.unreachable, self.world.has_rival = unreachable, True
         self.world.clock.after(0, Fork(run.run))
 
@@ -207,9 +251,10 @@ class Simulation:
             self.world.clock.sleep(20)
         self.world.has_rival = False
 
+    def _can_happen(self, fault: Fault) -> bool:
+        return can_happen(fault.kind, self, self.world.host(fault.victim) if fault.victim else None)
+
     def _inject(self, fault: Fault) -> None:
-        self.world.log(f"FAULT: {fault}")
-        self.injected += 1
         self.world.injected.add(fault.kind)
         # An interruption excuses no violation.
         if fault.kind != INTERRUPTION:
@@ -241,11 +286,12 @@ class Simulation:
 
     def _react(self) -> None:
         reaction, change = self.scenario.reaction, self.change
+        self.has_reacted, self.world.moments.title = True, "reaction"
         self.world.clock.sleep(5)
         before = change.before or change.after
         try:
             if reaction == "check":
-                self.operator.run(Flags(check=True))
+                self.operator.run(Flags(check=True, title="dry run"))
             if reaction in ("recompile", "check", "revert"):
                 self.operator.compile(before if reaction == "revert" else change.after)
             elif reaction != "repeat":
@@ -304,8 +350,6 @@ class Simulation:
         plan = self.operator.project.plan
         if not plan.left or self.world.violations or self.world.excused:
             return
-        # The moments of faults were counted for the rollout.
-        self.world.faults = {}
         run = self.operator.run()
         contacted = sorted({node for node, _ in run.sessions if node not in plan.nodes})
         if contacted or run.status != 0:

@@ -9,9 +9,10 @@ from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.plan import Step
 
 from .clock import Waiter
-from .commands import DISRUPTIVE, PHASE
+from .commands import DISRUPTIVE, Stage
 from .host import Host, Service
 from .maintenance_commands import MaintenanceShell
+from .moments import CommandMoments
 
 if TYPE_CHECKING:
     from .ansible import Invocation
@@ -24,7 +25,10 @@ KEEPALIVE_TIMEOUT = 30
 class Session:
     """One command. It keeps running if the connection is lost, or the controller is killed."""
 
-    def __init__(self, run: Invocation, host: Host, command: Command, step: Step | None) -> None:
+    def __init__(
+        self, run: Invocation, host: Host, command: Command, step: Step | None, moments: CommandMoments | None
+    ) -> None:
+        self.moments = moments
         self.run, self.host, self.world, self.command, self.step = run, host, host.world, command, step
         self.name = command.words[0]
         self.label = f"{self.name} on {host.name}"
@@ -42,7 +46,8 @@ class Session:
 
     def send(self) -> Reply:
         world, host = self.world, self.host
-        self._point("before")
+        if self.moments:
+            self.moments.before()
         self.run.check_killed()
         if not host.is_reachable or host.name in self.run.unreachable:
             world.clock.after(CONNECT_TIMEOUT, self.waiter)
@@ -57,20 +62,13 @@ class Session:
         self.run.watch.answered(self)
         if self.reply is None:
             self.is_dropped = True
-            world.log(f"{self.run.name}: {self.label}: unreachable")
+            world.log(f"{self.run.name}: {self.moments or self.label}: unreachable")
             raise UnreachableError("Connection timed out")
         return self.reply
 
     def drop(self) -> None:
         self.is_dropped = True
         self.world.clock.after(KEEPALIVE_TIMEOUT, self.waiter)
-
-    def _point(self, when: str) -> None:
-        """The commands that only read details for a message have no moments of their own."""
-        is_for_summary = self.name == "probe" and self.run.store.keys("released")
-        is_for_survey = self.name == "probe" and not self.run.store.keys("survey")
-        if self.name not in ("drift", "errors_since_change") and not is_for_summary and not is_for_survey:
-            self.world.point(f"{when} {self.label}")
 
     def _hold(self) -> None:
         """The command is stuck until the worst moment: when a later run has stopped a service on another host."""
@@ -91,8 +89,9 @@ class Session:
             self._finish(Reply(end.value, tuple(self.shell.lines)))
             return
         self.host.after(wait, self._resume)
-        if wait == PHASE:
-            self._point("during")
+        if isinstance(wait, Stage):
+            self.world.log(f"{self.run.name}: {self.label} ({wait.name})")
+            self.moments.during(wait.name)
 
     def _finish(self, reply: Reply) -> None:
         world = self.world
@@ -102,9 +101,10 @@ class Session:
                 for line in reply.lines
                 if " status " in line or line.startswith(("locked", "same", "changed", "new"))
             ]
-            world.log(f"{self.run.name}: {self.label} [{len(world.points) + 1}]: {reply.status} {', '.join(shown)}")
+            world.log(f"{self.run.name}: {self.moments or self.label}: {reply.status} {', '.join(shown)}")
         self.run.watch.finished(self, reply)
-        self._point("after")
+        if self.moments:
+            self.moments.after()
         if not self.is_dropped:
             self.host.sessions.remove(self)
             self.reply = reply

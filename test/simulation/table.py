@@ -21,6 +21,7 @@ from .ansible import Flags, Invocation
 from .apply import Apply
 from .compiler import Compiled, LoadedProject, compile_cached, compile_in
 from .maintenance import Maintain, request_for
+from .moments import Moments
 from .operators import holder_for
 from .world import World
 
@@ -96,14 +97,17 @@ class Case:
             is_reviewed=event.get("isReviewed", False),
             maintenance=request_for(event["maintain"], self.projects[name].plan) if "maintain" in event else None,
         )
+        world.moments = Moments()
         run = (Maintain if flags.maintenance else Apply if event.get("isApply") else Invocation)(
             name, world, self.projects[name], holder_for(name, world), flags
         )
-        if "killedAt" in event:
-            world.faults[len(world.points) + event["killedAt"]] = [run.kill]
+        if "killed" in event:
+            world.moments.on(event["killed"], run.kill)
         # File permissions would not stop root.
         with patch.object(state_file, "write", _refuse) if event.get("isReadOnly") else nullcontext():
             run.run()
+        if "killed" in event and not run.is_killed:
+            raise AssertionError(f"The moment never came: {event['killed']}")
         for violation in {"exception", "firewall"} & world.violations.keys():
             raise RuntimeError(world.violations[violation])
         changed = [f"{session.name} {host}" for host, session in run.sessions if session.is_disruptive]

@@ -9,6 +9,7 @@ from .clock import Clock
 from .compiler import Files
 from .host import Host, Service
 from .mesos import Agents, Masters
+from .moments import Moments
 from .zookeeper import Ensemble
 
 
@@ -39,9 +40,7 @@ class World:
         """How new files fail: `start`, `hang`, `lead` if only in a leader, or `register` if masters and agents don't connect."""
         self.proven: set[str] = set()
         """The digests of the files without that defect."""
-        self.points: list[str] = []
-        """The moments so far at which a fault could have happened."""
-        self.faults: dict[int, list[Callable[[], None]]] = {}
+        self.moments = Moments()
         self.on_stop: list[Callable[[Service], None]] = []
         self.latency = 0.0
         """An additional delay for the next command."""
@@ -86,11 +85,6 @@ class World:
         process = service.process
         if self.defect_of(service) == "lead":
             self.clock.after(0.5, lambda: service.crash(process))
-
-    def point(self, label: str) -> None:
-        self.points.append(label)
-        for inject in self.faults.pop(len(self.points), ()):
-            inject()
 
     def violate(self, invariant: str, message: str) -> None:
         if invariant not in self.violations and not self.excused:

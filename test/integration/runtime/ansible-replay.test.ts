@@ -48,10 +48,10 @@ function inOrder(tasks: readonly Task[]): readonly string[] {
 describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
   test.each([
     "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat",
-    "a setting: 3 stay, 0 join, 0 leave / one-fork / leader 1 / s3 loses-ssh at 30 / repeat",
+    "a setting: 3 stay, 0 join, 0 leave / one-fork / leader 1 / s3 loses-ssh during the change on s3 (stopped) in the restart of zookeeper / repeat",
     "servers: 3 stay, 0 join, 2 leave / limit / leader 1 / repeat",
     "a setting: 1 stay, 0 join, 0 leave / check / leader 0 / repeat",
-    "agents: 3 change, 1 joins / tags / leader 0 / a2 dies at 0 / repeat",
+    "agents: 3 change, 1 joins / tags / leader 0 / a2 dies at the start / repeat",
     ...(process.env["SIMULATE"] === undefined ? [] : ["agents: 20 change, 1 leaves / plan / leader 0 / repeat"]),
   ])("%s", async (scenario) => {
     const change = typicalRollouts.find(({ name }) => scenario.startsWith(`${name} / `));
