@@ -51,7 +51,8 @@ def _copies(operator: Operator) -> Iterator[tuple[Data, dict[str, object]]]:
     records = records_in(operator.project.state)
     for service in _known_services(operator, "zookeeper"):
         record = records.get((service.host.address, service.name), {}).get("service")
-        is_deployed = service.owner is not None or (record is not None and "files" not in record)
+        was_voter = service.last_quorum not in ("", "0")
+        is_deployed = service.owner is not None or was_voter or (record is not None and "files" not in record)
         has_peers = record is not None and sum(name.startswith("server.") for name in record["options"]) > 1
         is_standalone = service.is_healthy and operator.world.ensemble.status(service) == "sole"
         for kind, found in (("server", [service.data]), ("aside", service.aside), ("backup", service.archived)):

@@ -93,8 +93,15 @@ def caught_up_hosts(reports: Mapping[str, Report]) -> list[str]:
     return [host for host, each in serving.items() if host not in restored and each.epoch in epochs]
 
 
+def describe_ids(reports: Mapping[str, Report]) -> str:
+    return ", ".join(f"{host} has {each.data_id}" for host, each in sorted(reports.items()) if each.data_id)
+
+
 def foreign_hosts(reports: Mapping[str, Report], first_id: str) -> list[str]:
-    """The members that evidently have another cluster's data. A restore or a rename separates the ID from `first_id`."""
+    """The members that evidently have another cluster's data. A restore or a rename separates the ID from `first_id`.
+
+    The result is also empty if the IDs differ, and nothing shows which is right. So compare the IDs to detect a conflict.
+    """
     counts = Counter(each.data_id for each in reports.values() if each.data_id)
     likely = [each for each in counts if each.startswith((first_id[:6], "restore-"))]
     likely = likely or [each for each, count in counts.items() if 2 * count > sum(counts.values())]

@@ -15,7 +15,7 @@ from ..mesos import drain, lost_logs, registration
 from ..mesos.goal import Goal, goal_after, require_no_cut_off_agents
 from ..mesos.watch import Watch, stalled_masters, watchers, with_framework_leaders
 from ..plan import Group, Step
-from ..repairs import first_data_id, foreign_hosts
+from ..repairs import caught_up_hosts, describe_ids, first_data_id, foreign_hosts
 from ..restore import lost_majority
 from ..run import Run
 from ..state import deployed
@@ -408,6 +408,14 @@ def _require_own_data(run: Run) -> None:
             resync = flag("resync", *(f"{host}:{group.service}" for host in hosts))
             raise RolloutError(
                 f"{group.service} on {listed(hosts)} has another cluster's data. To replace it with that of the others, add {resync}"
+            )
+        # The next rollout resyncs a server that has missed a restore.
+        compared = {host: each for host, each in reports.items() if host not in (*foreign, *caught_up_hosts(reports))}
+        if len({each.data_id for each in compared.values()}) > 1 and set(compared) <= set(run.rollout.selected):
+            raise RolloutError(
+                f"The members of {group.service} have different data: {describe_ids(compared)}. To compare it, "
+                f"{'read their logs' if group.is_registrar else '[[restore]]'}. Find the member with the wrong data, "
+                f"and add {flag('resync', f'HOST:{group.service}')}"
             )
 
 

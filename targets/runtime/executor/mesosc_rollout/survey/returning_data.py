@@ -17,7 +17,7 @@ from ..hosts.facts import Facts
 from ..hosts.report import NOT_RUNNING, Report
 from ..options import Options
 from ..plan import Group, Plan, Step
-from ..repairs import first_data_id, foreign_hosts
+from ..repairs import describe_ids, first_data_id, foreign_hosts, latest_restore
 from ..wording import listed
 
 
@@ -39,14 +39,13 @@ class ReturningData:
         if first is None or not group.voters or group.role in self.options.names("start_empty"):
             return steps
         self._require_own_data()
-        has_all_writes = len(self._deployed) >= group.quorum or any(each.is_serving for each in self._deployed.values())
-        if has_all_writes or not self._former:
+        if self._is_in_service or not self._former:
             return steps
         problem = "" if self._has_restored_logs else self._problem()
         if problem and not self._deployed and self._is_used_elsewhere():
             return steps
         if problem:
-            raise RolloutError(self._refusal([*self._former], problem))
+            raise RolloutError(self._refusal(problem))
         result = [
             replace(step, hosts=tuple(host for host in step.hosts if host not in group.voters))
             if index in own
@@ -60,16 +59,33 @@ class ReturningData:
         return result
 
     def _require_own_data(self) -> None:
-        """Voters that join would replace their copies with the data of a voter that has missed the removal."""
+        """Voters that join would replace their copies with the data of a voter that has missed the removal, and perhaps a restore."""
         service, first_id = self.group.service, first_data_id(self.owner, self.group.name, ())
         copies = {
             host: facts.unused_data[service]
             for host, facts in self._voters.items()
             if service in facts.unused_data and facts.ended.get(service, 0) != 0 and host not in self._deployed
         }
-        foreign = [host for host in foreign_hosts({**copies, **self._deployed}, first_id) if host in self._deployed]
-        if foreign and len(copies) >= self.group.quorum:
-            raise RolloutError(self._refusal([*copies], f"{service} on {listed(foreign)} has different data"))
+        reports, ids = {**copies, **self._deployed}, {each.data_id for each in self._deployed.values()}
+        foreign = foreign_hosts(reports, first_id)
+        rivals = [host for host, each in copies.items() if each.data_id not in ("", *ids) and host not in foreign]
+        if not self._deployed or not rivals:
+            return
+        _, restored = latest_restore(reports)
+        if not restored:
+            is_decided = self._is_in_service and len(rivals) < self.group.quorum
+        elif set(restored).isdisjoint(self._deployed):
+            is_decided = False
+        else:
+            # `_problem` requires a quorum of the restored copies.
+            is_decided = self._is_in_service or bool(self._former)
+        if not is_decided:
+            role, deployed = self.group.role, listed(self._deployed)
+            raise RolloutError(
+                f"{role} has run on {listed(rivals)} before, but {service} on {deployed} has different data, which may be "
+                f"older: {describe_ids(reports)}.\nTo start from the newest copy, {self._recovery}.\n"
+                f"To move the other copies aside and keep the data on {deployed}, add {flag('start_empty', role)}"
+            )
 
     def _first_start(self, planned: Step) -> Step:
         hosts = tuple(host for host in self._holders if self.facts[host].files.get(self.group.service) != "same")
@@ -110,6 +126,11 @@ class ReturningData:
             for host, facts in self._voters.items()
             if host in self.group.before or facts.files.get(service) != "new"
         }
+
+    @cached_property
+    def _is_in_service(self) -> bool:
+        """Then the deployed voters have all writes of their data."""
+        return len(self._deployed) >= self.group.quorum or any(each.is_serving for each in self._deployed.values())
 
     @cached_property
     def _former(self) -> dict[str, Report]:
@@ -182,8 +203,7 @@ class ReturningData:
             directory = next(iter(self._former.values())).data_detail
             return f"{directory} has no data. If it had a different directory, declare that one"
         if len(self._ids) > 1:
-            found = ", ".join(f"{host} has {each.data_id}" for host, each in self._copies.items() if each.data_id)
-            return f"the hosts have different data: {found}"
+            return f"the hosts have different data: {describe_ids(self._copies)}"
         if len(self._holders) < quorum:
             return f"its data is only on {listed(self._holders)}, and an election needs {quorum} votes"
         if quorum < self._former_quorum():
@@ -209,12 +229,15 @@ class ReturningData:
         used = {report.data_id for each in self.facts.values() for report in each.reports.values()}
         return bool(self._ids) and self._ids <= used
 
-    def _refusal(self, former: Sequence[str], problem: str) -> str:
+    @property
+    def _recovery(self) -> str:
+        return "[[restore_log]]" if self.group.is_registrar else "[[restore]]"
+
+    def _refusal(self, problem: str) -> str:
         role = self.group.role
-        recovery = "[[restore_log]]" if self.group.is_registrar else "[[restore]]"
         return (
-            f"{role} has run on {listed(former)} before, but {problem}.\n"
+            f"{role} has run on {listed(self._former)} before, but {problem}.\n"
             "If it had hosts that the cluster file lacks, they may have its last writes: [[former_hosts]].\n"
-            f"To start from one copy of the data or from a backup, {recovery}.\n"
+            f"To start from one copy of the data or from a backup, {self._recovery}.\n"
             f"To move the copies aside and start without them, add {flag('start_empty', role)}"
         )
