@@ -535,7 +535,7 @@ rollout:
     - after: [sessionRequireClientSASLAuth]
       when:
         - { option: sessionRequireClientSASLAuth, is: "false" }
-      text: when the rollout pauses, remove the credentials from clients, unless the servers keep their JAAS file
+      text: if the servers lose their JAAS file, remove the credentials from clients before the last restart
     - after: [enforce.auth.enabled]
       when:
         - { option: enforce.auth.enabled, is: "true" }

@@ -22,9 +22,9 @@ from .restore_invariants import RestoreWatch
 from .world import World
 
 LOCK_LEASE = 11 * 60
-REPAIRS = ("resync", "restart", "full_restart", "skip_backup")
+REPAIRS = ("resync", "restart", "full_restart", "skip_backup", "clients_updated")
 """The variables that an operator sets on advice. The others override a safety check."""
-LASTING = ("mesosc_resync", "mesosc_skip_backup", "mesosc_unsafe")
+LASTING = ("mesosc_resync", "mesosc_skip_backup", "mesosc_unsafe", "mesosc_clients_updated")
 """The advice is to add a variable, so these stay in the command."""
 PROCEDURES = ("start", "former_hosts", "voters", "restore", "restore_log")
 

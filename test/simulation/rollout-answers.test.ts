@@ -72,6 +72,9 @@ interface Result {
   readonly outcomes: readonly string[];
 }
 
+/** The runs, and the result of the last one. */
+type Case = readonly [readonly Event[], Partial<Result>];
+
 const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): string =>
   `cluster ${name} { os = debian12 }\nnode ${nodes}\nensemble main on z* { ${more} }\n`;
 const withPassword = (password: string, more = ""): string => cluster(`users { app = "${password}" }  ${more}`);
@@ -196,10 +199,37 @@ const behindFirewall = (tls: boolean, more = ""): Event => ({
 });
 const switchedPort = [behindFirewall(false), behindFirewall(true)];
 const confirmed: Event = { variables: { mesosc_clients_updated: "all" } };
+const optionalPassword = withPassword("one", "sessionRequireClientSASLAuth = false");
+const requiredPassword: Event = { source: withPassword("one") };
+const pausedForClients = (names: string): Partial<Result> => ({
+  ...unchanged,
+  ...matching(new RegExp(`has paused[^]*mesosc_clients_updated=${names}`)),
+});
+const withScheme = (isEnforced: boolean): string =>
+  withPassword(
+    "one",
+    `sessionRequireClientSASLAuth = false  enforce.auth.schemes = [sasl]  enforce.auth.enabled = ${isEnforced}`,
+  );
+/** The servers accept two kinds of clients, and then only one. */
+const lockouts = {
+  "a password": [optionalPassword, withPassword("one")],
+  "a password over TLS": [
+    withPassword("one", `${tlsPort}  sessionRequireClientSASLAuth = false`),
+    withPassword("one", tlsPort),
+  ],
+  "a scheme": [withScheme(false), withScheme(true)],
+  "no password": [optionalPassword, cluster()],
+  "a certificate": [cluster(`${tlsPort}  ssl.clientAuth = want`), cluster(tlsPort)],
+  TLS: [cluster(tlsPort), cluster(`${tlsPort}  clientPort = 0`)],
+  plaintext: [cluster(tlsPort), cluster()],
+} as const;
+const lockoutCases = Object.entries(lockouts).map(([name, [before, after]]): [string, Case] => [
+  `requiring ${name} waits for the clients, also if the servers need no phase`,
+  [[{ source: before }, { source: after, ...reviewed }, {}], pausedForClients("all")],
+]);
 const movedPath = [withSolr(cluster()), withSolr(cluster(), "search")];
 
-/** The runs, and the result of the last one. */
-const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>]>> = {
+const cases: Readonly<Record<string, Case>> = {
   "a second run changes nothing": [[deployed, {}], { ...unchanged, ...saying("No changes.") }],
   "a firewall precedes the first start": [
     [threeRestricted],
@@ -275,6 +305,30 @@ const cases: Readonly<Record<string, readonly [readonly Event[], Partial<Result>
   "a new plan remembers the clients of a paused rollout": [
     [...addedPassword, withSolr(withPassword("one"))],
     refused("mesosc_clients_updated=solr"),
+  ],
+  ...Object.fromEntries(lockoutCases),
+  "a declared user is no evidence that the client authenticates": [
+    [
+      { source: `${optionalPassword}client app { zk = main/app }` },
+      { source: `${withPassword("one")}client app { zk = main/app }` },
+    ],
+    pausedForClients("app"),
+  ],
+  "the confirmation ends the choice of the clients with one restart": [
+    [{ source: optionalPassword }, requiredPassword, confirmed],
+    { ...restarted, ...saying("has finished") },
+  ],
+  "a new plan doesn't repeat a stop for undeclared clients": [
+    [deployed, requiredPassword, requiredPassword],
+    { ...restarted, ...saying("has finished") },
+  ],
+  "nor a stop of version 0.6": [
+    [deployed, requiredPassword, { ...requiredPassword, historyEdit: [',"awaited_clients":true', ""] }],
+    { ...restarted, ...saying("has finished") },
+  ],
+  "a run that didn't reach its stop for clients leaves it to the next one": [
+    [deployed, requiredPassword, { historyEdit: ['"awaited_clients":true', '"awaited_clients":false'] }],
+    pausedForClients("all"),
   ],
   "a client's old port stays open until the confirmation": [
     switchedPort,

@@ -88,6 +88,8 @@ interface PlaybookStep extends Pick<
   readonly identityFiles: Readonly<Record<string, string>>;
   /** Set if clients must be updated before the next step: what the step makes possible for them. */
   readonly clients: string;
+  /** See `Step`. */
+  readonly presumesClients?: string;
 }
 
 interface PlaybookClientChange {
@@ -164,6 +166,7 @@ function plannedSteps({ steps, strategies, changes }: Plan, groups: readonly Ser
       number: index + 1,
       files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
       identityFiles: identityFiles(step, changes),
+      ...(step.presumesClients !== undefined && { presumesClients: step.presumesClients }),
       ...(step.keepsLeader === true && { keepsLeader: true }),
       ...(step.replaced && { replaced: step.replaced, fallbackText: fallbackText(step, step.replaced, groups) }),
     };

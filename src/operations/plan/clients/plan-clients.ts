@@ -11,6 +11,7 @@ import type { TimedAction, Step } from "../steps/step.ts";
 import { caChange, proofChange } from "./authentication.ts";
 import type { ClientChange, Finding } from "./client-change.ts";
 import { addressChange, endpointsOf, isVoter, likelyTls, type Purpose } from "./endpoints.ts";
+import { withLockouts } from "./lockouts.ts";
 import { sessionChanges } from "./sessions.ts";
 import { staleList, staleListText } from "./stale-lists.ts";
 import { settingText, timelineOf, type Rollout, type Servers, type Timeline } from "./timeline.ts";
@@ -59,12 +60,12 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     firstOfEach(findingsOf(client), ({ action }) => action).map((finding) => ({ client: client.name, ...finding })),
   );
   const hasRemovals = rollout.changes.some(({ kind }) => kind === "removed");
-  const ensembles = cluster.ensembles.filter(({ external }) => hasRemovals && !external);
+  const ownEnsembles = cluster.ensembles.filter(({ external }) => !external);
   return {
     changes,
-    steps: withStops(rollout.steps, changes),
+    steps: withLockouts(withStops(rollout.steps, changes), ownEnsembles.map(timelineFor)),
     outside: [
-      ...ensembles.map(timelineFor).flatMap(staleListActions),
+      ...(hasRemovals ? ownEnsembles.map(timelineFor).flatMap(staleListActions) : []),
       ...blockedSourceActions(bundles, rollout.deployed),
     ],
   };

@@ -41,8 +41,10 @@ function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
   return services.length === 0 ? "" : `; this interrupts ${formatList(services)}`;
 }
 
-function clientsText({ awaitsClients, clientChanges = [] }: Step, style: NameStyle): string {
+function clientsText({ awaitsClients, presumesClients, clientChanges = [] }: Step, style: NameStyle): string {
+  const before = presumesClients === undefined ? "" : "; update the clients before this step";
   const names = [...new Set(clientChanges.map(({ client }) => style.service(client)))];
   const clients = names.length === 0 ? "the clients" : `the clients (${names.join(", ")})`;
-  return awaitsClients === undefined ? "" : `; the rollout pauses here: update ${clients}, then run it again`;
+  if (awaitsClients === undefined) return before;
+  return `${before}; the rollout pauses here: update ${clients}, then run it again`;
 }

@@ -74,7 +74,9 @@ export interface Step {
   readonly moves: readonly string[];
   /** Set if the rollout stops after this step until the clients are updated. Describes what the clients can do now. */
   readonly awaitsClients?: string;
-  /** The changes to declared clients that belong in that stop. */
+  /** Set if the clients must be updated before this step, and no earlier step stops for them. Describes what they can do now. */
+  readonly presumesClients?: string;
+  /** The changes to declared clients that belong in the stop after this step. */
   readonly clientChanges?: readonly ClientChange[];
   /** The other services that this step interrupts. The step is complete only when they are healthy again. */
   readonly interrupts?: readonly Dependent[];

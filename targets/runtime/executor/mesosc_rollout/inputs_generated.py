@@ -26,6 +26,7 @@ class _PlaybookStep(TypedDict, total=False):
     replaced: list[str]
     fallbackText: str
     keepsLeader: bool
+    presumesClients: str
 
 
 class PlaybookStep(_PlaybookStep):

@@ -37,6 +37,7 @@ class Step:
     drains: bool = False
     identity_files: Mapping[str, str] = field(default_factory=dict)
     clients: str = ""
+    presumes_clients: str = ""
     replaced: tuple[str, ...] = ()
     fallback_text: str = ""
     keeps_leader: bool = False
@@ -122,6 +123,7 @@ class Step:
             drains=step["drains"],
             identity_files=step["identityFiles"],
             clients=step["clients"],
+            presumes_clients=step.get("presumesClients", ""),
             replaced=tuple(step.get("replaced", ())),
             fallback_text=step.get("fallbackText", ""),
             keeps_leader=step.get("keepsLeader", False),

@@ -88,6 +88,8 @@ class Rollout:
     unrecorded: frozenset[str]
     """The hosts that haven't stored the address of each node."""
     warnings: tuple[str, ...]
+    has_awaited_clients: bool = False
+    """Whether an earlier run with the same cluster file has paused for the clients."""
     refusal: tuple[str, ...] = ()
     """The findings that stop the rollout. --check reports them at its end, after the differences."""
     has_lost_majority: bool = False

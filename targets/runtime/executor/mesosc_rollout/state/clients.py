@@ -22,7 +22,37 @@ def blocker(run: Run, steps: Sequence[Step]) -> str:
 def awaited(run: Run, index: int | None = None) -> str:
     """The changes that have to precede a step. Without `index`, those that have to precede closing the firewall's ports."""
     changes = [each for each in run.plan.client_changes if each["confirm"] == "later"]
-    return _request(run, [each for each in changes if index is None or each["blocks"] == index + 1])
+    if index is None:
+        return _request(run, changes)
+    return _request(run, [each for each in changes if each["blocks"] == index + 1]) or _missed_stop(run, index)
+
+
+def has_reached_stop(run: Run) -> bool:
+    """Whether the summary of this run asks the operator to update the clients."""
+    is_due = any(step.clients and step.hosts and not run.remaining(i) for i, step in enumerate(run.rollout.steps))
+    return is_due and not run.has_failed and not run.interrupted.get()
+
+
+def _missed_stop(run: Run, index: int) -> str:
+    """The servers may have the settings of a stop for clients, although no run has stopped there."""
+    step, group = run.step(index), run.plan.group(run.step(index).group)
+    earlier = [each for each in run.rollout.steps[:index] if each.group == step.group]
+    choices = [each.presumes_clients for each in (*earlier, step)] + [
+        each.clients for each in earlier if not each.hosts
+    ]
+    has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
+    if not any(choices) or not step.hosts or has_own_request or run.rollout.has_awaited_clients:
+        return ""
+    record = run.project.record(group.members[0], step.service) if group.members else None
+    declared = record.service.get("clients") if record else None
+    names = [each["name"] for each in declared] if isinstance(declared, list) and declared else ["all"]
+    confirmed = run.options.names("clients_updated")
+    if "all" in confirmed or set(names) <= set(confirmed):
+        return ""
+    return (
+        f"Now {next(filter(None, choices))}, but the next step ends that. Give the clients the settings that "
+        f"`mesosc client-config` prints. When that is done, add {offer('clients_updated', *names)}"
+    )
 
 
 def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:

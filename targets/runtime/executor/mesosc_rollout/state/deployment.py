@@ -36,6 +36,8 @@ class Deployment(NamedTuple):
     """The names in -D and --as, separated by spaces."""
     client_advice: str = ""
     """A digest of the changes to clients that the end of the rollout lists. A run inherits it from an unfinished one."""
+    awaited_clients: bool = False
+    """Whether it has paused for the clients, or an earlier run with its goal has paused or finished."""
 
     @property
     def line(self) -> str:
@@ -62,7 +64,9 @@ class Deployment(NamedTuple):
             raise NewerFormatError
         try:
             _, cluster, run, outcome, details = line.split(" ", 4)
-            fields = {"client_advice": "", **json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
+            # Version 0.6 doesn't record why it has paused.
+            defaults: dict[str, object] = {"client_advice": "", "awaited_clients": outcome == "paused"}
+            fields = {**defaults, **json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
             # The commit becomes an argument of git.

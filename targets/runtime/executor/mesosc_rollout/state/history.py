@@ -64,6 +64,8 @@ def inspect(run: Run, facts: Mapping[str, Facts], owner: str, state: State) -> N
         overrides=checkout.overrides,
         client_advice=inherited or _client_advice(run),
     )
+    if latest and _is_same_goal(own.goal, latest.goal):
+        own = own._replace(awaited_clients=latest.awaited_clients or latest.outcome == "finished")
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
     if result.reverts and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
@@ -88,6 +90,7 @@ def final_line(run: Run) -> str:
     if lines.get() is None and (own := run.deployment.get()):
         is_paused = not run.scope.is_restore and (schedule.pending_groups(run) or run.remaining_bundles())
         outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
+        own = own._replace(awaited_clients=own.awaited_clients or clients.has_reached_stop(run))
         lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone").line)
     return lines.get() or ""
 

@@ -141,6 +141,7 @@ def rollout_of(
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
         unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(found.owner, frozenset())),
         warnings=(*warnings, *history.standing(run).warnings),
+        has_awaited_clients=history.standing(run).own.awaited_clients,
         bundles=tuple(bundles),
     )
 

@@ -1,0 +1,67 @@
+// The changes that end one of two ways to connect. That the servers accept both doesn't show which one the clients use.
+import { accessValue } from "../../../compiler/record/access-parts.ts";
+import { groupOf } from "../groups.ts";
+import type { Step } from "../steps/step.ts";
+import { requires } from "./authentication.ts";
+import { endpointsOf, isVoter } from "./endpoints.ts";
+import type { Server, Timeline } from "./timeline.ts";
+
+interface Lockout {
+  /** What the clients can do before it. */
+  readonly choice: string;
+  readonly offersChoice: (server: Server) => boolean;
+  readonly hasEnded: (server: Server) => boolean;
+}
+
+const offers = (server: Server, tls: boolean): boolean => endpointsOf([server], "session", tls).length > 0;
+const credentials = "servers accept clients with and without credentials";
+
+/** A JAAS file alone may be only for authentication between the servers. */
+function acceptsLogins({ service, target }: Server): boolean {
+  const hasProvider = Object.keys(service.options).some((name) => name.startsWith("authProvider."));
+  return hasProvider && accessValue(service, target, "credentials") !== undefined;
+}
+
+const lockouts: readonly Lockout[] = [
+  {
+    choice: credentials,
+    offersChoice: (server) => !requires(server, "credentials"),
+    hasEnded: (server) => requires(server, "credentials"),
+  },
+  {
+    choice: credentials,
+    offersChoice: (server) => acceptsLogins(server) && !requires(server, "credentials"),
+    hasEnded: (server) => !acceptsLogins(server),
+  },
+  {
+    choice: "servers accept clients with and without a certificate",
+    offersChoice: (server) => offers(server, true) && !requires(server, "truststore"),
+    hasEnded: (server) => offers(server, true) && requires(server, "truststore"),
+  },
+  {
+    choice: "clients can connect with and without TLS",
+    offersChoice: (server) => offers(server, true) && offers(server, false),
+    hasEnded: (server) => !offers(server, true) || !offers(server, false),
+  },
+];
+
+/** Marks an ensemble's first step if a lockout follows without a stop, because the servers need no phase for the clients. */
+export function withLockouts(steps: readonly Step[], ensembles: readonly Timeline[]): readonly Step[] {
+  const result = [...steps];
+  for (const timeline of ensembles) {
+    // Clients don't list observers.
+    const states = timeline.states.map((servers) => servers.filter(isVoter));
+    const [first = [], last = []] = [states[0], states.at(-1)];
+    const groups = new Set(last.map(({ service }) => groupOf(service)));
+    const index = steps.findIndex(({ group }) => groups.has(group));
+    const step = steps[index];
+    const unannounced = lockouts.filter(({ offersChoice, hasEnded }) => {
+      const end = states.findIndex((servers) => servers.length > 0 && servers.every(hasEnded));
+      const hasStop = steps.slice(0, end - 1).some(({ awaitsClients }) => awaitsClients !== undefined);
+      return first.some(offersChoice) && last.every(hasEnded) && !hasStop;
+    });
+    if (step !== undefined && unannounced.length > 0)
+      result[index] = { ...step, presumesClients: unannounced.map(({ choice }) => choice).join(", ") };
+  }
+  return result;
+}
