@@ -101,3 +101,27 @@ views = [replace(roster(0, ""), frameworks=(Framework("marathon", "", host),)) f
 result = [hosts and sorted(hosts) for hosts in (skipped._hosts_in_use(task(), view) for view in views)]`;
   expect(await decide(script)).toEqual([["f"], null]);
 });
+
+test.skipIf(lacks("python3"))("the canary of the agents has to keep its registration", async () => {
+  const outcomes = await executorResult(`
+from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.hosts.report import Report
+from mesosc_rollout.mesos.registration import await_registered
+from mesosc_rollout.mesos.roster import Agent, Roster
+from mesosc_rollout.run import Done, Run, Scope
+from mesosc_rollout.store import MemoryStore
+def outcome(registered):
+    clock = [0]
+    controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)
+    run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30))), MemoryStore(), controller, None, Scope())
+    run.survey.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
+    run.done(0).put(Done(0, "a", Report("working", identity="A")), "a")
+    roster = lambda *_: Roster(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
+    try:
+        await_registered(Fake(run=run, step=0, host=Fake(roster=roster)))
+    except RolloutError as error:
+        return list(error.unhealthy)
+    return sum(clock)
+result = {"healthy": outcome(lambda _: 0), "crash loop": outcome(lambda time: time // 3)}`);
+  expect(outcomes).toEqual({ healthy: 5, "crash loop": ["a"] });
+});

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ..advice import offer
 from ..errors import RolloutError
 from ..plan import Step
@@ -16,6 +18,8 @@ from .roster import NoRoster, Roster
 
 REGISTRATION_SECONDS = 10
 """The minimum time that a healthy agent gets to register."""
+CANARY_SECONDS = 5
+"""How long the first agent has to keep its registration. An agent in a crash loop registers too."""
 
 
 def registrar_for(run: Run, step: Step) -> str:
@@ -80,6 +84,9 @@ def await_registered(task: Task, index: int | None = None) -> Result:
     for _ in run.polls(2 * run.options.timeout + run.plan.group(step.group).backoff):
         roster = list_agents(task, index, "It is unknown whether the agents have registered.")
         absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
+        verb = "doesn't list" if absent else "keeps losing"
+        if not absent and len(done) == len(finished) and run.remaining(index):
+            absent = _relapsed(task, index, done, roster)
         if not absent:
             return {}
         # A new leader hasn't begun to count their absence.
@@ -88,8 +95,15 @@ def await_registered(task: Task, index: int | None = None) -> Result:
         if roster.time >= deadline:
             break
         leader = roster.leader
-    problem = f"The leading master doesn't list the agents on {listed(absent)}. The other agents were not changed."
+    problem = f"The leading master {verb} the agents on {listed(absent)}. The other agents were not changed."
     raise RolloutError(f"{problem} {_override(step)}", absent)
+
+
+def _relapsed(task: Task, index: int, done: Mapping[str, Done], first: Roster) -> list[str]:
+    task.run.controller.sleep(CANARY_SECONDS)
+    later = list_agents(task, index, "It is unknown whether the agents have stayed registered.")
+    ids = {host: each.report.identity for host, each in done.items() if each.report}
+    return [host for host, identity in ids.items() if later.agents.get(identity) != first.agents[identity]]
 
 
 def _is_registered(done: Done, roster: Roster, since: int) -> bool:
