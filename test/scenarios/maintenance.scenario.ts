@@ -3,11 +3,12 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert, expect, it } from "vitest";
 import { closeLabs } from "../e2e/boot/lab.ts";
+import { leadingMarathon, runApp } from "../e2e/boot/marathon.ts";
 import type { Node } from "../e2e/boot/node.ts";
-import { installRealMesos } from "../e2e/boot/packages.ts";
+import { installPackages, installRealMesos } from "../e2e/boot/packages.ts";
 import { quickJava } from "../helpers/java.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
-import { contractVersions, mesosRoot } from "../integration/simulators/real-daemons.ts";
+import { contractVersions, java8Home, mesosRoot } from "../integration/simulators/real-daemons.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import type { Checkout, Job } from "./harness/checkout.ts";
 import { addresses, clusterFile, harmlessChange, harmlessSetting, nodeRange } from "./harness/cluster-files.ts";
@@ -182,6 +183,43 @@ mesosScenario(
     assert.isEmpty(await problemsOf(cluster));
   },
 );
+
+it.skipIf(lacks(...rollouts, "curl"))("a rolling reboot stops while replacements crash", async ({ onTestFinished }) => {
+  onTestFinished(closeLabs);
+  const environment = await openEnvironment(3, createLog("a rolling reboot stops while replacements crash"), {
+    install: (folder, names) => installPackages(folder, names, contractVersions, "system"),
+  });
+  const { z1, z2, z3 } = environment.hosts;
+  await shell(z1, "id marathon || useradd --system marathon");
+  const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} } }
+${nodeRange("1..3")}
+ensemble main on z1 { jvm { heap = 64MB } }
+masters on z1
+agents on z[2..3] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
+framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" } }
+`;
+  assertSucceeded(await environment.checkout.rollOut(source, "--set tries=300", { deadline: 900 }));
+  const agents = [z2, z3];
+  const cmd = `if [ -e /etc/broken ]; then sleep 2; exit 1; fi; ${command("pinned")}`;
+  const app = { id: "/web", cmd, instances: 2, constraints: [["hostname", "UNIQUE"]] };
+  await runApp(environment.lab, await leadingMarathon(environment.lab, [z1]), app);
+  await waitFor("a task on each agent", () => agents.every((host) => runningTasks([host]).length === 1));
+  for (const host of agents) await shell(host, "touch /etc/broken");
+
+  const [operator, reboot] = [await operate(environment, [z1, ...agents]), "restart agents --reboot"];
+  const stopped = await operator.mesosc(reboot);
+  expect([stopped.exit, runningTasks(agents).length]).toEqual([1, 1]);
+  expect(stopped.output).toContain("marathon web (1 of 2 missing");
+  const other = await operator.mesosc("stop z3 --allow downtime", environment.clone("colleague"));
+  expect([other.exit, runningTasks([z3]).length]).toEqual([1, 1]);
+  expect(other.output).toContain("Not drained: z3");
+
+  for (const host of agents) await shell(host, "rm /etc/broken");
+  await waitFor("the replacement", () => runningTasks(agents).length === 2);
+  assertSucceeded(await operator.mesosc(reboot));
+  expect(operator.reboots).toEqual(agents);
+  expect(runningTasks(agents)).toHaveLength(2);
+});
 
 it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
   "the real Mesos: a rolling reboot",

@@ -28,7 +28,7 @@ READING = (
     "unanswered",
     "errors_since_change",
 )
-BOOKKEEPING = ("intend", "remember", "close_backups", "release", "note_release")
+BOOKKEEPING = ("intend", "remember", "close_backups", "note_displaced", "release", "note_release")
 STARTS, DELIVERS = ("start", "restart", "replace"), ("install", "update", "repair")
 ACTIONS = {
     "change": STARTS,

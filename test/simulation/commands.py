@@ -287,6 +287,7 @@ class Shell:
         self.lines += [f"obstacle {each}" for each in map(self.obstacle, host.services.values()) if each]
         yield from self.list_services(same, wanted)
         self.list_bundles(bundles)
+        self.lines += [f"displaced {host.displaced}"] if host.displaced else []
         self.lines += [each.line for each in host.open_backups]
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
@@ -604,15 +605,18 @@ class Shell:
             raise ExitError(0, "leaderless The master reports no leader.")
         return self.world.masters.leader
 
-    def do_roster(self, *_: str) -> None:
+    def do_roster(self, *lists: str) -> None:
         leader, agents = self.find_leader(), self.world.agents
-        listed = agents.listed()
+        tasks = agents.tasks()
+        listed = agents.listed(tasks)
         metrics = {
             "master/frameworks_active": 0,
             "master/slaves_active": sum(1 for each in listed if each["active"]),
-            "master/tasks_running": agents.tasks,
+            "master/tasks_running": sum(each["state"] == "TASK_RUNNING" for each in tasks),
         }
         pages = {"metrics": metrics, "agents": {"slaves": listed}, "frameworks": {"slaves": listed}}
+        if "tasks" in lists:
+            pages["tasks"] = {"frameworks": [{"name": "marathon", "tasks": tasks}]}
         self.lines += [f"leader {leader.host.address}:5050", f"clock {int(self.clock.now)}"]
         self.lines += [*(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"]
 
@@ -628,13 +632,19 @@ class Shell:
         if self.service.undo and self.world.defect == "lead":
             self.lines.append("logged F0101 Recovery failed")
 
+    def do_note_displaced(self, _service: str) -> None:
+        if not self.holds_lock():
+            raise ExitError(2, "This run has lost its lock: another run has taken over.")
+        self.require_space(1)
+        self.host.displaced = self.command.input.decode().strip()
+
     def do_drain(self, *identities: str) -> None:
         self.check_permit()
         self.find_leader()
-        known = {each.identity for each in self.world.services()}
+        known = {each.identity: each for each in self.world.services()}
         for identity in identities:
             if identity in known:
-                self.world.agents.drain(identity)
+                self.world.agents.drain(known[identity])
             self.lines.append(f"drain {identity} {'200' if identity in known else '400 Unknown agent'}")
 
     def retire(self, service: Service) -> Waiting[None]:

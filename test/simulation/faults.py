@@ -90,7 +90,7 @@ def corrupts_data(simulation: Simulation, host: Host) -> None:
 
 def is_reinstalled(simulation: Simulation, host: Host) -> None:
     loses_data(simulation, host)
-    host.history, host.progress = [], {}
+    host.history, host.progress, host.displaced = [], {}, ""
     host.services, host.machines, host.intended, host.lock = {}, {}, {}, ""
     host.open_backups, host.installed = [], []
 

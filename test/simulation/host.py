@@ -313,6 +313,7 @@ class Host:
     bundles: dict[str, Bundle] = field(default_factory=dict)
     open_backups: list[Archive] = field(default_factory=list)
     machines: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    displaced: str = ""
     progress: dict[str, str] = field(default_factory=dict)
     history: list[str] = field(default_factory=list)
     intended: dict[str, tuple[str, ...]] = field(default_factory=dict)

@@ -74,6 +74,7 @@ class MaintenanceWatch(Watch):
             world.violate("no consent", f"{session.label} took away the quorum of {service.name}")
 
     def ended(self) -> None:
+        self.mesos.check_tasks()
         for host in self.world.hosts.values() if self.run.status is not None else ():
             if host.lock == str(self.run.holder) and host not in self.unreached:
                 self.world.violate("lock", f"the run has ended, and kept its lock on {host.name}")
@@ -97,7 +98,7 @@ class Maintain(Apply):
     def _check_sessions(self) -> None:
         """No command that deploys files is in ACTIONS."""
         for host, session in self.sessions:
-            if session.name not in (*READING, "drain", "note_progress", "release", "note_release"):
+            if session.name not in (*READING, "drain", "note_displaced", "note_progress", "release", "note_release"):
                 actions = [step["action"] for step in self.review["steps"] if host in step["hosts"]]
                 if set(actions).isdisjoint(ACTIONS.get(session.name, ())):
                     self.world.violate("unreviewed change", session.label)

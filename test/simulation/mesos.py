@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from itertools import combinations
@@ -177,6 +178,17 @@ class Masters(Quorum):
             self.world.agents.update()
 
 
+@dataclass
+class Instance:
+    """Of Marathon's only app, which has one for each host that has ever had an agent."""
+
+    agent: str
+    """Empty while it isn't placed."""
+    launches: int = 0
+    is_broken: bool = False
+    """Its command fails at once, so each query finds a new task."""
+
+
 class Agents:
     name = "mesos-slave"
 
@@ -190,23 +202,48 @@ class Agents:
         self.condemned: set[str] = set()
         """The hosts whose tasks the operator has agreed to end without a drain."""
         self._stops: dict[str, float] = {}
-        self.acknowledges = self.replaces_tasks = True
+        self.instances: dict[str, Instance] = {}
+        self.acknowledges = self.replaces_tasks = self.replacements_last = True
         """How the frameworks react to a drain."""
         self.unreplaced: set[str] = set()
-        """The IDs of the agents whose task is missing."""
+        """The hosts whose drain has killed a task that is missing, or in a crash loop."""
         self.locked_out: list[Process] = []
         """The agents that a leader has rejected because of their settings, in the order of the events."""
         self._known: dict[Service, tuple[Process, float, float]] = {}
         """The leader that lists each agent, the time of its registration, and the time at which the leader gives up on it."""
 
-    @property
-    def tasks(self) -> int:
-        """Each agent has one task, and the frameworks usually replace it at once."""
-        return len(self.world.hosts) - len(self.unreplaced)
-
     def repair(self) -> None:
-        self.acknowledges = self.replaces_tasks = True
-        self.unreplaced = set()
+        self.set_frameworks(acknowledges=True, replaces_tasks=True, replacements_last=True)
+
+    def set_frameworks(self, **abilities: bool) -> None:
+        vars(self).update(abilities)
+        if self.replaces_tasks and self.replacements_last:
+            self.unreplaced = set()
+            for instance in self.instances.values():
+                instance.is_broken = False
+
+    def tasks(self) -> list[dict[str, object]]:
+        """As in /frameworks. Another app takes the place of a missing task, so the total never shows a loss."""
+        listed = [agent.identity for agent in self._registered()]
+        usable = [each for each in listed if each not in self.drains]
+        tasks: list[dict[str, object]] = []
+        for key, instance in self.instances.items():
+            if instance.agent not in listed or self._is_empty(instance.agent):
+                instance.agent = usable[-1] if usable and self.replaces_tasks else ""
+                instance.launches, instance.is_broken = instance.launches + 1, not self.replacements_last
+            instance.launches += instance.is_broken
+            name, agent = ("web", instance.agent) if instance.agent else ("other", "".join(usable[-1:]))
+            task = {"id": f"{key}.{instance.launches}", "name": name, "slave_id": agent, "state": "TASK_RUNNING"}
+            tasks += [task] if agent else []
+            if instance.is_broken:
+                ended = {"state": "TASK_FAILED", "statuses": [{"timestamp": self.world.clock.now}]}
+                tasks.append({**task, "id": f"{key}.{instance.launches - 1}", **ended})
+        return tasks
+
+    def _is_empty(self, identity: str) -> bool:
+        if self.drains.get(identity, float("inf")) > self.world.clock.now:
+            return False
+        return any(each.identity == identity and each.host.is_on for each in self.world.services())
 
     def is_listed(self, agent: Service) -> bool:
         leader = self.world.masters.leader
@@ -215,18 +252,22 @@ class Agents:
         is_defective = "register" in (self.world.defect_of(agent), self.world.defect_of(leader))
         return not is_defective and _accepts(leader.process.files, agent.process.files)
 
-    def listed(self) -> list[dict[str, object]]:
-        """As in /slaves and /state-summary. A silent agent stays listed until it has missed its pings."""
+    def listed(self, tasks: list[dict[str, object]]) -> list[dict[str, object]]:
+        """As in /slaves and /state-summary."""
+        counts = Counter(each["slave_id"] for each in tasks if each["state"] == "TASK_RUNNING")
+        return [self._entry(agent, time, counts[agent.identity]) for agent, time in self._registered().items()]
+
+    def _registered(self) -> dict[Service, float]:
+        """A silent agent stays listed until it has missed its pings."""
         leader, now = self.world.masters.leader, self.world.clock.now
         registered = {agent: agent.process.registered for agent in self.members() if self.is_listed(agent)}
         for agent, (process, time, until) in self._known.items():
             if _is_silent(agent) and process is leader.process and now < until:
                 registered[agent] = time
-        return [self._entry(agent, time) for agent, time in registered.items()]
+        return registered
 
-    def _entry(self, agent: Service, registered: float) -> dict[str, object]:
-        end = self.drains.get(agent.identity)
-        is_empty = end is not None and self.world.clock.now >= end and agent.host.is_on
+    def _entry(self, agent: Service, registered: float, tasks: int) -> dict[str, object]:
+        end, is_empty = self.drains.get(agent.identity), self._is_empty(agent.identity)
         drain = {} if end is None else {"state": "DRAINED" if is_empty and self.acknowledges else "DRAINING"}
         if drain.get("state") == "DRAINED":
             self.reported_drained.add(agent.identity)
@@ -234,17 +275,18 @@ class Agents:
             "id": agent.identity,
             "hostname": agent.host.address,
             "pid": f"slave(1)@{agent.host.address}:5051",
-            "TASK_RUNNING": int(not is_empty),
+            "TASK_RUNNING": tasks,
             "registered_time": registered,
             "active": end is None,
             "deactivated": end is not None,
             "drain_info": drain,
         }
 
-    def drain(self, identity: str) -> None:
-        self.drains.setdefault(identity, self.world.clock.now + DRAIN_SECONDS)
-        if not self.replaces_tasks:
-            self.unreplaced.add(identity)
+    def drain(self, agent: Service) -> None:
+        self.drains.setdefault(agent.identity, self.world.clock.now + DRAIN_SECONDS)
+        has_tasks = any(each.agent == agent.identity and not each.is_broken for each in self.instances.values())
+        if has_tasks and not (self.replaces_tasks and self.replacements_last):
+            self.unreplaced.add(agent.host.name)
 
     def retire(self, agent: Service, counts_as_drained: bool) -> None:
         if counts_as_drained and agent.identity not in self.reported_drained:
@@ -288,6 +330,7 @@ class Agents:
             if agent.process.registered is None:
                 agent.process.registered = now
                 agent.identity = agent.identity or f"S{self.world.next_number()}"
+                self.instances.setdefault(agent.host.name, Instance(agent.identity))
             if not _accepts(leader.process.files, agent.process.files):
                 self.locked_out.append(agent.process)
             elif self.is_listed(agent):

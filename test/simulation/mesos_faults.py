@@ -71,6 +71,7 @@ OF_AGENTS: dict[str, Inject] = {
 OF_FRAMEWORKS: dict[str, Inject] = {
     "kills-are-not-acknowledged": _of_frameworks("acknowledges"),
     "tasks-do-not-return": _of_frameworks("replaces_tasks"),
+    "replacements-crash": _of_frameworks("replacements_last"),
 }
 RETURN = "departed-master-returns"
 MESOS_FAULTS = {**OF_AGENTS, **OF_FRAMEWORKS, RETURN: _departed_master_returns}
@@ -108,15 +109,19 @@ class MesosWatch:
             world.violate("locked out", "the masters reject a running agent that the run has skipped")
         if "(0 tasks left) hasn't finished" in run.output:
             world.violate("endless drain", "the run waited for an agent without tasks")
-        drains = [session for _, session in run.sessions if session.name == "drain"]
-        if len(drains) > 1 and len(agents.unreplaced) - self.unreplaced > 1 and not agents.replaces_tasks:
-            world.violate("lost tasks", "more agents were drained, although the canary's tasks never returned")
+        self.check_tasks()
         reverted = {session.step.service for _, session in run.sessions if session.name == "revert"}
         if reverted - {agents.name} and self._has_only_earlier_faults():
             world.violate("blamed", f"{min(reverted)} was rolled back because of an agent that it didn't affect")
         is_quiet = world.last_fault < self.began and self.had_leader and UNHEALTHY not in run.output
         if world.masters.name in reverted and is_quiet and not world.has_other_faults and not world.masters.leader:
             world.violate("early end", "the rollback of the masters has ended before one of them leads")
+
+    def check_tasks(self) -> None:
+        """The canary may be that of an earlier run."""
+        is_accepted = self.run.flags.variables.get("mesosc_ignore_lost_tasks")
+        if len(self.world.agents.unreplaced) > max(1, self.unreplaced) and not is_accepted:
+            self.world.violate("lost tasks", "more agents were drained, although the canary's tasks never returned")
 
     def _has_only_earlier_faults(self) -> bool:
         """A host that loses power is recognized at any time. An agent that hangs during a step may be the step's victim."""

@@ -10,7 +10,7 @@ from unittest.mock import patch
 from mesosc_rollout import gate, review, tasks
 from mesosc_rollout.hosts import host
 from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.mesos import drain, goal, registration, skipped
+from mesosc_rollout.mesos import drain, goal, registration, relocation, skipped
 from mesosc_rollout.steps import backups, checkpoint, firewall, schedule, turn
 from mesosc_rollout.survey import preflight, prepare, progress, start_tasks
 from mesosc_rollout.task import Call
@@ -78,6 +78,8 @@ MUTATIONS: dict[str, Disable] = {
     "leader_after_rollback": lambda: patch.dict(tasks.TASKS, watch_rollback=lambda _: {}),
     "acknowledgements": lambda: patch.object(drain, "ACKNOWLEDGEMENT_SECONDS", 9999),
     "relocation": lambda: patch.dict(tasks.TASKS, await_relocation=lambda _: {}),
+    "replacements_last": lambda: patch.object(relocation, "_stable_seconds", lambda *_: 0),
+    "losses_are_recorded": lambda: patch.object(relocation, "_write_record", lambda _: None),
     "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
     "handover": lambda: patch.object(host.Host, "_common", _without_imports),
     "leavers_are_down": lambda: patch.object(start_tasks, "_require_leavers_down", lambda *_: None),
@@ -133,6 +135,8 @@ WITNESSES: dict[str, Witness] = {
     "leader_after_rollback": Witness("masters with agents", ("files-prevent-registration",)),
     "acknowledgements": Witness("agents: 2 are replaced", ("kills-are-not-acknowledged",)),
     "relocation": Witness("agents: 2 are replaced", ("tasks-do-not-return",)),
+    "replacements_last": Witness("agents: 2 are replaced", ("replacements-crash",)),
+    "losses_are_recorded": Witness("agents: 2 are replaced", ("tasks-do-not-return",)),
     "permit": Witness(RESTART, ("command-is-stuck before the change on s2 in the restart of zookeeper",)),
     "handover": Witness(f"imported, {RESTART}", ()),
     "leavers_are_down": Witness(REPLACEMENT, ("l1 loses-ssh",)),

@@ -15,7 +15,7 @@ export const regressions: readonly string[] = [
   "agents: 3 change, 1 joins / plan / leader 0 / files-hang at the start / repeat",
   "agents: 3 change, 1 joins / plan / leader 0 / files-prevent-registration at the start / repeat",
   // An agent that the masters dropped during its drain counted as drained.
-  "agents: 2 are replaced / plan / leader 0 / a1 crashes after the 4th roster on m1 in the replace of mesos-slave on a1 / repeat",
+  "agents: 2 are replaced / plan / leader 0 / a1 crashes after the 5th roster on m1 in the replace of mesos-slave on a1 / repeat",
   // Masters that refuse all agents passed the health check.
   "masters with agents / plan / leader 0 / files-prevent-registration at the start / repeat",
   "masters with agents / plan / leader 0 / files-prevent-registration at the start / controller-is-killed after the 4th probe of mesos-master on s2 in the check after the restart of mesos-master / repeat",

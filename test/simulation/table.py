@@ -77,6 +77,7 @@ class Case:
             host.history = [line.replace(*event.get("historyEdit", ("", ""))) for line in host.history]
         for host, attributes in event.get("hosts", {}).items():
             vars(world.host(host)).update(attributes)
+        world.agents.set_frameworks(**event.get("frameworks", {}))
         for host in event.get("stopped", ()):
             world.host(host).service("zookeeper").stop()
         for host in map(world.host, event.get("reinstalled", ())):
@@ -116,6 +117,7 @@ class Case:
             "status": run.status,
             "output": run.output,
             "changed": sorted(changed),
+            "drains": sum(session.name == "drain" for _, session in run.sessions),
             "bundles": sorted(f"{each.name} {host}" for host, each in run.sessions if each.name in BUNDLE_COMMANDS),
             "recordedBundles": [
                 each.fields["node"]

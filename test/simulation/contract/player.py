@@ -144,6 +144,8 @@ class Player:
             return backup_script(self._read, self.node, str(service))
         if name == "run_command":
             return variables["input"].encode()
+        if name == "note_displaced":
+            return b"1 []\n"
         if name == "open_ports":
             return temporary_file("c-firewall", parse_rules({"main clients": "2181/tcp from 10.83.0.9"})).encode()
         return self.data if name == "take_over" else b""

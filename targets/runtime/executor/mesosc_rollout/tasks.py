@@ -7,7 +7,7 @@ from collections.abc import Callable
 from . import finish_tasks
 from .errors import RolloutError, UnreachableError
 from .maintenance import actions, finish, survey
-from .mesos import drain, registration, skipped
+from .mesos import drain, registration, relocation, skipped
 from .restore import restore_summary, restore_survey, restore_tasks, undo
 from .steps import boot, bundle_tasks, checkpoint, recovery, software_tasks, step_tasks, turn
 from .survey import preflight, prepare, start_tasks
@@ -31,7 +31,8 @@ IN_STEPS: dict[str, Function] = {
     "probe": turn.probe,
     "read_clock": registration.read_clock,
     "await_registered": registration.await_registered,
-    "await_relocation": drain.await_relocation,
+    "await_relocation": relocation.await_relocation,
+    "copy_displaced": relocation.copy_record,
     "drain": drain.drain,
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,
@@ -53,7 +54,7 @@ BETWEEN_STEPS: dict[str, Function] = {
     "check": checkpoint.check,
     "check_registered": checkpoint.check_registered,
     "evaluate": checkpoint.evaluate,
-    "check_relocation": drain.check_relocation,
+    "check_relocation": relocation.check_relocation,
 }
 AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
 AT_THE_END: dict[str, Function] = {

@@ -67,6 +67,7 @@ as_deployed() {
 #   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
 #   history …                       the latest deployment of a cluster (history.sh)
 #   progress …                      how far a recent restart has come (maintenance.sh)
+#   displaced VERSION JSON          the tasks that have to return after a drain (masters.sh)
 #   here INODE BOOT                 the same at all addresses of this host, and different on all others
 #   preflight …                     with `with_preflight=True`, the output of the preflight script on standard input
 #   end                             the facts are complete
@@ -151,6 +152,7 @@ list_services() {
     [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
     if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
   done
+  for file in *.displaced; do [ ! -e "$file" ] || echo "displaced $(<"$file")"; done
   for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended} $(<"$file")"; done
 }
 

@@ -1,8 +1,8 @@
 # Queries the leading Mesos master. This runs on a host with a master.
-#: reads address leads members_frameworks members_leader members_pages port refusals request tls_endpoint works
+#: reads address leads members_frameworks members_leader members_pages port records refusals request tls_endpoint works
 #: sets address answer port possible_tls_endpoint tls_endpoint
 
-# Prints the leader's view of the cluster for mesosc_rollout/mesos/roster.py, with the lists that the arguments name: `agents`, `frameworks`.
+# Prints the leader's view of the cluster for mesosc_rollout/mesos/roster.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
 #
 #   leader ADDRESS:PORT      it has recovered the registry
 #   clock SECONDS            its time
@@ -22,7 +22,11 @@ print_roster() {
   echo "clock $(date -d "$(sed -n 's/^[Dd]ate: //p' <<<"$answer")" +%s)"
   echo "page metrics $(tail -n 1 <<<"$answer")"
   for list; do
-    if [ "$list" = agents ]; then print_list agents "$members_pages"; else print_list frameworks "$members_frameworks"; fi || return 0
+    case $list in
+      agents) print_list agents "$members_pages" ;;
+      frameworks) print_list frameworks "$members_frameworks" ;;
+      tasks) print_list tasks "/frameworks /state.json" ;;
+    esac || return 0
   done
   echo end
 }
@@ -100,6 +104,13 @@ request_drains() {
     read -r _ status _ <<<"$answer"
     echo "drain $id ${status:-0} $(sed '1,/^$/d' <<<"$answer" | head -n 1)"
   done
+}
+
+# Stores standard input for the master $1: the tasks that have to return after a drain (mesosc_rollout/mesos/relocation.py).
+note_displaced() {
+  local line
+  holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
+  read -r line && store_durably "$records/$1.displaced" echo "$line"
 }
 
 # Prints why a request was refused, and which setting caused that. Fails if there was no refusal.

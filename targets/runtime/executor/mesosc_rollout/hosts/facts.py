@@ -117,6 +117,8 @@ class Facts:
     """The services whose data is from before a restore. after_restore.py infers that from all members."""
     backups: tuple[Backup, ...] = ()
     marks: tuple[Mark, ...] = ()
+    displaced: tuple[int, str] = (0, "[]")
+    """On a master: the version and the JSON of the record in mesos/relocation.py."""
     deployments: tuple[Deployment, ...] = ()
     """The latest one of each cluster."""
     connections: tuple[tuple[int, str], ...] | None = ()
@@ -150,6 +152,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         marks = tuple(
             Mark(key, int(first), int(last), phase, boot) for key, first, last, phase, boot in words("progress")
         )
+        displaced = [(int(version), text) for version, text in (line.split(" ", 1) for line in names("displaced"))]
     except NewerFormatError:
         return Facts(
             problem=f"A newer mesosc has deployed {host}, and this version can't read its records. Upgrade mesosc."
@@ -180,6 +183,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
         marks=marks,
+        displaced=max(displaced, default=(0, "[]")),
         deployments=deployments,
         held=names("held"),
         bundles={

@@ -74,9 +74,11 @@ class Host:
         return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
 
     def roster(self, *lists: str) -> Roster | NoRoster:
-        """For a host with a master. The lists are `agents` and `frameworks`."""
+        """For a host with a master. The lists are `agents`, `frameworks` and `tasks`."""
+        command = Command(self.script(self.run.plan.masters.service), ("roster", *lists), seconds=COMMAND_SECONDS)
         try:
-            reply = self.call(self.run.plan.masters.service, "roster", *lists)
+            # The labels and the container settings of a task may have secrets.
+            reply = self.run_locked(replace(command, has_secret_output="tasks" in lists))
         except UnreachableError as error:
             return NoRoster("unreachable", f"The master on {self.name} can't be reached: {error}.")
         return parse_roster(reply.lines, self.run.controller.now())

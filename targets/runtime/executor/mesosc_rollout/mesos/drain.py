@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from .. import gate
 from ..advice import offer
@@ -17,13 +17,11 @@ from ..hosts.report import words_after
 from ..run import Run
 from ..steps.turn import Batch
 from ..store import Table
-from ..task import Call, Result, Task
+from ..task import Result, Task
 from ..wording import listed
-from .registration import list_agents, registrar_for
+from .registration import list_agents
 from .roster import Roster, parse_absence
 
-RELOCATION_SECONDS = 60
-"""How long the frameworks get to replace the tasks of one batch before the next one is drained."""
 ACKNOWLEDGEMENT_SECONDS = 20
 """How long an agent without tasks may stay in its drain. The masters end that only when the frameworks acknowledge the kills."""
 PROGRESS_SECONDS = 10
@@ -34,64 +32,13 @@ def drained(run: Run) -> Table[bool]:
     return Table(run.store, "drained")
 
 
-@dataclass(frozen=True)
-class _Displaced:
-    """The tasks that the latest batch has lost."""
-
-    hosts: tuple[str, ...]
-    count: int
-    total: int
-    """The tasks that ran in the cluster before."""
-
-
-def calls_after_step(run: Run, index: int) -> list[Call]:
-    registrar = registrar_for(run, run.step(index)) if run.step(index).drains else ""
-    return [Call("check_relocation", registrar)] if registrar else []
-
-
-def check_relocation(task: Task) -> Result:
-    return await_relocation(task, task.step - 1)
-
-
-def await_relocation(task: Task, index: int | None = None) -> Result:
-    """Draining faster than the frameworks replace tasks would take all instances of an application down."""
-    run, index = task.run, task.step if index is None else index
-    displaced, missing = _displaced(run, index).get(), 0
-    # Tasks have nowhere to go if all agents are removed.
-    if displaced is None or not displaced.count or not any(each.registers and each.members for each in run.plan.groups):
-        return {}
-    for _ in run.polls(RELOCATION_SECONDS):
-        running = list_agents(task, index, "No more agents were drained.").running_tasks
-        missing = min(displaced.count, displaced.total - running)
-        if missing <= 0:
-            return {}
-    problem = (
-        f"The drain of {listed(displaced.hosts)} killed {_tasks(displaced.count)}, and {missing} "
-        f"{'was' if missing == 1 else 'were'} not replaced within {RELOCATION_SECONDS} s. "
-        "Check the frameworks, and that the other agents have room."
-    )
-    steps = run.rollout.steps
-    pending = [host for later in range(index, len(steps)) if steps[later].drains for host in run.remaining(later)]
-    if pending and not run.options.flag("ignore_lost_tasks"):
-        raise RolloutError(
-            f"{problem}\nNot drained: {listed(pending)}. When the tasks are back, [[again]]. "
-            f"If tasks have finished on their own, or can't move, add {offer('ignore_lost_tasks')}"
-        )
-    run.warnings.put(problem, f"relocation {displaced.hosts[0]}")
-    return {"msg": [problem]}
-
-
 def drain(task: Task) -> Result:
     """Runs on a master, for all agents of the batch."""
     run, batch = task.run, Batch(task.run, task.step)
-    roster = list_agents(task, task.step, "No agent was drained.", "frameworks")
+    roster = list_agents(task, task.step, "No agent was drained.")
     turn = replace(batch.facts(batch.turn), hosts=batch.hosts)
-    ids = {host: turn.report(host).identity for host in batch.hosts}
-    counts = [roster.agents[each].tasks for each in ids.values() if each in roster.agents]
-    count = sum(roster.running_tasks if each is None else each for each in counts)
-    _displaced(run, task.step).put(_Displaced(batch.hosts, min(count, roster.running_tasks), roster.running_tasks))
     # The others get SIGUSR1 from their hosts.
-    ids = {host: each for host, each in ids.items() if _has_api(roster, each)}
+    ids = {host: each for host, each in batch.identities().items() if _has_api(roster, each)}
     if not ids:
         return {}
     own = task.host.probe(run.plan.masters.service)
@@ -173,12 +120,4 @@ def _is_draining(roster: Roster, identity: str) -> bool:
 
 def _describe(host: str, roster: Roster, identity: str) -> str:
     tasks = roster.agents[identity].tasks if identity in roster.agents else None
-    return host if tasks is None else f"{host} ({_tasks(tasks)} left)"
-
-
-def _tasks(count: int) -> str:
-    return f"{count} {'task' if count == 1 else 'tasks'}"
-
-
-def _displaced(run: Run, index: int) -> Table[_Displaced]:
-    return Table(run.store, f"tasks{index}")
+    return host if tasks is None else f"{host} ({tasks} {'task' if tasks == 1 else 'tasks'} left)"

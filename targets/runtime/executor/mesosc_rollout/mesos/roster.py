@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -12,6 +12,7 @@ from ..hosts.report import words_after
 Json = Mapping[str, object]
 Absence = Literal["silent", "leaderless", "refused", "unreachable"]
 ABSENCES: tuple[Absence, ...] = ("silent", "leaderless", "refused")
+ACTIVE_STATES = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,25 @@ class Framework:
 
 
 @dataclass(frozen=True)
+class MesosTask:
+    """A task that the masters hide has no framework, and a number for an ID."""
+
+    id: str
+    started: float = 0
+    """By its agent's clock, like `updated`. It distinguishes the tasks of a framework that reuses IDs."""
+    framework: str = ""
+    name: str = ""
+    agent: str = ""
+    state: str = "TASK_RUNNING"
+    updated: float = field(default=0, compare=False)
+    is_unhealthy: bool = False
+
+    @property
+    def is_up(self) -> bool:
+        return self.state == "TASK_RUNNING" and not self.is_unhealthy
+
+
+@dataclass(frozen=True)
 class Roster:
     time: float
     """By the controller's clock."""
@@ -65,10 +85,32 @@ class Roster:
     hidden_frameworks: int = 0
     """The number of active frameworks that the list lacks, usually because of `acls`."""
     running_tasks: int = 0
+    tasks: tuple[MesosTask, ...] = ()
+    """The visible ones, including those that have ended recently."""
 
     @property
     def present(self) -> set[str]:
         return {identity for identity, agent in self.agents.items() if agent.is_present}
+
+    @property
+    def serving_tasks(self) -> list[MesosTask]:
+        """The masters still list the tasks of an agent that is down as running."""
+        usable = {identity for identity in self.present if not self.agents[identity].drain_state}
+        return [*(each for each in self.tasks if each.is_up and each.agent in usable), *self._hidden_tasks]
+
+    def tasks_on(self, identity: str) -> list[MesosTask]:
+        """Those that are up. Without a count for the agent, any hidden task may be one of them."""
+        if identity not in self.agents:
+            return []
+        own = [each for each in self.tasks if each.agent == identity and each.state in ACTIVE_STATES]
+        count = self.agents[identity].tasks
+        hidden = self._hidden_tasks if count is None else self._hidden_tasks[: max(0, count - len(own))]
+        return [*(each for each in own if each.is_up), *hidden]
+
+    @property
+    def _hidden_tasks(self) -> list[MesosTask]:
+        visible = sum(each.state == "TASK_RUNNING" for each in self.tasks)
+        return [MesosTask(str(number)) for number in range(self.running_tasks - visible)]
 
 
 @dataclass(frozen=True)
@@ -115,6 +157,7 @@ def _roster(lines: Sequence[str], time: float) -> Roster:
         active_agents=_count(metrics, "master/slaves_active"),
         hidden_frameworks=max(0, _count(metrics, "master/frameworks_active") - len(frameworks)),
         running_tasks=_count(metrics, "master/tasks_running"),
+        tasks=tuple(_listed_tasks(_page("tasks", lines))),
     )
 
 
@@ -135,9 +178,24 @@ def _framework(fields: Json) -> Framework:
     return Framework(str(fields["name"]), str(fields.get("pid", "")), str(fields.get("hostname", "")))
 
 
+def _listed_tasks(page: Json) -> Iterator[MesosTask]:
+    for framework in [*_objects(page, "frameworks"), *_objects(page, "completed_frameworks")]:
+        for task in [*_objects(framework, "tasks"), *_objects(framework, "completed_tasks")]:
+            statuses = _objects(task, "statuses") or [{}]
+            yield MesosTask(
+                id=str(task["id"]),
+                started=_number(statuses[0], "timestamp"),
+                framework=str(framework["name"]),
+                name=str(task["name"]),
+                agent=str(task["slave_id"]),
+                state=str(task["state"]),
+                updated=_number(statuses[-1], "timestamp"),
+                is_unhealthy=statuses[-1].get("healthy") is False,
+            )
+
+
 def _tasks(fields: Json) -> int | None:
-    states = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
-    return round(sum(_number(fields, state) for state in states)) if "TASK_RUNNING" in fields else None
+    return round(sum(_number(fields, state) for state in ACTIVE_STATES)) if "TASK_RUNNING" in fields else None
 
 
 def _page(name: str, lines: Sequence[str]) -> Json:

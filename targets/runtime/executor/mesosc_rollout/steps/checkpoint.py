@@ -11,7 +11,7 @@ from ..advice import flag, offer
 from ..errors import RolloutError
 from ..gate import is_known_relapse, relapse
 from ..hosts.report import Report
-from ..mesos import drain, lost_logs, registration
+from ..mesos import lost_logs, registration, relocation
 from ..mesos.goal import Goal, goal_after, require_no_cut_off_agents
 from ..mesos.watch import Watch, stalled_masters, watchers, with_framework_leaders
 from ..plan import Group, Step
@@ -113,7 +113,7 @@ class Checkpoint:
             *(Call("check", host) for host in dict.fromkeys(hosts)),
             *(registration.calls_after_batch(run, self.finished) if self.finished is not None else ()),
             Call("evaluate", run.scope.hosts[0]),
-            *(drain.calls_after_step(run, self.finished) if self.finished is not None else ()),
+            *(relocation.calls_after_step(run, self.finished) if self.finished is not None else ()),
         ]
 
     @property

@@ -77,6 +77,11 @@ class Batch:
         """For the commands that need the ID of an agent that is drained."""
         return {"former_identity_file": self.step.identity_files.get(self.run.plan.node(host), "")}
 
+    def identities(self) -> dict[str, str]:
+        """The ID of each agent, according to the probes."""
+        turn = self.facts(self.turn)
+        return {host: turn.report(host).identity for host in self.hosts}
+
     def probe(self, host: Host) -> Report:
         is_own_turn = host.name in self.hosts
         rejoin = is_own_turn and self.step.connects_to_peers
@@ -138,8 +143,9 @@ class Batch:
         registrar = registration.registrar_for(self.run, self.step) if self.step.drains else ""
         if not registrar:
             return []
-        earlier = [Call("await_relocation", registrar)] if self.run.done(self.index).names() else []
-        return [*earlier, *(Call("probe", host) for host in self.hosts), Call("drain", registrar)]
+        # The first probes identify the agents. Those for the gate have to follow the wait.
+        probes = [Call("probe", host) for host in self.hosts]
+        return [*probes, Call("await_relocation", registrar), *copy_calls(self.run), *probes, Call("drain", registrar)]
 
     def _probes(self, *, with_batch: bool) -> list[Call]:
         """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""
@@ -225,6 +231,10 @@ class Batch:
         selected = {*self.run.rollout.selected, *self.run.scope.hosts}
         is_limited = not selected.issuperset(self.run.plan.nodes)
         return [host for host in dict.fromkeys(hosts) if is_limited and host not in selected]
+
+
+def copy_calls(run: Run) -> list[Call]:
+    return [Call("copy_displaced", host) for host in run.plan.masters.members if host in run.rollout.reached]
 
 
 def probe(task: Task) -> Result:

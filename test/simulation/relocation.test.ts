@@ -1,0 +1,187 @@
+// When the tasks of a drained agent count as replaced, and what later runs do if they don't.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { lacks } from "../helpers/needs.ts";
+import { simulate } from "./driver.ts";
+import { executorResult } from "./executor.ts";
+
+const cluster = (agents = ""): string => `cluster c { os = debian12  versions { mesos = 1.11.0 } }
+node m[1..3] at 10.0.0.[1..3]
+node a[1..3] at 10.0.1.[1..3]
+ensemble main on m*
+masters on m*
+agents on a* { ${agents} }
+`;
+const nodes = Object.fromEntries(
+  [1, 2, 3].flatMap((id) => [
+    [`m${id}`, `10.0.0.${id}`],
+    [`a${id}`, `10.0.1.${id}`],
+  ]),
+) as object;
+const replacement = cluster('attributes = "rack:a" # mesosc: allow identity-changed they are replaced\n');
+const crashing = { frameworks: { replacements_last: false } };
+const full = { frameworks: { replaces_tasks: false } };
+const repaired = { frameworks: { replacements_last: true } };
+const accepted = { variables: { mesosc_ignore_lost_tasks: true } };
+
+/** Plays the events of table.py on the deployed cluster. Each result has the exit status, and the number of drains. */
+async function play(...cases: readonly (readonly object[])[]): Promise<string[][]> {
+  const results = await simulate<{ status: number; drains: number }[][]>({
+    do: "run_cases",
+    folder: temporaryFolder(),
+    nodes,
+    cases: cases.map((events) => [{ source: cluster() }, ...events]),
+  });
+  return results.map((runs) => runs.slice(1).map(({ status, drains }) => `exit ${status}, ${drains} drained`));
+}
+
+describe.skipIf(lacks("python3"))("after replacements have crashed", () => {
+  test.each([
+    ["the playbook", { source: replacement }],
+    ["apply", { source: replacement, isApply: true }],
+    ["restart --reboot", { maintain: "restart a1 a2 a3 --reboot" }],
+  ])("%s only continues when they are back, or their loss is accepted", async (_, run) => {
+    const [first, colleague] = [
+      { ...run, ...crashing },
+      { source: cluster(), ...run, by: "bob", stateOf: "alice" },
+    ];
+    expect(await play([first, colleague, { ...run, ...repaired }], [first, { ...run, ...accepted }])).toEqual([
+      ["exit 2, 1 drained", "exit 2, 0 drained", "exit 0, 2 drained"],
+      ["exit 2, 1 drained", "exit 0, 2 drained"],
+    ]);
+  });
+
+  test("stop and other commands refuse too, also without the master that verified the drain", async () => {
+    const first = { maintain: "stop a1 a2", ...crashing };
+    const withoutM1 = { hosts: { m1: { has_ssh: false } } };
+    const runs = [
+      first,
+      { maintain: "stop a1 a2" },
+      { maintain: "restart a3 --reboot", ...withoutM1, after: 30 * 86_400 },
+      { maintain: "stop a2", ...accepted },
+    ];
+    expect(await play(runs)).toEqual([
+      ["exit 2, 1 drained", "exit 2, 0 drained", "exit 2, 0 drained", "exit 0, 1 drained"],
+    ]);
+  });
+
+  test("the last drain fails too, and a task that can't move only protects its app for some days", async () => {
+    const next = { maintain: "stop a2" };
+    expect(
+      await play(
+        [{ maintain: "restart a1 --reboot", ...crashing }],
+        [{ maintain: "stop a1", ...full }, next, { ...next, after: 7 * 86_400 }],
+      ),
+    ).toEqual([["exit 2, 1 drained"], ["exit 0, 1 drained", "exit 2, 0 drained", "exit 0, 1 drained"]]);
+  });
+});
+
+/** The agent A is drained at second 100. `before` and `after` return the tasks at a time, from `task(ID, NAME, AGENT)`. */
+const drain = `
+from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.mesos import relocation
+from mesosc_rollout.mesos.roster import parse_roster
+from mesosc_rollout.run import Run, Scope
+from mesosc_rollout.store import MemoryStore
+clock = Fake()
+def sleep(seconds):
+    clock.now += seconds
+def task(id, name, agent, state="RUNNING", at=0, **status):
+    return {"id": str(id), "name": name, "slave_id": agent, "state": f"TASK_{state}", "statuses": [{"timestamp": at, **status}]}
+def roster(*_):
+    tasks = (case.after if clock.is_drained else case.before)(clock.now)
+    running = [each["slave_id"] for each in tasks if each["state"] == "TASK_RUNNING"]
+    agents = {"slaves": [{"id": id, "TASK_RUNNING": running.count(id), "active": id != "A" or not clock.is_drained} for id in "AB"]}
+    metrics = {"master/tasks_running": len(running), "master/slaves_active": 2, "master/frameworks_active": 1}
+    listed = {"frameworks": [{"name": case.framework, "tasks": [each for each in tasks if each["name"] != "secret"]}]}
+    pages = {"metrics": metrics, "agents": agents, "frameworks": agents, "tasks": listed}
+    return parse_roster([f"clock {int(clock.now)}", *(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"], clock.now)
+plan = Fake(groups=[Fake(service="agent", registers=True, members="ab")], masters=Fake(members="", service="m"))
+host = Fake(name="m", roster=roster, run_locked=lambda _: None, checked=lambda *_: None)
+def take_turn(run, hosts):
+    relocation.Batch = lambda *_: Fake(hosts=hosts, identities=lambda: {each: each.upper() for each in hosts})
+    relocation.await_relocation(Fake(run=run, host=host, step=0))
+def outcome():
+    clock.now, clock.is_drained = 100, False
+    run = Run(Fake(plan=plan), MemoryStore(), Fake(variable=lambda _: None, now=lambda: clock.now, sleep=sleep), None, Scope())
+    run.survey.put(Fake(steps=[Fake(drains=True, hosts="b")]))
+    try:
+        for _ in range(case.batches):
+            clock.is_drained = False
+            take_turn(run, "a")
+            clock.is_drained = True
+            take_turn(run, case.resumes) if case.resumes else relocation.check_relocation(Fake(run=run, host=host, step=1))
+    except RolloutError as error:
+        return str(error).split(": ", 1)[1].split(". ")[0]
+    return " ".join([f"passed after {clock.now - 100:.0f} s", *run.warnings.names()])
+`;
+
+type Row = readonly [name: string, before: string, after: string, expected: string];
+
+/** With `resumes`, the drain of that host follows instead of the check. */
+async function expectOutcomes(rows: readonly Row[], { framework = "marathon", resumes = "", batches = 1 } = {}) {
+  const cases = rows.map(
+    ([name, before, after]) => `
+case = Fake(framework="${framework}", resumes="${resumes}", batches=${batches}, before=lambda t: [${before}], after=lambda t: [${after}])
+result["${name}"] = outcome()`,
+  );
+  const expected = Object.fromEntries(rows.map(([name, , , outcome]) => [name, outcome]));
+  expect(await executorResult(`${drain}result = {}${cases.join("")}`)).toEqual(expected);
+}
+
+const [onA, onB] = ['task(1, "web", "A")', 'task(2, "web", "B")'];
+const missing = "marathon web (1 of 1 missing)";
+
+describe.skipIf(lacks("python3"))("the check after a drain", () => {
+  test("requires lasting tasks of the same Marathon app", async () => {
+    await expectOutcomes([
+      ["a replacement", onA, onB, "passed after 31 s"],
+      ["no tasks on the agent", onB, "", "passed after 0 s"],
+      ["the loss of an unrelated task", `${onA}, task(3, "db", "B")`, onB, "passed after 31 s"],
+      ["a replacement in the last second", onA, `*[${onB}] * (t >= 158)`, "passed after 91 s"],
+      ["a task of another app", onA, 'task(2, "db", "B")', missing],
+      ["a task that is still listed on the drained agent", onA, onA, missing],
+      ["an unhealthy replacement", onA, 'task(2, "web", "B", healthy=False)', missing],
+      ["a replacement that never starts", onA, 'task(2, "web", "B", "STAGING")', missing],
+      ["a crash every 25 s", onA, 'task(t // 25, "web", "B")', missing],
+      ["a crash loop that reuses its ID", onA, 'task(2, "web", "B", at=t // 8)', missing],
+      ["a hidden task in place of a visible one", onA, 'task(2, "secret", "B")', missing],
+      [
+        "a replacement that exits with 0",
+        onA,
+        'task(2, "web", "B", "FINISHED", 101)',
+        "marathon web (1 of 1 missing; crashed replacements: 1)",
+      ],
+      ["an earlier crash loop", 'task(t, "web", "A"), task(0, "web", "A", "FAILED", 99)', "", "passed after 30 s"],
+      ["a hidden replacement", 'task(1, "secret", "A")', 'task(2, "secret", "B")', "passed after 61 s hidden tasks"],
+      [
+        "a hidden crash loop",
+        'task(1, "secret", "A")',
+        '*[task(t, "secret", "B")] * (t % 8 < 3)',
+        "hidden tasks (1 of 1 missing)",
+      ],
+    ]);
+  });
+
+  test("accepts that the tasks of other frameworks finish", async () => {
+    await expectOutcomes(
+      [
+        ["a task that has finished", onA, 'task(1, "web", "A", "FINISHED", 101)', "passed after 0 s"],
+        ["a short replacement", onA, 'task(2, "web", "B", "FINISHED", 101)', "passed after 0 s"],
+        ["a new name for each task", onA, 'task(2, "web-2", "B")', "passed after 31 s"],
+        ["a task that finished earlier", onA, 'task(0, "web", "B", "FINISHED", 50)', "batch (1 of 1 missing)"],
+        ["a task of another job", `${onA}, ${onB}`, `${onB}, task(3, "db", "B")`, "batch web (1 of 2 missing)"],
+      ],
+      { framework: "batch" },
+    );
+  });
+
+  test("takes less time after the canary", async () => {
+    await expectOutcomes([["two batches", onA, onB, "passed after 43 s"]], { batches: 2 });
+  });
+
+  test("lets a killed run resume with the host that a task is pinned to, but with no other", async () => {
+    await expectOutcomes([["the same host", onA, "", "passed after 0 s"]], { resumes: "a" });
+    await expectOutcomes([["another host", onA, "", missing]], { resumes: "b" });
+  });
+});
