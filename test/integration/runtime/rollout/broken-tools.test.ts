@@ -7,8 +7,8 @@ test.skipIf(lacks("namespaces", "iproute2"))("files that can't be compared are n
   const output = await printedBy(String.raw`roll a x; touch -d yesterday /etc/t/x; gather a; echo edited >/etc/t/x
 with() { printf '#!/bin/sh\n%s\n' "$2" >/usr/local/sbin/$1; chmod +x /usr/local/sbin/$1; gather a; rm /usr/local/sbin/$1; }
 with grep 'exit 2'
-with tar '[ $1 = --version ]'
-with tar '[ $1 = --version ] || { echo out of memory; exit 2; }'
+with tar '[ $1 != --compare ] && echo works'
+with tar '[ $1 != --compare ] && echo works || { echo out of memory; exit 2; }'
 rm /var/lib/mesosc/a.files; gather a
 rm "$(command -v tar)"; gather a`);
   expect(output.split("\n").map((line) => line.trim())).toEqual([
