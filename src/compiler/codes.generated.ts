@@ -225,6 +225,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["state-invalidated", { layer: "checks", severity: "warning", load: async () => (await import("./checks/changes/state-invalidated.ts")).default }],
   ["state-moved", { layer: "checks", severity: "warning", load: async () => (await import("./checks/changes/state-moved.ts")).default }],
   ["status-unknown", { layer: "record", severity: "warning", load: async () => (await import("./record/codes.ts")).statusUnknown }],
+  ["storage-volatile", { layer: "host", severity: "error", load: async () => (await import("./host/codes.ts")).storageVolatile }],
   ["string-blank-line", { layer: "link", severity: "warning", load: async () => (await import("./link/codes.ts")).stringBlankLine }],
   ["syntax-error", { layer: "syntax", severity: "error", allowable: false, load: async () => (await import("./syntax/codes.ts")).syntaxError }],
   ["target-invalid", { layer: "targets", severity: "error", allowable: false, load: async () => (await import("./targets/codes.ts")).targetInvalid }],

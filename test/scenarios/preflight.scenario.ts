@@ -55,7 +55,7 @@ const ensemble: Suite = {
   services: "zookeeper",
   source: clusterFile({
     nodes: nodesByName,
-    settings: `dataLogDir = "/txlog/zookeeper"
+    settings: `dataLogDir = "/txlog/zookeeper"  # mesosc: allow storage-volatile a tmpfs is easy to fill
   sslQuorum = true
   ssl.quorum.keyStore.location = "${keystore}"
   ssl.quorum.keyStore.password = secret("file:password")
@@ -353,8 +353,8 @@ for (const [title, suite, faults] of [
     }
 
     async function assertHealthy(): Promise<void> {
-      const findings = (await preflight(suite.source)).flatMap((host) => host.findings.map(({ message }) => message));
-      expect(findings).toEqual([]);
+      const findings = (await preflight(suite.source)).flatMap((host) => host.findings);
+      expect(findings.filter(({ allowed }) => allowed === null)).toEqual([]);
     }
 
     /** The restart gives each service a step. A warning wouldn't prevent it, so that run is a dry run. */

@@ -295,6 +295,7 @@ class Shell:
         latest = {each.split(" ", 2)[1]: each for each in host.history if each.split(" ", 4)[3] != "undone"}
         self.lines += [f"history {each}" for each in latest.values()]
         self.lines += [f"released {holder}" for holder in host.released]
+        self.lines += [f"storage {each}" for each in host.storage if self._is_set("with_storage")]
         self.lines += [f"connected {each}" for each in host.connected]
         self.lines += [f"here {host.index} {host.boot}", "end"]
 

@@ -286,6 +286,8 @@ class Host:
     """The services that `gather` reports as not enabled at boot."""
     outcomes: dict[str, str] = field(default_factory=dict)
     """The outcomes of preflight tests, by name, in place of `ok`. Nothing else depends on them."""
+    storage: list[str] = field(default_factory=list)
+    """The data directories that aren't known to survive a reboot, as `gather` prints them."""
     drifted_bundles: list[str] = field(default_factory=list)
     connected: list[str] = field(default_factory=list)
     """The connections from other hosts, as `gather` prints them."""

@@ -39,6 +39,7 @@ const stopZ3: Row = [{ maintain: "stop z3" }, 0, "Stopped zookeeper on z3", { co
 const reboot = { maintain: "restart --reboot" };
 const stuck = (isStuck: boolean) => ({ ...reboot, hosts: { z3: { ignores_reboots: isStuck } } });
 const unfinished: Row = [stuck(true), 2, /z3 hasn't returned.*same boot ID.*Rebooted z2\./s];
+const storedOn = (state: string) => ({ hosts: { z1: { storage: [`zookeeper ${state} /data: a reason`] } } });
 const all = /Rebooted z., z. and z.\./;
 
 const cases: Readonly<Record<string, readonly Row[]>> = {
@@ -46,6 +47,20 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
     deployed(ensemble(3)),
     [reboot, 0, "Rebooted z2, z3 and z1."],
     [reboot, 0, all],
+  ],
+  "only a reboot requires consent for data in memory": [
+    deployed(ensemble(3)),
+    [{ maintain: "restart --run", ...storedOn("volatile") }, 0, "", { consents: [] }],
+    [reboot, 0, all, { consents: ["data-loss"] }],
+    [{ maintain: "restart --reboot z2" }, 0, "Rebooted z2", { consents: [] }],
+  ],
+  "unknown storage is a warning if another member has the data": [
+    deployed(ensemble(3)),
+    [{ ...reboot, ...storedOn("unknown") }, 0, "A reboot of z1 may erase the data", { consents: [] }],
+  ],
+  "unknown storage requires consent for the only copy": [
+    deployed(ensemble(1)),
+    [{ ...reboot, ...storedOn("unknown") }, 0, "Rebooted z1", { consents: ["downtime", "data-loss"] }],
   ],
   "an unfinished restart resumes": [
     deployed(ensemble(3)),

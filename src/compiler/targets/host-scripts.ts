@@ -18,13 +18,13 @@ const backup = {
 /** Only defines functions, so that a node's requirements can follow. */
 const preflight = [
   ...partsIn("preflight", "run files software ports network system keystores"),
-  ...partsIn("lib", "mounts processes sockets addresses services packages"),
+  ...partsIn("lib", "mounts storage processes sockets addresses services packages"),
 ];
 
 /** The parts of each script, in order. A part that runs a command comes last. */
 export const hostScriptParts = {
   rollout: [
-    ...partsIn("lib", "mounts processes sockets addresses services packages requests tools archives logs"),
+    ...partsIn("lib", "mounts storage processes sockets addresses services packages requests tools archives logs"),
     ...loadCheck,
     ...partsIn(
       "rollout",

@@ -1,6 +1,12 @@
 // Requires a destination for a service's backups, and cron if that runs its backup script.
 import { archivePrefix, backupBundles } from "../../compiler/generate/backup.ts";
-import { diskFull, mountMissing, pathInaccessible, softwareMissing } from "../../compiler/host/codes.ts";
+import {
+  diskFull,
+  mountMissing,
+  pathInaccessible,
+  softwareMissing,
+  storageVolatile,
+} from "../../compiler/host/codes.ts";
 import type { Code } from "../../compiler/diagnostics/code.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { BackupSettings } from "../../compiler/model/cluster.ts";
@@ -36,6 +42,15 @@ function destinationRequirements(
       arguments: [to],
       claim: `the disk for the backups in ${to} is mounted`,
       failures: { missing: fails(mountMissing, unmounted, "mount it, or change `to`") },
+      span,
+    },
+    {
+      test: "storage",
+      arguments: [to],
+      claim: `the backups in ${to} survive a reboot`,
+      failures: {
+        volatile: failure(storageVolatile, false, `a reboot erases the backups in ${to}: {detail}`, "change `to`"),
+      },
       span,
     },
     {

@@ -6,6 +6,7 @@ import {
   diskFull,
   mountMissing,
   pathInaccessible,
+  storageVolatile,
   taskUserMissing,
   userMissing,
 } from "../../compiler/host/codes.ts";
@@ -20,7 +21,7 @@ import { roleTitle } from "../../compiler/model/role-title.ts";
 import { isWritten, settingSpan } from "../../compiler/model/spans.ts";
 import { normalizePath, stateDirectoriesOf, type StateDirectory } from "../../compiler/model/state-directories.ts";
 import { requiredTaskUsers } from "../../compiler/model/task-users.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -173,6 +174,7 @@ export function directoryRequirements(context: ServiceContext): readonly Service
     .map(({ text }) => text);
   return [
     ...stateDirectoriesOf(member).flatMap((directory) => stateRequirements(directory, context)),
+    ...storageRequirements(context),
     ...placementRequirements(context),
     ...service.directories.map((path) => writable({ path, span: spanOf(path), isCertain: true }, "root", context)),
     ...runtime.map((path) => writable({ path, span: spanOf(path), isCertain: false }, "user", context)),
@@ -253,6 +255,40 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
   ];
 }
 
+/** Requires that the data survives a reboot. A rollout that leaves the data on volatile storage makes nothing worse. */
+function storageRequirements({ member, service, deployed }: ServiceContext): ServiceRequirement[] {
+  return stateDirectoriesOf(member).map((directory, index, all) => {
+    const { option, fallback = option, setting, base, below } = directory;
+    const former = [service.name, String(index + 1), deployedDirectory(directory, deployed) ?? "", below];
+    const remedy = `set \`${setting ? option : fallback}\` to a directory on a disk`;
+    const volatile = failure(storageVolatile, false, `a reboot erases the data in ${base}: {detail}`, remedy);
+    return {
+      test: "storage",
+      // A rollout doesn't move the directory of an agent.
+      arguments: [base + below, ...(member.role.target.rollout.drained === true ? [] : former)],
+      claim: `the data of \`${option}\` survives a reboot`,
+      failures: {
+        ...(all.find((each) => each.base === base) === directory && { volatile }),
+        moves: failure(
+          storageVolatile,
+          true,
+          `the data would move to ${base}, which a reboot erases: {detail}`,
+          remedy,
+        ),
+      },
+      span: settingSpan(setting ?? settingOf(member, fallback), member.role),
+    };
+  });
+}
+
+function deployedDirectory(
+  { option, fallback = option }: StateDirectory,
+  deployed?: ServiceRecord,
+): string | undefined {
+  const text = deployed?.options[option] ?? deployed?.options[fallback];
+  return typeof text === "string" ? normalizePath(text) : undefined;
+}
+
 /** Requires that no data directory has the files of another. */
 function placementRequirements({ member, service, deployed, deployedCluster }: ServiceContext): ServiceRequirement[] {
   if (!hasTrait(member, "rejects-misplaced-data")) return [];
@@ -263,10 +299,11 @@ function placementRequirements({ member, service, deployed, deployedCluster }: S
     deployed === undefined &&
     deployedCluster !== undefined &&
     servicesByDaemon(deployedCluster).has(member.role.target.program);
-  return directories.flatMap(({ option, fallback = option, setting, base, below, files: [pattern = ""] }) => {
-    const before = deployed?.options[option] ?? deployed?.options[fallback];
+  return directories.flatMap((directory) => {
+    const { option, setting, base, below } = directory;
+    const [pattern = ""] = directory.files;
     // The rollout moves the files out of this directory.
-    const former = typeof before === "string" ? normalizePath(before) + below : undefined;
+    const former = deployedDirectory(directory, deployed)?.concat(below);
     const remedy = `stop the server, and move them to ${base}${below}; if they are left from an earlier installation, move them away`;
     return paths
       .filter((path) => path !== base + below && path !== former)

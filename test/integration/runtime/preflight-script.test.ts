@@ -1,4 +1,5 @@
 // Runs the tests of the preflight script against the kernel, Java and OpenSSL, in private namespaces.
+import { mkdtempSync, rmSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
 import { trialOptions } from "../../../src/operations/preflight/java.ts";
@@ -48,6 +49,47 @@ test("no file of the script needs a temporary file", () => {
 });
 
 describe.skipIf(lacks("namespaces", "dash", "iproute2", "java", "openssl", "python3"))("on a host", () => {
+  test("storage that a reboot erases", ({ onTestFinished }) => {
+    const folder = mkdtempSync("/var/tmp/storage-");
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const setup = `
+      mkdir -p disk ram bound 'odd type' layers/upper layers/work layered /var/lib/mesosc /etc/tmpfiles.d
+      mkdir root; mount --bind / root; mount --bind root${folder} disk; mkdir -p disk/data/version-2 disk/empty/version-2 old/version-2
+      touch disk/data/version-2/log.1 old/version-2/log.1 /etc/tmpfiles.d/tmp.conf
+      mount -t ramfs ramfs ram; mount --bind /run bound; ln -s /run/absent disk/link; ln -s /srv/disk link
+      mount -t overlay overlay -o 'lowerdir=/srv/disk,upperdir=/srv/layers/upper,workdir=/srv/layers/work' layered
+      mount -t proc proc 'odd type'
+      echo 'D /srv/disk/cleaned' >/etc/tmpfiles.d/cleaned.conf
+      printf 'directories=%q\\n' $'/srv/old\\n/srv/disk/data' >/var/lib/mesosc/zk.facts`;
+    const inMemory = "/run is in memory (tmpfs)";
+    expectOutcomes(setup, {
+      "storage /srv/disk/new/data": "ok",
+      "storage /srv/link/new": "ok",
+      "storage /run/new/data": `volatile ${inMemory}`,
+      "storage /srv/disk/link/data": `volatile ${inMemory}`,
+      "storage /srv/disk/../ram": "volatile /srv/ram is in memory (ramfs)",
+      "storage /srv/bound/data": "volatile /srv/bound is in memory (tmpfs)",
+      "storage /srv/layered/data": "volatile /srv is in memory (tmpfs)",
+      "storage /srv/disk/cleaned/data": "volatile systemd-tmpfiles empties /srv/disk/cleaned at boot",
+      "storage '/srv/odd type'": "unknown the storage behind /srv/odd type (proc) can't be identified",
+      "storage /run/data zk 1 /srv/disk/data /version-2": `volatile ${inMemory}`,
+      "storage /run/data zk 2 '' /version-2": `moves ${inMemory}`,
+      "storage /run/data imported 1 /srv/disk/data /version-2": `moves ${inMemory}`,
+      "storage /run/data imported 1 /srv/disk/empty /version-2": `volatile ${inMemory}`,
+      "storage /run/data new 1 '' /version-2": `volatile ${inMemory}`,
+    });
+  });
+
+  test("a volume is in memory if any device below it is", () => {
+    const setup = `mount -t tmpfs tmpfs /sys; cd /sys; mkdir -p class/block dev/block dm-0/slaves ram0/ram0p1 vda
+      touch dm-0/dev ram0/ram0p1/partition; ln -s /sys/vda /sys/ram0/ram0p1 dm-0/slaves; mkdir zram1; touch zram1/dev
+      ln -s /sys/dm-0 /sys/zram1 class/block; cd /srv; mkdir lvm zram; mount -t proc /dev/dm-0 lvm; mount -t proc /dev/zram1 zram`;
+    expectOutcomes(setup, {
+      "storage /srv/lvm": "volatile /dev/ram0 is in memory",
+      "storage /srv/zram": "volatile /dev/zram1 is in memory",
+    });
+  });
+
   test("users, files, directories and disks", () => {
     const setup = `
       chmod 755 /srv; mkdir -p closed/data open owned/version-2 empty/version-2 full small ro inodes

@@ -3,6 +3,9 @@ import { ownCondition } from "../../catalog/condition.ts";
 import { spanText } from "../../text/source.ts";
 import { cautionsOf } from "./cautions.ts";
 import { declareRoleCheck } from "../check.ts";
+import { volatileDirectoryOf } from "../hosts/directories.ts";
+import { settingGroups } from "../../model/member-settings.ts";
+import { normalizePath } from "../../model/state-directories.ts";
 import { wordIn } from "../../model/option-relations.ts";
 import { isWritten, wordSpan, writtenKey } from "../../model/spans.ts";
 
@@ -15,7 +18,8 @@ export default declareRoleCheck({
   - With \`log_auto_initialize = false\`, masters start and elect a leader, but the leader waits for a registry that was never created, and exits after a minute.
   - An isolator that isn't compiled into the packages prevents the agent from starting.
   - An agent kills executors that don't register within a minute. With Docker, this includes the time to pull the image.
-  - ZooKeeper servers with a key but no truststore reject each other's certificates.`,
+  - ZooKeeper servers with a key but no truststore reject each other's certificates.
+  - Data in /tmp, /run or /dev/shm is lost at a reboot.`,
   bad: `
 masters on m[1..3] { log_auto_initialize = false }
                                            ^^^^^`,
@@ -50,6 +54,14 @@ masters on m[1..3] { log_auto_initialize = false }
         span: here,
         message: `\`${key}${isAboutValue ? ` = ${value}` : ""}\` ${caution.why}`,
       };
+    }
+    for (const key of role.target.stateDirectories) {
+      for (const { setting, span } of settingGroups(role.members, key, "written")) {
+        const volatile = volatileDirectoryOf(normalizePath(setting.text));
+        if (volatile === undefined) continue;
+        const message = `\`${writtenKey(setting)} = ${spanText(span)}\` risks losing the data: it is in ${volatile.directory}, which ${volatile.reason}`;
+        yield { span, message, help: "use a permanent directory, such as one in /var/lib" };
+      }
     }
   },
 });

@@ -10,6 +10,7 @@ export const restart: CliCommand = {
     command
       .addOption(repeatable("--run <command>", "first run this on each host, as root"))
       .option("--reboot", "reboot each host")
+      .addOption(repeatable("--confirm <ensemble>", "accept that a reboot erases its data (also: masters)"))
       .option("--fresh", "start over instead of resuming");
     withMaintenanceFlags(command);
     withExamples(command, {

@@ -61,12 +61,7 @@ test_directory() {
 is_read_only() {
   local mount
   mount=$(mount_holding "$(readlink -m -- "$1")") || return
-  # The last mount at a path hides the others. It has its own options, and those of its file system.
-  MOUNT_PATH=${mount#* } awk '
-    { point = $5; gsub(/\\040/, " ", point) }
-    point == ENVIRON["MOUNT_PATH"] { found = $6 ~ /^ro(,|$)/ || $NF ~ /^ro(,|$)/ }
-    END { exit !found }
-  ' /proc/self/mountinfo
+  [[ ,$(mount_field "${mount#* }" options), == *,ro,* ]]
 }
 
 is_empty() {
@@ -97,6 +92,25 @@ test_mount() {
     1) outcome ok ;;
     *) outcome unknown "$answer" ;;
   esac
+}
+
+# storage DIRECTORY [SERVICE LINE FORMER BELOW]: volatile REASON, or moves REASON if the data is now on other storage
+#
+# The data is in BELOW under the directory in that LINE of the service's stored `directories`, or else under FORMER.
+test_storage() {
+  local reason former
+  reason=$(volatile_storage "$1")
+  case $? in
+    1) outcome ok; return ;;
+    2) outcome unknown "$reason"; return ;;
+  esac
+  # shellcheck disable=SC2016 # The second shell expands it.
+  former=$(bash -c '. "$0" && echo "$directories"' "/var/lib/mesosc/$2.facts" | sed -n "${3:-1}p")
+  former=${former:-$4}
+  if [[ -z $former || ! -d $former$5 ]] || is_empty "$former$5" || volatile_storage "$former$5" >/dev/null; then
+    outcome volatile "$reason"
+  else outcome moves "$reason"
+  fi
 }
 
 # space DIRECTORY USER PERCENT MEGABYTES: full, no-inodes, low FREE_SPACE

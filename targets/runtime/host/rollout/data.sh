@@ -116,6 +116,21 @@ list_kept_data() {
   for path in "${part_paths[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
 }
 
+list_volatile_data() {
+  local path reason
+  local -a part_paths=()
+  [ -n "${data-}" ] || return 0
+  each_part add_part "$directories" "$directories"
+  for path in "${part_paths[@]}"; do
+    has_entries "$path" || continue
+    reason=$(volatile_storage "$path")
+    case $? in
+      0) echo "storage $service volatile $path: $reason" ;;
+      2) echo "storage $service unknown $path: $reason" ;;
+    esac
+  done
+}
+
 print_directories() {
   printf '%s\n' "${directories-}"
 }

@@ -1,5 +1,5 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
-#: environment holder is_review with_preflight
+#: environment holder is_review with_preflight with_storage
 #: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
 #: sets certificate key_store planned_bundles same service tls_endpoint
 
@@ -62,6 +62,7 @@ as_deployed() {
 #   restore SERVICE BACKUP EPOCH PHASE   its last restore (restore.sh)
 #   held SERVICE                    a restore blocks its start
 #   backup SERVICE ID REASON ORIGIN ARCHIVE   a backup from before a change that isn't complete (backup.sh)
+#   storage SERVICE volatile|unknown TEXT   with `with_storage=True`: a reboot erases its data, or may erase it (data.sh)
 #   report SERVICE …                see probe.sh
 #   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
 #   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
@@ -150,6 +151,7 @@ list_services() {
     echo "record $service $owner"
     [[ $same == *" $service "* ]] || as_deployed print_record deployed
     [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
+    [ "${with_storage-}" != True ] || with_facts "$service.facts" list_volatile_data
     if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
   done
   for file in *.displaced; do [ ! -e "$file" ] || echo "displaced $(<"$file")"; done

@@ -391,6 +391,7 @@ describe("backups", () => {
     const requirements = added(ensemble(`init = sysv  ${backup}`));
     expect(requirements.map((each) => [each.test, ...each.arguments].slice(0, 2).join(" "))).toEqual([
       "mount /backup",
+      "storage /backup",
       "space /backup",
       "backup_space /backup",
       "directory /backup",

@@ -116,6 +116,8 @@ class Facts:
     missed_restore: frozenset[str] = frozenset()
     """The services whose data is from before a restore. after_restore.py infers that from all members."""
     backups: tuple[Backup, ...] = ()
+    volatile_data: tuple[tuple[str, str, str], ...] = ()
+    """Before a reboot: the service, `volatile` or `unknown`, and a description of each data directory at risk."""
     marks: tuple[Mark, ...] = ()
     displaced: tuple[int, str] = (0, "[]")
     """On a master: the version and the JSON of the record in mesos/relocation.py."""
@@ -182,6 +184,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         obstacles=tuple(words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
+        volatile_data=tuple((service, state, " ".join(text)) for service, state, *text in words("storage")),
         marks=marks,
         displaced=max(displaced, default=(0, "[]")),
         deployments=deployments,

@@ -46,6 +46,8 @@ class Host:
         words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
         variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
         variables["is_review"] = str(self.run.scope.is_review)
+        if self.run.scope.maintenance and self.run.maintenance["reboots"]:
+            variables["with_storage"] = "True"
         command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
         try:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)

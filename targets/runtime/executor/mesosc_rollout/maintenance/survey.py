@@ -188,7 +188,22 @@ class _Survey:
             details += [f"{h} has rebooted, and is only verified" for h in hosts if progress.has_rebooted(self.run, h)]
             text = f"{listed(hosts)}: {', '.join(actions)}{self._order(own)}"
             reasons = [*self._downtimes(own), *self._unknown_services(hosts)]
-            self._add("reboot" if reboots else "run", text, own, reasons, details)
+            self._add("reboot" if reboots else "run", text, own, reasons, details, self._data_losses(hosts))
+
+    def _data_losses(self, hosts: Sequence[str]) -> list[Consent]:
+        """The first member that returns without its data ends the run, so unknown storage only endangers a single copy."""
+        losses = []
+        for host in [host for host in hosts if not progress.has_rebooted(self.run, host)]:
+            for service, state, description in self.facts[host].volatile_data:
+                groups = [each for each in self.run.plan.groups if each.service == service]
+                group = next((each for each in groups if host in each.members), None)
+                effect = "erases" if state == "volatile" else "may erase"
+                reason = f"A reboot of {host} {effect} the data of {service} in {description}."
+                if state == "volatile" or group is None or self.serving[group.name] <= {host}:
+                    losses.append(Consent(kind="data-loss", reason=reason, name=group.role if group else service))
+                else:
+                    self.warnings.append(reason)
+        return losses
 
     def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
         """A group that is too small to spare a member requires all others."""
@@ -199,12 +214,18 @@ class _Survey:
         return replace(step, needs_of=peers, needs_count=count)
 
     def _add(
-        self, action: str, text: str, steps: Sequence[Step], downtimes: Sequence[str], details: Sequence[str] = ()
+        self,
+        action: str,
+        text: str,
+        steps: Sequence[Step],
+        downtimes: Sequence[str],
+        details: Sequence[str] = (),
+        losses: Sequence[Consent] = (),
     ) -> None:
         if not (hosts := _hosts_of(steps)):
             return
         subject = "host" if action in ("run", "reboot") else steps[0].service
-        consents = tuple(Consent(kind="downtime", reason=reason) for reason in downtimes)
+        consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
         self.entries.append(review.Entry(action, subject, hosts, text, tuple(details), consents))
         self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
         self.warnings += [warning for step in steps if step.starts_service for warning in self._outdated(step)]

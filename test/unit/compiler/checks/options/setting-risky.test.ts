@@ -15,6 +15,8 @@ const secure = 'serverCnxnFactory = "org.apache.zookeeper.server.NettyServerCnxn
 test.each([
   ["sslQuorum = true", 1],
   ["sslQuorum = false", 0],
+  ['dataDir = "/run/zookeeper"', 1],
+  ['dataLogDir = "/dev/shm/zookeeper"', 1],
   ['sslQuorum = true  ssl.quorum.trustStore.location = "/t"', 0],
   ['sslQuorum = true  jvm { options = ["-Dzookeeper.ssl.quorum.trustStore.location=/t"] }', 0],
   [secure, 1],
@@ -27,6 +29,9 @@ test.each([
   ["registry = in_memory", 1],
   ['work_dir = "/tmp/mesos"', 1],
   ['work_dir = "/tmpfs/mesos"', 0],
+  ['work_dir = "/run/mesos"', 1],
+  ['work_dir = "/var//run/mesos"', 1],
+  ['work_dir = "/dev/shm"', 1],
 ])("masters with %s: %i", (settings, count) => {
   expect(found("", settings)).toHaveLength(count);
 });
