@@ -12,6 +12,7 @@ import { withSuggestionsInLets, withSuggestionsInText } from "./link/fix-safety.
 import { parseFiles, type FindFiles, type FoundFile } from "./link/includes.ts";
 import { link, type Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
+import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocation } from "./link/values/json-file.ts";
 import type { CheckedCluster } from "./model/cluster.ts";
 import type { ClusterRecord } from "./record/record.ts";
@@ -65,7 +66,8 @@ export function analyze(input: AnalysisInput): Analysis {
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
   const parseDiagnostics = [...input.targetDiagnostics, ...withSuggestionsInText(parsed.diagnostics, files, targets)];
-  const earlier = [...parseDiagnostics, ...withSuggestionsInLets(linked.diagnostics.map(withJsonLocation), files)];
+  const linkDiagnostics = withSuggestionsInLets(linked.diagnostics.map(withJsonLocation), files);
+  const earlier = withCutValues([...parseDiagnostics, ...linkDiagnostics], files, host.definitions, targets);
 
   const checkable = parsed.areErrorsLocal
     ? dropRolesWithErrors(linked, files, parseDiagnostics.filter(isError))

@@ -57,6 +57,7 @@ export const codes: ReadonlyMap<string, CodeEntry> = new Map<string, CodeEntry>(
   ["client-tls", { layer: "checks", severity: "error", load: async () => (await import("./checks/clients/client-tls.ts")).default }],
   ["clock-skewed", { layer: "host", severity: "warning", load: async () => (await import("./host/codes.ts")).clockSkewed }],
   ["cluster-overlap", { layer: "checks", severity: "error", load: async () => (await import("./checks/codes.ts")).clusterOverlap }],
+  ["comment-in-value", { layer: "link", severity: "warning", load: async () => (await import("./link/codes.ts")).commentInValue }],
   ["conflict-marker", { layer: "link", severity: "error", load: async () => (await import("./link/codes.ts")).conflictMarker }],
   ["credentials-mismatch", { layer: "checks", severity: "error", load: async () => (await import("./checks/mesos/credentials-mismatch.ts")).default }],
   ["credentials-missing", { layer: "checks", severity: "error", allowable: false, load: async () => (await import("./checks/mesos/credentials-missing.ts")).default }],

@@ -125,6 +125,22 @@ client billing at 10.32.0.7
   ...fromWords,
 });
 
+export const commentInValue = declare<{ readonly marker: string; readonly help?: string }>({
+  code: "comment-in-value",
+  severity: "warning",
+  title: "comment marker in an unquoted value",
+  why: `Outside quotes and URLs, \`#\`, \`//\` and \`/*\` start a comment, even in the middle of a word. The rest of a path, a password or a glob is then ignored, and the shorter value is deployed. If you have already deployed it, review the plan after you add the quotes: a different data directory moves the data.`,
+  bad: `
+ensemble main on m[1..3] {
+  dataDir = /mnt/ssd//zookeeper
+            ^^^^^^^^^^^^^^^^^^^ ignored from \`//\` on
+}`,
+  good: ["/mnt/ssd//zookeeper", '"/mnt/ssd//zookeeper"'],
+  message: ({ marker }) => `\`${marker}\` starts a comment, which cuts this value short`,
+  label: ({ marker }) => `ignored from \`${marker}\` on`,
+  help: ({ help }) => help ?? "put the whole value in quotes; if the rest is a comment, add a space before it",
+});
+
 export const conflictMarker = declare<{ readonly place: string; readonly line: number }>({
   code: "conflict-marker",
   severity: "error",

@@ -20,7 +20,9 @@ export function withSuggestionsInText(
 ): Diagnostic[] {
   return demote(diagnostics, ({ span }) => {
     const isJoined = /^\d[\d.]*\s+[a-z]+$/i.test(spanText(span));
-    return isJoined && !takesAmount(pathTo(span, files), targets);
+    return (
+      isJoined && !settingTypes(pathTo(span, files), targets).some((type) => type === "duration" || type === "size")
+    );
   });
 }
 
@@ -32,23 +34,22 @@ function demote(diagnostics: readonly Diagnostic[], isUncertain: (diagnostic: Di
 }
 
 /** From the declaration to the syntax at a span. */
-function pathTo({ source, start }: Span, files: readonly FileSyntax[]): readonly Syntax[] {
+export function pathTo({ source, start }: Span, files: readonly FileSyntax[]): readonly Syntax[] {
   const file = files.find(({ span }) => span.source === source);
   const declaration = lastBefore(start, file?.declarations ?? []);
   return file && declaration ? syntaxAt({ ...file, declarations: [declaration] }, start).slice(1) : [];
 }
 
-function takesAmount(path: readonly Syntax[], { daemons }: Targets): boolean {
+/** The types of the setting whose value ends the path: one for each daemon that has the setting. */
+export function settingTypes(path: readonly Syntax[], { daemons }: Targets): readonly string[] {
   const [declaration] = path;
   const setting = path.at(-2);
-  if (setting?.kind !== "setting") return false;
-  const key = setting.key.text;
+  if (setting?.kind !== "setting") return [];
   const section = path.findLast((syntax) => syntax.kind === "section")?.key.text;
-  const isAmount = (type: string | undefined): boolean => type === "duration" || type === "size";
-  if (isBuiltInSection(section)) return isAmount(sectionOptions[section].get(key)?.type);
-  if (section !== undefined) return section === "resources";
-  if (declaration?.kind === "client") return isAmount(clientOptions.get(key)?.type);
-  return [...daemons.values()].some(
-    ({ role, options }) => role === declaration?.kind && isAmount(options.get(key)?.type),
-  );
+  const typeIn = (options: ReadonlyMap<string, { readonly type?: string }>): readonly string[] =>
+    [options.get(setting.key.text)?.type ?? []].flat();
+  if (isBuiltInSection(section)) return typeIn(sectionOptions[section]);
+  if (section !== undefined) return section === "resources" ? ["size"] : [];
+  if (declaration?.kind === "client") return typeIn(clientOptions);
+  return [...daemons.values()].flatMap(({ role, options }) => (role === declaration?.kind ? typeIn(options) : []));
 }

@@ -5,6 +5,7 @@ import { align } from "./format/align.ts";
 import { arrange } from "./format/arrange.ts";
 import { print, type Replacement } from "./format/print.ts";
 import { parse } from "./parse.ts";
+import type { FileSyntax } from "./syntax.ts";
 
 /** A half-open range of UTF-16 offsets. */
 export interface Range {
@@ -38,5 +39,17 @@ export function formatRange(source: Source, range: Range): { readonly edits: rea
 
 function replacements(source: Source): { readonly parts: readonly Replacement[] } | Unformatted {
   const { file, diagnostics } = parse(source);
-  return diagnostics.length > 0 ? { diagnostics } : { parts: print(source, align(arrange(file))) };
+  return diagnostics.length > 0 ? { diagnostics } : { parts: withCutsKept(print(source, align(arrange(file))), file) };
+}
+
+/** A space or a comma before a comment that cuts a value would make the cut look intended, and end its warning. */
+function withCutsKept(parts: readonly Replacement[], { comments, span }: FileSyntax): readonly Replacement[] {
+  const starts = new Set(comments.flatMap((comment) => (comment.valueStart === undefined ? [] : comment.span.start)));
+  const values = new Set(parts.flatMap(({ end, token }) => (starts.has(end) ? token : [])));
+  return parts.map((part) => {
+    if (!values.has(part.token)) return part;
+    const written = span.source.text.slice(part.start, part.end);
+    const isKept = starts.has(part.end) || starts.has(part.start) || written.trim() === ",";
+    return isKept ? { ...part, text: written } : part;
+  });
 }

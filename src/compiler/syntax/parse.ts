@@ -14,10 +14,11 @@ import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { position } from "../text/line-column.ts";
 import { partOf, type Source, type Span } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
+import { findCutValues } from "./cut-values.ts";
 import { repairHabits } from "./habits.ts";
 import { MesosParser } from "./parser.ts";
 import * as problems from "./problem.ts";
-import type { FileSyntax } from "./syntax.ts";
+import type { CommentSyntax, FileSyntax } from "./syntax.ts";
 import { conflictMarkers, joinCredentials, repairLookAlikes, withoutPassword } from "./foreign-text.ts";
 
 let sharedParser: MesosParser | undefined;
@@ -61,7 +62,7 @@ export function parse(source: Source): ParsedFile {
   const file: FileSyntax = {
     kind: "file",
     declarations: parsed.syntax,
-    comments: comments.map((token) => ({ kind: "comment", text: token.image, span: spanOf(source, token) })),
+    comments,
     span,
     ...(isCutOff ? { isIncomplete: true } : {}),
     ...(all.length > 0 ? { hasError: true } : {}),
@@ -119,7 +120,12 @@ function readTokens(source: Source, invalid: Span | undefined) {
   const isOpenComment = isOf(comment, UnterminatedComment);
   if (comment !== undefined && isOpenComment) report(partOf(spanOf(source, comment), 0, 2), problems.openComment);
   const isCutOff = isOpenComment || isOf(last, UnterminatedMultilineString);
-  return { tokens: tokens.filter((token) => !isOf(token, Junk)), comments, diagnostics, isCutOff };
+  const valueStarts = findCutValues(tokens, comments);
+  const syntax = comments.map((token): CommentSyntax => {
+    const [span, valueStart] = [spanOf(source, token), valueStarts.get(token)];
+    return { kind: "comment", text: token.image, span, ...(valueStart !== undefined && { valueStart }) };
+  });
+  return { tokens: tokens.filter((token) => !isOf(token, Junk)), comments: syntax, diagnostics, isCutOff };
 }
 
 function spanOf(source: Source, token: Token): Span {

@@ -265,7 +265,11 @@ export const unquotedCredentials: Problem = {
   help: 'write "user:${password}@host", with `let password = secret("env:NAME")`',
 };
 
-export const openComment: Problem = { message: "unterminated comment", help: "close it with `*/`", isCause: true };
+export const openComment: Problem = {
+  message: "unterminated comment",
+  help: "close it with `*/`, or quote the value that contains `/*`",
+  isCause: true,
+};
 
 export function tooDeep(limit: number): Problem {
   const message = `brackets are nested more than ${limit} levels deep`;

@@ -21,6 +21,8 @@ export interface FileSyntax extends Node<"file"> {
 /** `text` includes the `#`, `//` or `/*`. Comments aren't children of any syntax node. */
 export interface CommentSyntax extends Node<"comment"> {
   readonly text: string;
+  /** If the comment was probably meant as part of an unquoted value, the offset at which that value starts. */
+  readonly valueStart?: number;
 }
 
 /** Unquoted text: a name, a key, a pattern, a number, `30s`, `0.23.0`, `main/mesos`, `10.0.0.[1..3]`, `zk://…`. */

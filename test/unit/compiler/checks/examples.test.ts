@@ -14,6 +14,7 @@ const fixable: readonly string[] = [
   "backup-invalid",
   "ciphers-mismatch",
   "class-unknown",
+  "comment-in-value",
   "default-recommended",
   "directive-name-unknown",
   "environment-unknown",
