@@ -107,3 +107,10 @@ export function locateJson(text: string, maxDepth: number): JsonNode {
   if (offset < text.length) throw expected("the end of the text");
   return whole;
 }
+
+/** Keeps only the keys, the punctuation and the length of a text that should be JSON. Any value may be a secret. */
+export function maskValues(text: string): string {
+  return text.replaceAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"?( *:)?|[^\s"{}[\],:]+/g, (token, colon: string | undefined) =>
+    colon === undefined ? token.replaceAll(/[^"]/g, "*") : token,
+  );
+}

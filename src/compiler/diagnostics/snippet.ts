@@ -1,4 +1,6 @@
 // The lines of source under a diagnostic, with carets and labels.
+import { maskValues } from "../../support/json.ts";
+import { memoize } from "../../support/memoize.ts";
 import { lineStart, position } from "../text/line-column.ts";
 import type { Source, Span } from "../text/source.ts";
 import { drawLine, type Range, type DrawnLine } from "./drawn-line.ts";
@@ -35,9 +37,10 @@ export function snippetRows(source: Source, pointers: readonly Pointer[], paints
     marked.marks.push({ kind, label, start, end: Math.max(start, lineOffset(marked.line, span.end)) });
     lines.set(number, marked);
   }
+  const shown = source.readBy === undefined ? source.text : withMarkedValues(source, pointers);
   let previous: number | undefined;
   return fillGaps(source, [...lines.values()]).flatMap(({ line, marks }): Row[] => {
-    const drawn = drawLine(source.text, line, marks);
+    const drawn = drawLine(shown, line, marks);
     const isGap = previous !== undefined && line.number > previous + 1;
     previous = line.number;
     return [
@@ -46,6 +49,16 @@ export function snippetRows(source: Source, pointers: readonly Pointer[], paints
       ...(marks.length === 0 ? [] : markRows(drawn, marks, paints).map((text) => ({ number: undefined, text }))),
     ];
   });
+}
+
+const maskedText = memoize(({ text }: Source) => maskValues(text));
+
+/** A line of a data file can be the whole file, so only the values that the diagnostic is about are shown. */
+function withMarkedValues(source: Source, pointers: readonly Pointer[]): string {
+  let text = maskedText(source);
+  for (const { span } of pointers)
+    text = text.slice(0, span.start) + source.text.slice(span.start, span.end) + text.slice(span.end);
+  return text;
 }
 
 /** Converts an offset in the source to one in the line. */

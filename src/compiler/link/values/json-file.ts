@@ -1,11 +1,13 @@
 // Reads the value of `json("PATH#/KEY")`. Its parts have spans in the JSON file, so that errors point there.
 import { groupBy } from "../../../support/group-by.ts";
-import { JsonError, locateJson, type JsonEntry, type JsonNode } from "../../../support/json.ts";
+import { JsonError, locateJson, maskValues, type JsonEntry, type JsonNode } from "../../../support/json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
+import { hasPlainPassword } from "../../../support/plain-passwords.ts";
 import { partSpan, plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
-import { diagnose, replaceText, type Diagnostic, type Fix, type Words } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, reword, type Diagnostic, type Fix, type Words } from "../../diagnostics/code.ts";
+import { describe } from "../../diagnostics/describe.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
@@ -34,6 +36,9 @@ interface JsonFile {
   readonly shown: string;
 }
 
+/** The text of each source before its secrets were masked. */
+const originals = new WeakMap<Source, string>();
+
 /** Parses each file once, although a call can be evaluated for each node. */
 export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
   const files = new Map<string, JsonFile | undefined>();
@@ -47,6 +52,7 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
     if (file === undefined) return undefined;
     const source = sourcesOf(call).get(names.uri) ?? { ...names, text: file.shown, readBy: call };
     sourcesOf(call).set(names.uri, source);
+    originals.set(source, file.text);
     const values = valuesOf(source);
     if (!values.has(pointer)) values.set(pointer, select(file, source, request, report));
     return values.get(pointer);
@@ -76,7 +82,7 @@ function parseFile(
     return { root, text, shown: mask(text, secretsIn(root)) };
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
-    const shown = maskAllValues(text);
+    const shown = maskValues(text);
     const start = Math.min(error.offset, text.trimEnd().length - 1);
     const span = { source: { ...names, text: shown, readBy: call }, start, end: start + 1 };
     const help =
@@ -92,27 +98,16 @@ function adviceOn({ message }: JsonError, path: string): string {
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";
 }
 
-const secretKey = /pass|secret|token|private_key|credential/i;
+const secretKey = /pass|pwd|secret|token|credential|auth|key|hook/i;
 
-/** In source order. A diagnostic shows its whole line, which can be the whole file. */
+/** In source order. Not even a diagnostic about one of these values shows it. */
 function secretsIn(node: JsonNode): readonly JsonNode[] {
-  if (node.kind !== "map") return node.kind === "list" ? node.items.flatMap(secretsIn) : [];
+  if (node.kind === "scalar") return hasPlainPassword(String(node.value)) ? [node] : [];
+  if (node.kind === "list") return node.items.flatMap(secretsIn);
   const isOutput = isSensitive(node);
   return node.entries.flatMap(({ key, value }) =>
     (isOutput ? key === "value" : secretKey.test(key)) ? [value] : secretsIn(value),
   );
-}
-
-/** Without a structure, any value may be a password: every string other than a key, and whatever follows a key. */
-function maskAllValues(text: string): string {
-  return text
-    .replaceAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"?( *:)?/g, (string, colon: string | undefined) =>
-      colon === undefined ? string.replaceAll(/[^"]/g, "*") : string,
-    )
-    .replaceAll(
-      /([:=][ \t]?"?)([^\s"[{][^"\n]*)/g,
-      (_, before: string, value: string) => before + "*".repeat(value.length),
-    );
 }
 
 function mask(text: string, parts: readonly JsonNode[]): string {
@@ -251,11 +246,27 @@ export function withJsonLocation(diagnostic: Diagnostic): Diagnostic {
   const { readBy } = span.source;
   if (readBy === undefined && !changesJson(diagnostic.fix)) return diagnostic;
   const [fix, otherFix] = [diagnostic.fix, diagnostic.otherFix].map((each) => (changesJson(each) ? undefined : each));
-  const own = { ...diagnostic, fix, otherFix };
+  const own = { ...withoutSecret(diagnostic), fix, otherFix };
   if (readBy === undefined) return own;
   return code.allowable === false
     ? { ...own, related: [...related, { span: readBy, message: "read here" }] }
     : { ...own, span: readBy, related: [{ span, message: "the value is here" }, ...related] };
+}
+
+/** Removes a masked value from a diagnostic about it. Messages quote a value in backticks, and may shorten it. */
+function withoutSecret(diagnostic: Diagnostic): Diagnostic {
+  const { source, start, end } = diagnostic.span;
+  const written = originals.get(source)?.slice(start, end);
+  if (written === undefined || written === spanText(diagnostic.span)) return diagnostic;
+  const characters = (text: string): string => text.replaceAll(/….*|[^a-z\d]/gi, "").toLowerCase();
+  const secret = characters(written);
+  const hide = (quoted: string): string => {
+    const own = characters(quoted);
+    return own !== "" && (secret.includes(own) || (secret !== "" && own.includes(secret))) ? "a secret" : quoted;
+  };
+  const { message, label, help } = describe(diagnostic);
+  const [hidden = "", ...others] = [message, label, help].map((text) => text?.replaceAll(/`[^`]*`/g, hide));
+  return reword(diagnostic, { message: hidden, label: others[0], help: others[1] });
 }
 
 function changesJson(fix: Fix | undefined): boolean {

@@ -1,5 +1,7 @@
 // Addresses and other values from JSON files, and the server IDs of such nodes.
 import { describe, expect, test } from "vitest";
+import { describe as describeDiagnostic } from "../../../../src/compiler/diagnostics/describe.ts";
+import { printText } from "../../../../src/compiler/diagnostics/formats/text.ts";
 import type { Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
@@ -88,6 +90,30 @@ test("diagnostics show no passwords from the JSON file, and no fix changes it", 
     expect(diagnostic?.span.source.text).not.toContain("hunter2");
     expect(diagnostic?.fix).toBeUndefined();
   }
+});
+
+test.each([
+  ['{"port":"x","api_key":"hunter2","other":"hunter2","pin":271828,"list":["hunter2"]}', "#/port"],
+  ['{"a":"hunter2",\n"b":"hunter2",\n"port":{}}', "#/port/missing"],
+  ['{"api_key":"hunter2-with-a-very-long-end-that-messages-shorten-to-fit-on-their-line"}', "#/api_key"],
+  ['{"pinKey":271828}', "#/pinKey"],
+  ['{"db":"postgres://app:hunter2@db"}', "#/db"],
+  ['{"z1":"10.0.0.1","apiKey":"hunter2!"}', ""],
+  ['{"a":["hunter2",271828', ""],
+  ["hunter2", ""],
+  ["A=hunter2\n", ""],
+])("no diagnostic for %j shows a secret", (json, keys) => {
+  const call = `json("h.json${keys}")`;
+  for (const text of [cluster(call), `${cluster("10.0.0.[1..3]")} { clientPort = ${call} }`]) {
+    const { diagnostics } = analyzed(text, json);
+    expect(diagnostics).not.toEqual([]);
+    expect(printText(diagnostics) + JSON.stringify(diagnostics.map(describeDiagnostic))).not.toMatch(/hunter2|271828/);
+  }
+});
+
+test("an excerpt shows the value that its diagnostic is about", () => {
+  const { diagnostics } = analyzed(whole, '{"zk1":"10.0.0.7","zk2":"10.0.0.500","zk3":"10.0.0.9"}');
+  expect(printText(diagnostics)).toContain('{"zk1":"********","zk2":"10.0.0.500","zk3":"********"}');
 });
 
 test("diagnostics show no passwords from a list or an object", () => {
