@@ -1,6 +1,7 @@
 // Compares the generated files of each node with those on disk, and reports what replacing them would destroy.
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import type { OptionFolder } from "../generate/tree.ts";
+import { secretPaths } from "./ignore-file.ts";
 import { manifestDamage, writtenFiles, type Manifest, type WrittenFile } from "./manifest.ts";
 import {
   MANIFEST,
@@ -35,6 +36,8 @@ export interface NodeComparison {
   readonly entry: string | undefined;
   /** Undefined if the node was not selected. */
   readonly files: FileComparison | undefined;
+  /** The node's files that Git must ignore, changed or not. */
+  readonly ignored?: readonly string[];
 }
 
 export interface FileComparison {
@@ -71,7 +74,14 @@ export async function* compareNodes(
     const output = await format(tree, old.digest);
     // An unchanged manifest entry has the same paths, which were already validated.
     const problem = output.entry === old.manifest?.entries.get(node) ? undefined : validatePaths(tree);
-    yield problem ?? { node, entry: output.entry, files: compareFiles(old, node, output) };
+    yield (
+      problem ?? {
+        node,
+        entry: output.entry,
+        files: compareFiles(old, node, output),
+        ignored: secretPaths(output.outputs),
+      }
+    );
   }
   const names = new Set(trees.nodeNames);
   for (const [node, entry] of old.manifest?.entries ?? []) {

@@ -3,7 +3,7 @@ import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { compareNodes, directoryLookup, validateCluster, type OldTree } from "./compare-node.ts";
 import { createKey, digestWith, readKey } from "./digest.ts";
 import { commonRecord, createManifestWriter, headerText, readManifest, writtenFiles } from "./manifest.ts";
-import { MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
+import { KEY, MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
@@ -20,8 +20,10 @@ export interface ChangedFile {
   readonly text: string;
 }
 
-/** The same as for writing. */
-export type CompareOptions = Pick<WriteOptions, "version" | "nodes" | "keyFile">;
+export interface CompareOptions extends Pick<WriteOptions, "version" | "nodes" | "keyFile"> {
+  /** Receives numbers of secret files that can't be compared, because both they and the digest key are missing. */
+  readonly onSkip?: (count: number) => void;
+}
 
 type Changes = AsyncIterable<ChangedFile | OutputProblem>;
 
@@ -35,9 +37,10 @@ export async function* compareOutput(output: ClusterOutput, directory: string, o
     else {
       const { root, status } = folder;
       const names = new Set(status === undefined ? [] : readdirSync(root));
-      const digest = digestWith(readKey({ root, keyFile: options.keyFile }) ?? createKey());
+      const key = readKey({ root, keyFile: options.keyFile });
+      const digest = digestWith(key ?? createKey());
       const old = { root, shown: directory, names, manifest, digest };
-      yield* compareWith(old, output, options);
+      yield* compareWith(old, output, options, key !== undefined);
     }
   } catch (error) {
     const errno = errnoOf(error);
@@ -46,7 +49,14 @@ export async function* compareOutput(output: ClusterOutput, directory: string, o
   }
 }
 
-async function* compareWith(old: OldTree, output: ClusterOutput, { version, nodes }: CompareOptions): Changes {
+async function* compareWith(
+  old: OldTree,
+  output: ClusterOutput,
+  { version, nodes, onSkip }: CompareOptions,
+  hasKey: boolean,
+): Changes {
+  // A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests.
+  const isClone = !old.names.has(KEY);
   const common = nodes === undefined ? commonRecord(output.common ?? [], old.digest) : (old.manifest?.common ?? "");
   const header = headerText(version, output.trees.cluster, common);
   const manifest = createManifestWriter(old.manifest, header, () => {});
@@ -59,22 +69,31 @@ async function* compareWith(old: OldTree, output: ClusterOutput, { version, node
       continue;
     }
     const { node, entry, files } = each;
-    if (entry !== undefined) manifest.addNode(entry);
+    const before = old.manifest?.entries.get(node) ?? "";
+    const isSame = !hasKey && withoutKeyedDigests(before) === withoutKeyedDigests(entry ?? "");
+    if (entry !== undefined) manifest.addNode(isSame ? before : entry);
     if (files === undefined) continue;
     // Edited and foreign files are shown as diffs instead of problems.
     yield* files.problems.filter(({ code }) => code === damaged.code);
     const written = writtenFiles(old.manifest, node);
-    for (const file of files.changed) {
+    const omitted = isClone ? each.ignored?.filter((path) => written?.has(path) && !onDisk(old.root, path)) : [];
+    const changed = files.changed.filter(({ path }) => omitted?.includes(path) !== true);
+    if (!hasKey) onSkip?.(files.changed.length - changed.length);
+    for (const file of changed) {
       yield changedFile(old, file.path, sideOf(file), file.secret || written?.get(file.path)?.secret === true);
     }
     for (const { path, secret } of files.removed) yield changedFile(old, path, undefined, secret);
-    isEqual &&= files.changed.length + files.removed.length === 0;
+    isEqual &&= changed.length + files.removed.length === 0;
   }
   // Any changed file also changes the manifest, so the manifest is reported only if nothing else differs.
   if (isEqual && manifest.finish() === "changed") {
     const text = `diff --git a/${MANIFEST} b/${MANIFEST}\nManifests a/${MANIFEST} and b/${MANIFEST} differ\n`;
     yield { path: MANIFEST, change: old.manifest === undefined ? "add" : "change", text };
   }
+}
+
+function withoutKeyedDigests(entry: string): string {
+  return entry.replaceAll(/"(hmac|secret)":"[\da-f:]+"/g, "$1");
 }
 
 function changedFile(old: OldTree, path: string, after: Side | undefined, isSecret: boolean): ChangedFile {

@@ -3,10 +3,11 @@ import * as crypto from "node:crypto";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { memoize } from "../../support/memoize.ts";
 import type { DigestOf } from "../record/stored.ts";
-import { KEY, type Digest } from "./output.ts";
+import { ignoreText } from "./ignore-file.ts";
+import { IGNORE, KEY, type Digest } from "./output.ts";
 import { keyFileOf, writeSecretFile } from "./secrets-directory.ts";
 import { attempt } from "./system.ts";
-import { createFile } from "./whole-file.ts";
+import { createFile, replaceFile } from "./whole-file.ts";
 
 export function digestWith(key: string): Digest {
   return (content, secret) =>
@@ -45,6 +46,8 @@ export function readKeyFile(path: string, ...ignored: readonly string[]): string
 export function saveKey(location: KeyLocation, key: string): void {
   if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
     mkdirSync(location.root, { recursive: true });
+    const ignoreFile = ignoreText(location.root, [], () => true);
+    if (ignoreFile !== undefined) replaceFile(`${location.root}/${IGNORE}`, ignoreFile);
     rmSync(`${location.root}/${KEY}`, { force: true });
     createFile(`${location.root}/${KEY}`, key, 0o600);
   }

@@ -56,12 +56,15 @@ export const KEY = ".mesosc.key";
 /** Lists the files that a playbook was compiled from. */
 export const SOURCES = ".mesosc.sources";
 
+/** Lists the files with secrets. Like the key, it isn't in the manifest. */
+export const IGNORE = ".gitignore";
+
 /** The staging directory, in the output directory. */
 export const STAGING = ".mesosc";
 
 /** Whether a node's name can be the name of its directory. */
 export function isSafeNode(node: string): boolean {
-  return /^[^/\0]+$/.test(node) && ![".", "..", MANIFEST, KEY, SOURCES, STAGING].includes(node);
+  return /^[^/\0]+$/.test(node) && ![".", "..", MANIFEST, KEY, SOURCES, IGNORE, STAGING].includes(node);
 }
 
 /** Whether a path is absolute and normalized, so that it stays inside the node's directory. */

@@ -1,11 +1,20 @@
 // Writes a cluster to the output directory, either completely or not at all.
 import { appendFileSync, chmodSync, mkdirSync, readdirSync, rmdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { tryTo } from "../../support/try-to.ts";
 import { compareNodes, validateCluster } from "./compare-node.ts";
 import { createKey, digestWith, readKey, readKeyFile } from "./digest.ts";
 import { exchange, type Exchange } from "./exchange.ts";
-import { commonRecord, createManifestWriter, headerText, readManifest } from "./manifest.ts";
-import { KEY, MANIFEST, SOURCES, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
+import { ignoreText } from "./ignore-file.ts";
+import {
+  commonRecord,
+  createManifestWriter,
+  headerText,
+  readManifest,
+  writtenFiles,
+  type Manifest,
+} from "./manifest.ts";
+import { IGNORE, KEY, MANIFEST, SOURCES, STAGING, type ClusterOutput, type Digest, type Output } from "./output.ts";
 import { locateFor, type OutputFolder } from "./output-folder.ts";
 import { busy, notOurs, settings, unwritable } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
@@ -44,8 +53,6 @@ export interface WriteResult extends Counts {
   readonly nodes: readonly NodeCounts[];
   /** Whether anything in the directory changed, including the manifest. */
   readonly changed: boolean;
-  /** The files with secrets that were written, by their paths inside the directory. */
-  readonly secrets: readonly string[];
 }
 
 /** If there is no result, the directory is unchanged, and `problems` has the reasons. */
@@ -172,7 +179,7 @@ async function replaceFiles(
   const counts: NodeCounts[] = [];
   const pending: Output[] = [];
   const exchanges: Exchange[] = [];
-  const secrets: string[] = [];
+  const ignored: string[] = [];
   const replace = (name: string): Exchange => ({
     name,
     old: names.length > 0 && pathExists(`${root}/${name}`),
@@ -187,11 +194,11 @@ async function replaceFiles(
     const { node, entry, files } = each;
     if (entry !== undefined) writer.addNode(entry);
     if (files === undefined) continue;
+    ignored.push(...(each.ignored ?? []));
     if (!force) problems.push(...files.problems);
     if (problems.length >= maxProblems) break;
     const { changed, replaced, removed, unchanged } = files;
     if (problems.length === 0) pending.push(...changed);
-    for (const { path, secret } of changed) if (secret) secrets.push(path);
     if (pending.length >= maxPending) flush();
     const gone = removed.filter(({ path }) => !replaced.has(path));
     exchanges.push(...gone.map(({ path }) => ({ name: path, old: true, new: false })), ...[...replaced].map(replace));
@@ -206,6 +213,16 @@ async function replaceFiles(
     writeFileSync(`${openStage().path}/${KEY}`, newKey, { mode: 0o600 });
     exchanges.push(replace(KEY));
   }
+  // After a partial compile, the other nodes may have secrets that no earlier compile has listed.
+  const others = [...(manifest?.entries.keys() ?? [])].filter((node) => selected?.has(node) === false);
+  const all = [...ignored, ...others.flatMap((node) => writtenSecrets(manifest, node))];
+  const hasSecrets = all.length > 0 || used.key || names.includes(KEY);
+  const ignoreFile = hasSecrets ? ignoreText(root, all, () => selected !== undefined) : undefined;
+  // A read-only directory can do without the file, if nothing else changes.
+  if (ignoreFile !== undefined && (exchanges.length > 0 || tryTo(staging) !== undefined)) {
+    writeFileSync(`${openStage().path}/${IGNORE}`, ignoreFile);
+    exchanges.unshift(replace(IGNORE));
+  }
   if (writer.finish() === "changed") {
     chmodSync(`${openStage().path}/${MANIFEST}`, 0o644);
     exchanges.push(replace(MANIFEST));
@@ -219,11 +236,15 @@ async function replaceFiles(
   }
   const total = (key: keyof Counts): number => counts.reduce((sum, count) => sum + count[key], 0);
   const totals = { written: total("written"), unchanged: total("unchanged"), removed: total("removed") };
-  return { result: { ...totals, nodes: counts, changed: exchanges.length > 0, secrets }, problems: [] };
+  return { result: { ...totals, nodes: counts, changed: exchanges.length > 0 }, problems: [] };
+}
+
+function writtenSecrets(manifest: Manifest | undefined, node: string): readonly string[] {
+  return [...(writtenFiles(manifest, node)?.values() ?? [])].flatMap(({ path, secret }) => (secret ? path : []));
 }
 
 function validateEmpty({ shown }: OutputFolder, names: readonly string[]): OutputProblem | undefined {
-  const others = names.filter((name) => name !== KEY && name !== SOURCES).sort();
+  const others = names.filter((name) => ![KEY, SOURCES, IGNORE].includes(name)).sort();
   if (others.length === 0) return undefined;
   return outputProblem(notOurs, { directory: shown, some: others.slice(0, 3), count: others.length });
 }

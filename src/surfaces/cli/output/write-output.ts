@@ -7,7 +7,6 @@ import { printProblems } from "../../../compiler/emit/problem.ts";
 import { writeOutput as write } from "../../../compiler/emit/write.ts";
 import { version } from "../../../support/version.ts";
 import type { ExitCode, Shell, Stream } from "../shell.ts";
-import { unignoredSecretsNote } from "./unignored-secrets.ts";
 import { printWriteSummary } from "./write-summary.ts";
 
 export interface OutputRequest {
@@ -35,7 +34,6 @@ export async function writeOutput(shell: Shell, output: OutputRequest, mode: "ca
   shell.messages.write(printProblems(problems, shell.messages.palette));
   if (result === undefined) return 2;
   shell.results.write(printWriteSummary(result, directory));
-  shell.messages.write(unignoredSecretsNote(directory, result.secrets));
   return 0;
 }
 
@@ -46,7 +44,9 @@ export async function compareOutput(
 ): Promise<ExitCode> {
   let differences = 0;
   let problems = 0;
-  for await (const each of compare(cluster, directory, { version, ...options })) {
+  let skipped = 0;
+  const onSkip = (count: number): void => void (skipped += count);
+  for await (const each of compare(cluster, directory, { version, onSkip, ...options })) {
     if ("change" in each) {
       differences++;
       shell.results.write(each.text);
@@ -56,6 +56,10 @@ export async function compareOutput(
     }
   }
   if (problems > 0) return 2;
+  if (skipped > 0)
+    shell.messages.write(
+      `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets that Git ignores.\n`,
+    );
   const verdict =
     differences === 0 ? "is up to date" : `is out of date: ${pluralize(differences, "file")} would change`;
   shell.messages.write(`${visible(directory)} ${verdict}\n`);

@@ -25,7 +25,7 @@ export function contents(folder: string): Readonly<Record<string, string>> {
 export function files(folder: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(contents(folder)).filter(
-      ([path, what]) => !/^(?:mesosc\.json|\.mesosc\.key)$/.test(path) && !what.endsWith("/"),
+      ([path, what]) => !/^(?:mesosc\.json|\.mesosc\.key|\.gitignore)$/.test(path) && !what.endsWith("/"),
     ),
   );
 }

@@ -1,10 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
-import { lacks } from "../../../../helpers/needs.ts";
 import { currentCluster, invalidCluster, validCluster, clusterWithWarning } from "../cluster-files.ts";
 
 const compile = ["compile", "c.mesos", "-o", "out"];
@@ -122,27 +120,4 @@ test("only an explicit format removes the playbook", async () => {
     "removed the playbook; to write it again, compile with --format ansible\n",
   );
   expect((await mesosc(compile, { folder })).messages).toBe("");
-});
-
-test.skipIf(lacks("git"))("secrets that Git neither ignores nor tracks get a notice", async () => {
-  const text = currentCluster.replace(
-    "masters on m[1..3] {",
-    '$& credentials = [{ principal: a, secret: secret("env:PW") }] ',
-  );
-  const folder = temporaryFolder({ "c.mesos": text, "plain.mesos": currentCluster });
-  const messagesFor = async (PW: string): Promise<string> =>
-    (await mesosc(compile, { folder, environment: { PW } })).messages;
-  expect(await messagesFor("without Git")).not.toContain("Git");
-  execFileSync("git", ["init", "--quiet", folder]);
-  expect(await messagesFor("untracked")).toMatch(
-    /out contains secrets, and Git doesn't ignore them: add it to \.gitignore\n$/,
-  );
-  expect((await mesosc(["compile", "plain.mesos", "-o", "plain"], { folder })).messages).toBe("");
-  const imported = await mesosc(["import", "out", "-o", "imported.mesos"], { folder });
-  expect(imported.messages).toMatch(/1 secret in secrets\/(?!.*Git)/s);
-  writeFileSync(join(folder, ".gitignore"), "out/\n");
-  expect(await messagesFor("ignored")).not.toContain("Git");
-  writeFileSync(join(folder, ".gitignore"), "");
-  execFileSync("git", ["-C", folder, "add", "out"]);
-  expect(await messagesFor("tracked")).not.toContain("Git");
 });
