@@ -1,6 +1,7 @@
 // The files that make an init system run a service, or prevent it from running one.
 import { stateDirectoriesOf } from "../model/state-directories.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
+import { secretVariablesOf, secretVariablesPath } from "../model/unit-directives.ts";
 import type { InitFile, Template } from "../targets/target.ts";
 import { memoize, memoizeLast } from "../../support/memoize.ts";
 import type { Text } from "../../support/secret.ts";
@@ -59,7 +60,15 @@ export function initFiles(installation: Installation, service: Service, part: "f
     path: `${directory}/{service}.service`,
     link: "../{service}.service",
   }));
-  return [...files, ...links].map(draft);
+  return [...[...files, ...links].map(draft), ...(part === "files" ? secretsFile(installation, service) : [])];
+}
+
+function secretsFile({ member }: Installation, { name: service }: Service): Draft[] {
+  const variables = secretVariablesOf(member);
+  if (variables.length === 0) return [];
+  const facts = { path: secretVariablesPath(service), mode: "0600", reader: "envfile" } as const;
+  const write: Draft["write"] = (quoter) => variables.map((each) => `${each.name}=${quoter.quote(each)}\n`).join("");
+  return [createDraft(draftMetadata(facts, member, service, String), write)];
 }
 
 /** Most nodes have the same services as the previous node. */

@@ -2,16 +2,26 @@
 import { directives, type UnitSection } from "../targets/directives.ts";
 import type { Member } from "../model/cluster.ts";
 import { jvmArguments } from "../model/service-settings.ts";
-import { directivesOf, hardeningOf, hasUnit, systemdVersion, unitComments } from "../model/unit-directives.ts";
+import {
+  directivesOf,
+  hardeningOf,
+  hasUnit,
+  secretVariablesOf,
+  secretVariablesPath,
+  systemdVersion,
+  unitComments,
+} from "../model/unit-directives.ts";
 import { quote } from "./quote.ts";
 import type { Service, UnitLine } from "./tree.ts";
 
 type Paths = Pick<Service, "user" | "directories" | "workingDirectory">;
 
 /** Each part starts with an empty line and a comment. */
-export function unitLinesOf(member: Member, service: Paths): readonly UnitLine[] {
+export function unitLinesOf(member: Member, service: Paths & Pick<Service, "name">): readonly UnitLine[] {
   if (member.service.size === 0 || !hasUnit(member)) return [];
   const lines: UnitLine[] = [];
+  if (secretVariablesOf(member).length > 0)
+    lines.push({ section: "Service", text: `EnvironmentFile=${secretVariablesPath(service.name)}` });
   const hardening = hardeningOf(member);
   if (hardening !== undefined) {
     for (const text of ["", unitComments.hardening]) lines.push({ section: "Service", text });

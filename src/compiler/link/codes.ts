@@ -687,11 +687,11 @@ agents on a[1..2] {
     `use an \`on\` block for settings that differ; to run a second service, give it a name: \`${role} NAME on …\``,
 });
 
-export const secretInSource = declare<{ readonly key: string }>({
+export const secretInSource = declare<{ readonly key: string; readonly advice?: "interpolate" | "remove" }>({
   code: "secret-in-source",
   severity: "warning",
   title: "hard-coded secret",
-  why: `A cluster file ends up in repositories, reviews and backups, and so does every secret in it, for as long as the history exists. mesosc keeps secrets out of its messages, manifests and diffs, but it cannot protect the cluster file itself.`,
+  why: `A cluster file ends up in repositories, reviews and backups, and so does every secret in it, for as long as the history exists. A password inside other text, such as a URL or a command, also reaches the state file and files that every user on the host can read. After you have replaced it with \`secret(…)\`, change the password.`,
   bad: `
 masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
                                                               ^^^^^^^^ visible to anyone who can read this file`,
@@ -699,7 +699,12 @@ masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
   context: { environment: { P_SECRET: "s3cr3t" } },
   message: ({ key }) => `\`${key}\` contains a hard-coded secret`,
   label: () => "visible to anyone who can read this file",
-  help: () => 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`',
+  help: ({ key, advice }) => {
+    if (advice === "remove") return `remove the password: \`${key}\` is public, and can't contain a secret`;
+    if (advice === "interpolate")
+      return 'declare `let password = secret("env:NAME")`, and write `${password}` in its place, inside quotes';
+    return 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`';
+  },
 });
 
 export const secretMissing = declareError({

@@ -212,6 +212,8 @@ export interface Member extends Deployment {
 }
 
 interface SoftwareSection {
+  /** Shell code. */
+  readonly command: Text | undefined;
   /** The keyword `software`. */
   readonly span: Span;
   readonly written: ReadonlyMap<string, Setting>;

@@ -1,4 +1,5 @@
 // Determines where `install = true` gets the software of a service.
+import type { Text } from "../../support/secret.ts";
 import { entryForVersion } from "../catalog/version.ts";
 import type { Member } from "./cluster.ts";
 import { inferredJavaRuntime, isInJavaRange, javaRuntimeOf, supportedJava } from "./java/java-runtime.ts";
@@ -22,13 +23,13 @@ export interface Tarball {
 
 export interface DaemonSoftware {
   readonly packages: readonly string[];
-  readonly command: string;
+  readonly command: Text;
   readonly tarball: Tarball | undefined;
 }
 
 /** A role's command replaces the target's packages and its tarball. A role's packages are added to them. */
 export function daemonSoftware(member: Member): DaemonSoftware {
-  const [packages, command] = [namedPackages(member), textOf(member, "command")];
+  const [packages, command] = [namedPackages(member), member.software?.command ?? ""];
   if (command !== "") return { packages, command, tarball: undefined };
   return { packages: [...(layoutOf(member)?.packages ?? []), ...packages], command, tarball: tarballOf(member) };
 }

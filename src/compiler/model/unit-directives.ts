@@ -9,6 +9,21 @@ export const unitComments = {
   directives: "# From the service section of the cluster file:",
 } as const;
 
+/** The variables with this prefix hold the secrets of a unit's commands, in a file that only root can read. */
+export const secretVariablePrefix = "MESOSC_SECRET_";
+
+export function isSecretVariable({ name }: { readonly name: string }): boolean {
+  return name.startsWith(secretVariablePrefix);
+}
+
+export function secretVariablesOf(member: Member): Member["environment"] {
+  return hasUnit(member) ? member.environment.filter(isSecretVariable) : [];
+}
+
+export function secretVariablesPath(service: string): string {
+  return `/etc/mesosc/${service}/secrets.env`;
+}
+
 export function hasUnit({ init }: Member): boolean {
   return init.name === "systemd";
 }

@@ -21,6 +21,7 @@ import {
   type ServiceRequirement,
   type Software,
 } from "./requirement.ts";
+import { revealOutline } from "../../support/secret.ts";
 import { daemonSoftware, hasPackageSource, namedPackages, withoutSuffix } from "../../compiler/model/software.ts";
 
 export function softwareRequirements(context: ServiceContext): readonly ServiceRequirement[] {
@@ -79,7 +80,8 @@ function packageInstallation(context: ServiceContext, isUpgrade = false): Softwa
 
 export function daemonPackages({ member, service }: ServiceContext, isUpgrade = false): DaemonPackages {
   const { packages, command } = daemonSoftware(member);
-  return { command, packages, services: [service.name, ...service.switchedOff], isUpgrade };
+  // `playbookPreflight` keeps a command with a secret private.
+  return { command: revealOutline(command), packages, services: [service.name, ...service.switchedOff], isUpgrade };
 }
 
 function packageRequirements(context: ServiceContext): readonly ServiceRequirement[] {

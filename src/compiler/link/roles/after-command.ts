@@ -1,15 +1,19 @@
-// Moves the secrets in a backup's `after` command into shell variables, so that the shell never parses them as code.
+// Moves the secrets in a shell command, such as a backup's `after`, into shell variables, so that the shell never parses them as code.
+import { hasPlainPassword, maskPlainPasswords } from "../../../support/plain-passwords.ts";
 import { joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
+import type { Setting } from "../../model/cluster.ts";
 
 /** Stands for a secret while the command is scanned. It is a lone surrogate, which no value contains. */
 const hole = "\u{D800}";
 
 /** A secret that is the whole command stays code. Undefined if a secret is where the shell expands no variables. */
-export function withSecretVariables(command: Secret): Secret | undefined {
+export function shellCommand({ option, text, secret: command }: Setting): Text | undefined {
+  // `secret-in-source` reports a hard-coded password, which must still stay out of public files.
+  if (command === undefined) return hasPlainPassword(text) ? new Secret(text, () => maskPlainPasswords(text)) : text;
   const parts = Secret.partsOf(command).filter((part) => part !== "");
   if (parts.length === 1) return command;
   const outline = parts.map((part) => (part instanceof Secret ? hole : part)).join("");
-  const code = withReferences(withArchive(outline));
+  const code = withReferences(option.name === "after" ? withArchive(outline) : outline);
   if (code === undefined) return undefined;
   const assignments = parts
     .filter((part) => part instanceof Secret)

@@ -1,6 +1,5 @@
 // Validates an ensemble's `backup` section, and applies its defaults.
-import { hasPlainPassword, maskPlainPasswords } from "../../../support/plain-passwords.ts";
-import { Secret, type Text } from "../../../support/secret.ts";
+import type { Text } from "../../../support/secret.ts";
 import { parseDuration } from "../../catalog/types/amount.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
@@ -10,7 +9,7 @@ import { normalizePath } from "../../model/state-directories.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { backupInvalid } from "../codes.ts";
 import { sectionOptions } from "../values/language-settings.ts";
-import { withSecretVariables } from "./after-command.ts";
+import { shellCommand } from "./after-command.ts";
 import type { EffectiveSection } from "./cascade.ts";
 
 /** `written` has the section's entries whose values are valid. Returns undefined without a valid `to`. */
@@ -77,12 +76,9 @@ function describeMismatch(seconds: number): string {
   return seconds % 3600 === 0 ? "doesn't divide a day" : "not a whole number of hours";
 }
 
-/** `secret-in-source` reports a hard-coded password, which must still stay out of public files. */
 function commandOf(setting: Setting | undefined, section: Span, report: Report): Text | undefined {
   if (setting === undefined) return undefined;
-  const { text, secret } = setting;
-  if (secret === undefined) return hasPlainPassword(text) ? new Secret(text, () => maskPlainPasswords(text)) : text;
-  const command = withSecretVariables(secret);
+  const command = shellCommand(setting);
   if (command !== undefined) return command;
   const words = {
     message: "`after` has a secret in a quoted here-document",

@@ -1,7 +1,12 @@
 // Reads the sections `service`, `jvm`, `backup`, `kerberos`, `software` and `environment` of a role.
 import { wrongType } from "../../catalog/codes.ts";
 import { isPrintable, printableText, rejectValue } from "../../catalog/types/text.ts";
-import { revealOutline } from "../../../support/secret.ts";
+import type { Datum } from "../../catalog/datum.ts";
+import type { Option } from "../../catalog/option.ts";
+import { printValue, readValue } from "../../catalog/types.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import type { Value } from "../../catalog/value.ts";
+import { revealOutline, type Secret } from "../../../support/secret.ts";
 import { directives, readDirective, reservedDirectives } from "../../targets/directives.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
@@ -13,11 +18,13 @@ import { directiveReserved, nameMalformed, unknownSetting } from "../codes.ts";
 import { sectionOptions, type BuiltInSection } from "../values/language-settings.ts";
 import { isVariableName } from "../names/legal-name.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
-import { reportUrlPasswords, readSetting, type Interpret } from "../values/read-setting.ts";
+import { isCommand, reportUrlPasswords, readSetting } from "../values/read-setting.ts";
 import { unsetsVariable } from "../values/unset.ts";
+import { shellCommand } from "./after-command.ts";
 import { linkBackup } from "./backup.ts";
 import type { EffectiveSection, EffectiveSettings } from "./cascade.ts";
 import type { RoleContext } from "./context.ts";
+import { withoutSecrets } from "./directive-secrets.ts";
 import type { NodeView } from "../values/node-view.ts";
 
 type Sections = Pick<Member, "service" | "jvm" | "backup" | "kerberos" | "software" | "environment" | "unsetVariables">;
@@ -37,14 +44,14 @@ export function createSectionsReader(
   );
   const kerberos = entriesOf("kerberos");
   const [softwareSection, software] = [sections.get("software"), entriesOf("software")];
-  const read = (view: NodeView | undefined): Sections => ({
-    service: readOptions("service", service, view, context),
+  const read = (view: NodeView | undefined, secrets: EnvironmentVariable[] = []): Sections => ({
+    service: readOptions("service", service, view, context, secrets),
     jvm: readOptions("jvm", jvm, view, context),
     backup: backupSection && linkBackup(backupSection, readOptions("backup", backup, view, context), context.report),
     kerberos: sections.has("kerberos") ? readOptions("kerberos", kerberos, view, context) : undefined,
     software:
       softwareSection && linkSoftware(softwareSection, readOptions("software", software, view, context), context),
-    environment: readEnvironment(environment, view, context),
+    environment: [...readEnvironment(environment, view, context), ...secrets],
     unsetVariables,
   });
   const entries = [...service, ...jvm, ...backup, ...kerberos, ...software, ...environment];
@@ -58,17 +65,24 @@ export function createSectionsReader(
 function linkSoftware(
   { keySpan: span }: EffectiveSection,
   written: ReadonlyMap<string, Setting>,
-  { resolvePath }: RoleContext,
+  { resolvePath, report }: RoleContext,
 ): Member["software"] {
-  const tarball = written.get("tarball");
-  return { span, written, tarball: tarball && resolvePath(tarball.text, (tarball.keySpan ?? span).source) };
+  const [tarball, setting] = [written.get("tarball"), written.get("command")];
+  const command = setting && shellCommand(setting);
+  if (setting !== undefined && command === undefined) {
+    const data = { key: "command", expected: "an unquoted here-document for a secret", found: "a quoted one" };
+    report(diagnose(wrongType, setting.valueSpan ?? span, data));
+  }
+  return { span, written, command, tarball: tarball && resolvePath(tarball.text, (tarball.keySpan ?? span).source) };
 }
 
+/** Adds the secrets of a unit's commands to `secrets`. */
 export function readOptions(
   area: BuiltInSection,
   entries: readonly Entry[],
   view: NodeView | undefined,
   context: Pick<RoleContext, "resolver" | "report">,
+  secrets: EnvironmentVariable[] = [],
 ): ReadonlyMap<string, Setting> {
   const settings = new Map<string, Setting>();
   const known = sectionOptions[area];
@@ -78,18 +92,35 @@ export function readOptions(
       context.report(unknownKey(entry, area));
       continue;
     }
-    const directive = area === "service" ? directives.get(entry.key) : undefined;
-    const interpret: Interpret | undefined = directive && ((datum, report) => readDirective(directive, datum, report));
-    const setting = readSetting(entry, option, view, context, undefined, interpret);
+    let variables = new Map<string, Secret>();
+    const setting = readSetting(entry, option, view, context, undefined, (datum, report) => {
+      variables = new Map();
+      return readEntry(datum, option, area, variables, report);
+    });
     if (setting === undefined) continue;
-    // These values appear in messages and records.
-    if ((isLaunchName(option.name) || area === "kerberos" || area === "software") && setting.secret !== undefined)
-      context.report(
-        diagnose(wrongType, entry.value.span, { key: entry.key, expected: "a plain string", found: "a secret" }),
-      );
-    else settings.set(option.name, setting);
+    settings.set(option.name, setting);
+    for (const [name, text] of variables) secrets.push({ name, text, origin: setting.origin, keySpan: entry.keySpan });
   }
   return settings;
+}
+
+function readEntry(
+  datum: Datum,
+  option: Option,
+  area: BuiltInSection,
+  variables: Map<string, Secret>,
+  report: Report,
+): Value | undefined {
+  const directive = area === "service" ? directives.get(option.name) : undefined;
+  if (directive !== undefined) {
+    const plain = isCommand(option.name) ? withoutSecrets(datum, option.name, variables, report) : datum;
+    return plain && readDirective(directive, plain, report);
+  }
+  const value = readValue(datum, option, report);
+  // These values appear in messages and records.
+  const isPublic = isLaunchName(option.name) || area === "kerberos" || (area === "software" && !isCommand(option.name));
+  if (value === undefined || !isPublic || typeof printValue(value, option) === "string") return value;
+  return report(diagnose(wrongType, datum.span, { key: option.name, expected: "a plain string", found: "a secret" }));
 }
 
 function unknownKey({ key, keySpan }: Entry, area: BuiltInSection): Diagnostic {

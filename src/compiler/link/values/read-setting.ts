@@ -13,7 +13,8 @@ import type { Resolver } from "./resolve.ts";
 import { jsonDatum } from "../../catalog/json-datum.ts";
 import { JsonError } from "../../../support/json.ts";
 import { hasPlainPassword, hasUrlPassword } from "../../../support/plain-passwords.ts";
-import { mapText } from "../../../support/secret.ts";
+import { mapText, Secret } from "../../../support/secret.ts";
+import type { Span } from "../../text/source.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
 
 /** Converts a datum to a value; undefined if an error was reported. */
@@ -30,26 +31,44 @@ export function readSetting(
 ): Setting | undefined {
   const datum = resolver.datum(entry.value, node);
   if (datum === undefined) return undefined;
-  reportLiteralSecrets(datum, option, report);
+  reportLiteralSecrets(datum, option, report, interpret);
   const value = interpret(datum, withUseSite(entry, report));
   if (value === undefined) return undefined;
   const spans = { keySpan: entry.keySpan, valueSpan: entry.value.span };
   return makeSetting(option, value, resolver.origin(entry.value), tick, spans);
 }
 
-export function reportLiteralSecrets(datum: Datum, option: Option, report: Report): void {
-  const found = literalSecrets(datum, option);
-  const hasPassword = option.name === "after" ? hasPlainPassword : hasUrlPassword;
-  reportSecrets(found.length > 0 ? found : stringsWith(datum, hasPassword), option.name, report);
+/** Whether a setting is a shell command, or a command of a unit. */
+export function isCommand(name: string): boolean {
+  return name === "after" || name === "command" || name.startsWith("Exec");
+}
+
+/** `interpret` determines whether the advice can be to use a secret. */
+export function reportLiteralSecrets(datum: Datum, option: Option, report: Report, interpret?: Interpret): void {
+  const key = option.name;
+  const whole = literalSecrets(datum, option);
+  for (const { span } of whole) report(diagnose(secretInSource, span, { key }, { redact: [span] }));
+  if (whole.length > 0) return;
+  for (const { span } of stringsWith(datum, isCommand(key) ? hasPlainPassword : hasUrlPassword)) {
+    const isAccepted = interpret === undefined || interpret(asSecret(datum, span), () => undefined) !== undefined;
+    report(diagnose(secretInSource, span, { key, advice: isAccepted ? "interpolate" : "remove" }, { redact: [span] }));
+  }
 }
 
 /** For values that aren't options, such as environment variables. */
 export function reportUrlPasswords(datum: Datum, key: string, report: Report): void {
-  reportSecrets(stringsWith(datum, hasUrlPassword), key, report);
+  for (const { span } of stringsWith(datum, hasUrlPassword))
+    report(diagnose(secretInSource, span, { key, advice: "interpolate" }, { redact: [span] }));
 }
 
-function reportSecrets(secrets: readonly Datum[], key: string, report: Report): void {
-  for (const { span } of secrets) report(diagnose(secretInSource, span, { key }, { redact: [span] }));
+/** The datum with a secret in place of the string at a span. */
+function asSecret(datum: Datum, span: Span): Datum {
+  if (datum.kind === "list") return { ...datum, items: datum.items.map((item) => asSecret(item, span)) };
+  if (datum.kind === "map")
+    return { ...datum, entries: datum.entries.map((entry) => ({ ...entry, value: asSecret(entry.value, span) })) };
+  if (!isPlain(datum) || datum.span !== span) return datum;
+  // The prefix of a unit's command isn't part of the secret.
+  return { kind: "secret", text: new Secret(datum.text.replace(/^[-+!]+(?=\/)/, "")), span };
 }
 
 function stringsWith(datum: Datum, hasPassword: (text: string) => boolean): readonly Datum[] {

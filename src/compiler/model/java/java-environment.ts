@@ -4,6 +4,7 @@ import type { EnvironmentVariable, Member } from "../cluster.ts";
 import { ignoresJavaHome, inferredJavaRuntime, javaRuntimeOf, supportedJava } from "./java-runtime.ts";
 import { daemonTitle } from "../role-title.ts";
 import { jvmArguments } from "../service-settings.ts";
+import { hasUnit, isSecretVariable } from "../unit-directives.ts";
 
 /** Only Java 9 and newer read this variable, so the same files also work on a host with Java 8, which rejects `--add-opens`. */
 export const optionsVariable = "JDK_JAVA_OPTIONS";
@@ -14,7 +15,8 @@ type Variables = readonly EnvironmentVariable[];
 
 /** The `environment` section, with `JAVA_HOME` and `JDK_JAVA_OPTIONS` where they are needed. */
 export function environmentOf(member: Member): Variables {
-  return withRequiredOptions(withJavaHome(member.environment, member), member);
+  const own = hasUnit(member) ? member.environment : member.environment.filter((each) => !isSecretVariable(each));
+  return withRequiredOptions(withJavaHome(own, member), member);
 }
 
 /**
@@ -22,7 +24,7 @@ export function environmentOf(member: Member): Variables {
  * `PATH`, because start scripts modify it.
  */
 export function generatedEnvironmentOf(member: Member): Variables {
-  const variables = environmentOf(member);
+  const variables = environmentOf(member).filter((each) => !isSecretVariable(each));
   const home = member.jvm.get("home");
   if (home === undefined || !ignoresJavaHome(member)) return variables;
   const rest = variables.find(({ name }) => name === "PATH")?.text ?? defaultSearchPath;

@@ -1,4 +1,5 @@
 // Models a daemon in a container: what its image does at startup, and which host files are mounted.
+import { isSecretVariable } from "../../../compiler/model/unit-directives.ts";
 import type { ImageFacts, ImageList, Targets } from "../../../compiler/targets/target.ts";
 import { findImage } from "./container-images.ts";
 import { copiedDirectory, type Container } from "./docker-run.ts";
@@ -31,7 +32,9 @@ export function containedService(
   targets: Targets,
 ): ContainedService {
   const { facts, version = "" } = findImage(container.image, targets) ?? {};
-  const environment = new Map([...Object.entries(facts?.environment ?? {}), ...container.environment]);
+  // The secrets of the unit's commands aren't passed to the container.
+  const ofUnit = [...service.environment].filter(([name]) => isSecretVariable({ name }));
+  const environment = new Map([...Object.entries(facts?.environment ?? {}), ...container.environment, ...ofUnit]);
   const variables = new Map([...scriptVariables(environment, facts), ["release", version]]);
   const expand: Expand = (text) => expandText(text, files, variables);
   const startCommand = commandOf(container, facts, expand);

@@ -4,16 +4,27 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { Member, Setting } from "../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
 import type { Change, NotCompared } from "../../../compiler/record/compare.ts";
+import type { RecordValue } from "../../../compiler/record/record.ts";
+import { isList } from "../../../compiler/record/value.ts";
+import { maskPlainPasswords } from "../../../support/plain-passwords.ts";
 import { Secret, SecretDigest } from "../../../support/secret.ts";
 import { secretWord } from "../../hosts/add-variable.ts";
 
 /** Records also hide the contents of files, and all values in a private file. These aren't printed, but they aren't secrets. */
 export function withHiddenValues(change: Change, member: Member): Change {
-  if (!isOrdinarySetting(change, member)) return change;
-  const [before, after] = [change.before, change.after].map((value) =>
+  const masked = { ...change, before: withoutPasswords(change.before), after: withoutPasswords(change.after) };
+  if (!isOrdinarySetting(change, member)) return masked;
+  const [before, after] = [masked.before, masked.after].map((value) =>
     value instanceof Secret || value instanceof SecretDigest ? "a hidden value" : value,
   );
   return { ...change, before, after };
+}
+
+/** Masks hard-coded passwords, because plans are posted on pull requests. */
+export function withoutPasswords(value: RecordValue | undefined): RecordValue | undefined {
+  if (typeof value === "string") return maskPlainPasswords(value);
+  if (value === undefined || !isList(value)) return value;
+  return value.map((item) => (typeof item === "string" ? maskPlainPasswords(item) : item));
 }
 
 function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {

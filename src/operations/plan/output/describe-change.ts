@@ -6,7 +6,7 @@ import type { Parts, RecordText, RecordValue, ServerList } from "../../../compil
 import { isAddress, isList, isSecret, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
 import { printSettingName } from "../../../compiler/record/setting-name.ts";
 import { without } from "../../../support/group-by.ts";
-import { sourceSetting } from "../changes/hidden-values.ts";
+import { sourceSetting, withoutPasswords } from "../changes/hidden-values.ts";
 import { isObserverLine } from "../changes/observers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { describeStores, replacesStore } from "../certificates/store-changes.ts";
@@ -51,10 +51,12 @@ function withoutRole(server: RecordValue = ""): string {
   return printRecordValue(server).replace(":observer", "");
 }
 
-export function describeSetting(name: string, { before, after }: Pick<Change, "before" | "after">): readonly string[] {
+export function describeSetting(name: string, change: Pick<Change, "before" | "after">): readonly string[] {
+  const [before, after] = [change.before, change.after].map(withoutPasswords);
   if (after === undefined) return [`${name} removed`];
   if (before === undefined) return [isSecret(after) ? `${name} added` : `${name} = ${shorten(after)}`];
   if (isSecret(before) || isSecret(after)) return [`${name} changed`];
+  if (lineOf(before) === lineOf(after) && lineOf(before).includes("(secret)")) return [`${name} changed`];
   if (isServerList(before) && isServerList(after)) return [`${name} ${changedServers(before, after)}`];
   if (hasParts(before) && hasParts(after)) return changedParts(name, before, after);
   if (isList(before) && isList(after)) return [`${name} ${changedWords(before, after)}`];

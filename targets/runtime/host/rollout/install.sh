@@ -172,7 +172,8 @@ start_cron() {
 }
 
 run_daemon_command() {
-  [ -z "${daemon_command-}" ] || with_install_log bash -c "$daemon_command"
+  # As an argument, a secret in the command would appear in the process list.
+  [ -z "${daemon_command-}" ] || daemon_command=$daemon_command with_install_log bash -c 'eval "$daemon_command"'
 }
 
 # Prints the end of the output if the command fails. A daemon that it starts must not keep the file lock or the connection.
