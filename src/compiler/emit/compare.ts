@@ -58,7 +58,9 @@ async function* compareWith(
   // A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests.
   const isClone = !old.names.has(KEY);
   const common = nodes === undefined ? commonRecord(output.common ?? [], old.digest) : (old.manifest?.common ?? "");
-  const header = headerText(version, output.trees.cluster, common);
+  // An upgrade of mesosc that changes no file doesn't fail a golden-file test.
+  const [, writtenBy = version] = /"mesosc":"([^"]*)"/.exec(old.manifest?.header ?? "") ?? [];
+  const header = headerText(writtenBy, output.trees.cluster, common);
   const manifest = createManifestWriter(old.manifest, header, () => {});
   const refusal = validateCluster(old.shown, old.manifest, output.trees.cluster);
   if (refusal !== undefined) yield refusal;

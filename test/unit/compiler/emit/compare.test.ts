@@ -119,10 +119,10 @@ test("reports a changed manifest if all files are the same", async () => {
   expect(await shown(given(2), out)).toBe(manifestDiffers);
 });
 
-test("reports a manifest with a different mesosc version or order", async () => {
+test("reports a manifest with a different order, but not one from a different mesosc version", async () => {
   const out = join(temporaryFolder(), "out");
   await writeTree(trees({ m1: {}, m2: {} }), out, { version });
-  expect(await shown(trees({ m1: {}, m2: {} }), out, { version: "2" })).toBe(manifestDiffers);
+  expect(await shown(trees({ m1: {}, m2: {} }), out, { version: "2" })).toBe("");
   expect(await shown(trees({ m2: {}, m1: {} }), out)).toBe(manifestDiffers);
 });
 
