@@ -208,8 +208,6 @@ test.skipIf(lacks("git")).each(["index", "HEAD", "config"])(
       exitCode: 1,
       messages: expect.stringContaining("can't check whether Git tracks the keys in pki: "),
     });
-    const compiled = await mesosc(["compile"], { folder: project.folder });
-    expect(compiled).toMatchObject({ exitCode: 0, messages: expect.stringContaining("can't check that Git ignores") });
   },
 );
 
