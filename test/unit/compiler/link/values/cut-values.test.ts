@@ -12,6 +12,7 @@ const head = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const inEnsemble = (settings: string) => `${head}ensemble main on z* {\n${settings}\n}\n`;
 const atTop = (line: string) => `${inEnsemble("")}${line}\n`;
 const cuts = (diagnostics: readonly Diagnostic[]) => diagnostics.filter(({ code }) => code.code === "comment-in-value");
+const fixedBy = (diagnostic: Diagnostic | undefined) => (diagnostic?.fix ? [...applyFix(diagnostic.fix).values()] : []);
 const formatted = (text: string) => {
   const result = format({ uri: "a", name: "a", text });
   return "text" in result ? result.text : undefined;
@@ -49,10 +50,10 @@ test.each(places)("a cut value gets a warning whose fix quotes all of it (%#)", 
       const source = place.replace("VALUE", value) + rest;
       const diagnostics = diagnosticsOf(source);
       const [warning] = cuts(diagnostics);
-      const fixed = warning?.fix && [...applyFix(warning.fix).values()];
+      const fixed = fixedBy(warning);
       expect(fixed, source).toEqual([place.replace("VALUE", `"${value}"`) + rest]);
-      for (const { fix } of diagnostics.filter((each) => each.fix?.safe === true))
-        expect([...applyFix(fix!).values()].join(""), source).toContain(value);
+      for (const safe of diagnostics.filter((each) => each.fix?.safe === true))
+        expect(fixedBy(safe).join(""), source).toContain(value);
       const after = formatted(source);
       if (after === undefined) continue;
       expect(after, source).toContain(value);
@@ -69,7 +70,7 @@ test.each([
   ["users {\na = a!#b\n}", 'users {\na = "a!#b"\n}'],
 ])("the fix for %j is %j", (before, after) => {
   const [warning] = cuts(diagnosticsOf(inEnsemble(before)));
-  expect([...applyFix(warning!.fix!).values()]).toEqual([inEnsemble(after)]);
+  expect(fixedBy(warning)).toEqual([inEnsemble(after)]);
 });
 
 test.each([
@@ -90,7 +91,7 @@ test.each([
 
 test("a name can't be quoted, so its fix adds a space", () => {
   const [warning] = cuts(diagnosticsOf(atTop("client app#2")));
-  expect([...applyFix(warning!.fix!).values()]).toEqual([atTop("client app #2")]);
+  expect(fixedBy(warning)).toEqual([atTop("client app #2")]);
 });
 
 test("neither the message nor the fix shows a password", () => {

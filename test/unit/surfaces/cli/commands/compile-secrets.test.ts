@@ -30,7 +30,7 @@ test("the advice for a password in any setting of a section works as printed", (
     const { checked, diagnostics } = analysisOf(source);
     if (checked === undefined) continue;
     const warning = diagnostics.find(({ code }) => code.code === "secret-in-source");
-    const { help = "" } = wordsOf(warning!);
+    const help = warning && wordsOf(warning).help;
     const advised = analysisOf(declaration + source.replace("hunter2", "${password}"), { environment });
     expect(help, key).toContain(advised.checked === undefined ? "remove the password" : "write `${password}`");
     if (advised.checked === undefined) continue;
@@ -60,7 +60,7 @@ test("secrets in commands are only in private files", async () => {
     '0600 MESOSC_SECRET_EXECSTARTPOST_1="hunter2 \\"\\$%"\nMESOSC_SECRET_EXECSTOP_1="/bin/echo hunter2"\n',
   );
   expect(files["out/z1/.services/preflight"]).toContain("mesosc_secret_1='hunter2");
-  expect(Object.keys(files).filter((path) => /^0(?!600)[^]*hunter2/.test(files[path]!))).toEqual([]);
+  expect(Object.keys(files).filter((path) => /^0(?!600)[^]*hunter2/.test(files[path] ?? ""))).toEqual([]);
 
   const changed = { folder, environment: { ...given.environment, PW: "hunter3" } };
   expect((await mesosc(["plan"], changed)).results).toContain("MESOSC_SECRET_EXECSTARTPOST_1 changed");
@@ -96,9 +96,9 @@ test("a plan doesn't show a hard-coded password", async () => {
 });
 
 describe.skipIf(lacks("git"))("an output directory in Git", () => {
-  const source = cluster('users { app = secret("env:PW") }').replaceAll(/z1(?: at 10.0.0.1)?/g, (text) =>
-    text.replaceAll("1 ", "[1..3] ").replace(/1$/, "[1..3]"),
-  );
+  const source = `cluster c { os = debian12 }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z* { users { app = secret("env:PW") } }`;
   const git = (folder: string, ...words: string[]) => execFileSync("git", ["-C", folder, ...words]).toString();
 
   /** The files that `git add -A` stages, in a new directory. */
@@ -114,7 +114,7 @@ describe.skipIf(lacks("git"))("an output directory in Git", () => {
     const folder = temporaryFolder({ "c.mesos": source });
     expect((await mesosc(["compile", "--format", format], { folder, environment })).exitCode).toBe(0);
     const [written, staged] = [contentsOf(folder), contentsOf(clone(folder))];
-    const isPrivate = (path: string) => written[path]!.startsWith("0600") && !path.endsWith(".sources");
+    const isPrivate = (path: string) => written[path]?.startsWith("0600") === true && !path.endsWith(".sources");
     expect(Object.keys(staged)).toEqual(
       Object.keys(written).filter((path) => !isPrivate(path) && !path.startsWith("secrets/")),
     );

@@ -9,7 +9,7 @@ test("prints one line per node and a total, in columns", () => {
     { node: "slave10", written: 0, unchanged: 9, removed: 1 },
     { node: "gone", written: 0, unchanged: 0, removed: 5 },
   ];
-  expect(printWriteSummary({ nodes, written: 3, unchanged: 29, removed: 6, changed: true, secrets: [] }, "out/")).toBe(
+  expect(printWriteSummary({ nodes, written: 3, unchanged: 29, removed: 6, changed: true }, "out/")).toBe(
     `master1  23 files  (3 written, 20 unchanged)
 slave10   9 files  (9 unchanged, 1 removed)
 gone      0 files  (5 removed)
@@ -23,9 +23,7 @@ test("consecutive nodes with the same counts share a line", () => {
     { node: "m1", written: 9, unchanged: 0, removed: 0 },
     ...Array.from({ length: 1000 }, (_, index) => ({ node: `s${index + 1}`, written: 1, unchanged: 0, removed: 0 })),
   ];
-  expect(
-    printWriteSummary({ nodes, written: 1009, unchanged: 0, removed: 0, changed: true, secrets: [] }, "out/"),
-  ).toBe(
+  expect(printWriteSummary({ nodes, written: 1009, unchanged: 0, removed: 0, changed: true }, "out/")).toBe(
     `m1             9 files       (9 written)
 s[1..1000]     1 file each   (1 written)
 1001 nodes  1009 files       (1009 written) in out/
@@ -35,7 +33,7 @@ s[1..1000]     1 file each   (1 written)
 
 test("uses the singular for one file", () => {
   const counts = { written: 1, unchanged: 0, removed: 0 };
-  expect(printWriteSummary({ nodes: [{ node: "a", ...counts }], ...counts, changed: true, secrets: [] }, "o")).toBe(
+  expect(printWriteSummary({ nodes: [{ node: "a", ...counts }], ...counts, changed: true }, "o")).toBe(
     "a       1 file   (1 written)\n1 node  1 file   (1 written) in o\n",
   );
 });
