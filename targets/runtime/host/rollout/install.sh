@@ -173,6 +173,7 @@ start_cron() {
 
 run_daemon_command() {
   # As an argument, a secret in the command would appear in the process list.
+  # shellcheck disable=SC2016
   [ -z "${daemon_command-}" ] || daemon_command=$daemon_command with_install_log bash -c 'eval "$daemon_command"'
 }
 
