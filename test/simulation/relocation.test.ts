@@ -65,6 +65,13 @@ describe.skipIf(lacks("python3"))("after replacements have crashed", () => {
     ]);
   });
 
+  test("all agents can still be removed", async () => {
+    const removal = { source: cluster().replace(/^(node a|agents).*\n/gm, ""), variables: { mesosc_unsafe: true } };
+    expect(await play([{ maintain: "stop a1 a2", ...crashing }, removal])).toEqual([
+      ["exit 2, 1 drained", expect.stringContaining("exit 0")],
+    ]);
+  });
+
   test("the last drain fails too, and a task that can't move only protects its app for some days", async () => {
     const next = { maintain: "stop a2" };
     expect(

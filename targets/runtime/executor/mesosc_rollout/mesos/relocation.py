@@ -79,6 +79,7 @@ def await_relocation(task: Task) -> Result:
     run, batch = task.run, Batch(task.run, task.step)
     # Tasks have nowhere to go if all agents are removed.
     if not any(each.registers and each.members for each in run.plan.groups):
+        _record(task, [])
         return {}
     ids, roster = batch.identities(), _roster(task, task.step)
     affected = [each for identity in ids.values() for each in roster.tasks_on(identity)]
