@@ -89,6 +89,9 @@ describeContract("Marathon", (contract) => {
         (model) => model.active && model.hostname === standby.address && model.TASK_RUNNING > 0,
       );
       expect(listed).toMatchObject({ id, TASK_RUNNING: 1 });
+      expect(await master.get("/frameworks")).toMatchObject({
+        frameworks: [{ tasks: [{ id: task.id, name: "web", slave_id: task.slaveId, state: "TASK_RUNNING" }] }],
+      });
       expect((await runningTask(testbed, standby)).id).toBe(task.id);
       expect(await taskProcesses(testbed)).toEqual([pid]);
     },
