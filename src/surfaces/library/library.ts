@@ -37,13 +37,17 @@ export interface CheckResult {
 }
 
 /**
- * The files and services of a node. `record` and `bundles` are index signatures, because only those can be both omitted by
- * code that constructs a tree, and read without a check for undefined. Declare any new property as optional.
+ * Code that constructs a tree may omit these properties, and code that reads one needs no check for undefined. A mapped type
+ * keeps a property optional, and TypeScript adds `undefined` to it only if its type doesn't mention `void`.
  */
-export interface NodeTree extends Omit<Tree, "record" | "bundles"> {
-  readonly [record: `record${string}`]: Tree["record"];
-  readonly [bundles: `bundles${string}`]: Tree["bundles"];
-}
+type Omittable<Keys extends Partial<Tree>> = {
+  // oxlint-disable-next-line typescript/no-invalid-void-type
+  readonly [Key in keyof Keys]: Tree[Key & keyof Tree] | (Tree[Key & keyof Tree] & void);
+};
+
+/** The files and services of a node. Declare any new property as optional. */
+export interface NodeTree
+  extends Omit<Tree, "record" | "bundles">, Omittable<Partial<Pick<Tree, "record" | "bundles">>> {}
 
 /** A tree from `compile`, which has every property. */
 export type GeneratedTree = Readonly<Tree>;
