@@ -383,9 +383,9 @@ const cases: Readonly<Record<string, Case>> = {
     [...replacements.slice(0, 2), { check: true }],
     matching(/^No changes(?![^]*step \d)/),
   ],
-  "a misspelled variable is refused": [
-    [deployed, { variables: { mesosc_restrat: "zookeeper" } }],
-    refused("Did you mean mesosc_restart?"),
+  "a variable that resembles one of mesosc's gets a warning": [
+    [deployed, { variables: { mesosc_restarts: "zookeeper" } }],
+    { ...unchanged, ...saying("Warning: mesosc_restarts is not a variable of mesosc. Did you mean mesosc_restart?") },
   ],
   "the user's own variables aren't taken for misspelled ones": [
     [deployed, { variables: { mesosc_zone: "a", mesosc_installer: "apt", mesosc_version: 1, mesosc_retries: 2 } }],
@@ -983,9 +983,10 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "a damaged history": [[deployed, { historyEdit: ['"commit":"', '"commit":"--x'] }], refused("is unreadable")],
   "a stale compile": [
-    [deployed, { source: changed, shell: "echo >>cluster.mesos" }],
+    [deployed, { source: changed, shell: "echo client app >>cluster.mesos" }],
     { ...refused("cluster.mesos changed since then"), locked: [], keptState: true },
   ],
+  "a comment after the compile": [[deployed, { source: changed, shell: "echo ' # a' >>cluster.mesos" }], restarted],
   "a compile without its cluster file": [[deployed, { source: changed, shell: "rm cluster.mesos" }], restarted],
   "a first rollout needs no consent": [[deployed], { consents: [] }],
   "replacing one of three servers behind a firewall needs no consent": [

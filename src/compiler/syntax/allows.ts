@@ -15,7 +15,7 @@ export interface Allow {
   readonly targetLines: readonly number[];
 }
 
-const pattern = /^(?:#|\/\/)\s*mesosc\s*:\s*(\S*)[ \t]*(\S*)[ \t]*([^]*)$/;
+export const allowPattern = /^(?:#|\/\/)\s*mesosc\s*:\s*(\S*)[ \t]*(\S*)[ \t]*([^]*)$/;
 
 /** All comments that start with `mesosc:`, in source order. */
 export function findAllows(file: FileSyntax): readonly Allow[] {
@@ -28,7 +28,7 @@ export function findAllows(file: FileSyntax): readonly Allow[] {
     const lineBehind =
       offset !== undefined && offset === next?.comment.span.start ? next.line : offset && position(source, offset).line;
     next = { comment, line: lineBehind };
-    const found = pattern.exec(comment.text);
+    const found = allowPattern.exec(comment.text);
     if (found === null) continue;
     const { line } = position(source, start);
     const targetLines = lineBehind !== undefined && standsAlone(comment) ? [line, lineBehind] : [line];

@@ -63,26 +63,14 @@ def nearest(name: str) -> str | None:
 
 
 def check_names(variables: Collection[str]) -> list[str]:
-    """Raises RolloutError for a typo, and returns warnings for other similar names, which may be the user's own variables."""
+    """Only warns about a name that resembles one of mesosc's, because it may be the user's own variable."""
     warnings = []
     for variable in variables:
         name = variable.removeprefix(PREFIX)
         known = nearest(name) if variable.startswith(PREFIX) and name not in VARIABLES else None
-        if known is None or PREFIX + known in variables:
-            continue
-        message = f"{variable} is not a variable of mesosc. Did you mean [[variable {known}]]?"
-        if _is_typo(name.lower(), known):
-            raise RolloutError(f"{message} If it is your own variable, rename it.")
-        warnings.append(message)
+        if known is not None and PREFIX + known not in variables:
+            warnings.append(f"{variable} is not a variable of mesosc. Did you mean [[variable {known}]]?")
     return warnings
-
-
-def _is_typo(name: str, known: str) -> bool:
-    """One letter is added, missing, moved or wrong. In a short name, a different letter makes a different word: zone, gone."""
-    if len(known) <= 5:
-        return sorted(name) == sorted(known)
-    ours, theirs = ({word[:at] + word[at + 1 :] for at in range(len(word) + 1)} for word in (known, name))
-    return not ours.isdisjoint(theirs)
 
 
 class Options:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import hmac
 import json
+import re
 import subprocess
+from codecs import BOM_UTF8
 from contextlib import suppress
 from functools import cached_property
 from hashlib import sha256
@@ -15,6 +17,8 @@ from ..wording import listed
 from .deployment import Deployment
 
 SOURCES = ".mesosc.sources"
+GAP = re.compile(rb"(?:\s+|(?:#|//)(?![ \t]*mesosc[ \t]*:)[^\n\r]*|/\*.*?\*/)*", re.DOTALL)
+"""Whitespace and comments, except for allow comments, which affect the plan."""
 
 
 class Checkout:
@@ -24,6 +28,7 @@ class Checkout:
         self.project = self.directory = project
         self.overrides = self._key_digest = ""
         self._digests: dict[Path, tuple[str, bool]] = {}
+        self._tokens: dict[Path, tuple[str, list[int]]] = {}
         try:
             listing = json.loads(_read(project / SOURCES) or "{}")
             files = [((project / each["path"]).resolve(), each) for each in listing.get("files", ())]
@@ -31,6 +36,9 @@ class Checkout:
             if files and _read(files[0][0]) is not None:
                 self.directory = files[0][0].parent
                 self._digests = {path: (each["digest"], each["isSecret"]) for path, each in files}
+                for path, each in files:
+                    if "tokens" in each:
+                        self._tokens[path] = (each["tokens"], [int(length) for length in each["lengths"].split()])
         except (ValueError, KeyError, TypeError, AttributeError) as error:
             raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
 
@@ -42,7 +50,9 @@ class Checkout:
             content = _read(path)
             if content is None or (is_secret and sha256(key).hexdigest() != self._key_digest):
                 continue
-            if hmac.new(key if is_secret else b"", content, sha256).hexdigest() != expected:
+            if hmac.new(key if is_secret else b"", content, sha256).hexdigest() == expected:
+                continue
+            if path not in self._tokens or not _has_tokens(content, *self._tokens[path]):
                 changed.append(str(path))
         if changed:
             raise RolloutError(f"The compiled files are stale: {listed(changed)} changed since then. [[Recompile]].")
@@ -99,6 +109,22 @@ def digest_aliases(project: Path) -> dict[str, str]:
         return dict(json.loads(_read(project / SOURCES) or "{}").get("aliases", {}))
     except (ValueError, TypeError, AttributeError) as error:
         raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
+
+
+def _has_tokens(content: bytes, digest: str, lengths: list[int]) -> bool:
+    """Whether only comments and spacing differ from the compiled text. `tokensOf` in sources.ts defines the arguments."""
+    text = b"\n" + content.removeprefix(BOM_UTF8).replace(b"\r\n", b"\n") + b"\n"
+    found, token, at = sha256(), b"", 0
+    for length in [*lengths, 0]:
+        match = GAP.match(text, at)
+        gap = match[0] if match else b""
+        # Without a space before it, a comment marker can continue a path or a URL.
+        if gap.startswith(b"/") or (gap.startswith(b"#") and b"://" in token) or (not gap and length > 0):
+            return False
+        at += len(gap) + abs(length)
+        token = text[at - abs(length) : at]
+        found.update((b"\n" if b"\n" in gap else b" ") + token)
+    return at == len(text) and found.hexdigest() == digest
 
 
 def _read(path: Path) -> bytes | None:

@@ -197,8 +197,7 @@ def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
 
 
 def _check_variables(run: Run) -> None:
-    """A misspelled name would have no effect. Variables without the prefix may be another playbook's."""
-    check_names(run.controller.variable_names())
+    """A misspelled value would have no effect. Variables without the prefix may be another playbook's."""
     plan = run.plan
     members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
     backed_up = [host for host, facts in run.facts.all().items() if facts.bundles]
