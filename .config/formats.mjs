@@ -98,7 +98,7 @@ function fieldOf(property, owner) {
     const text = ts.displayPartsToString(tag.text);
     if (tag.name === "default") fallback = text;
     else if (`${tag.name} ${text}` in constraints) shape.reader = constraints[`${tag.name} ${text}`];
-    else throw new Error(`${owner}.${key} has the unsupported tag @${tag.name} ${text}`);
+    else if (tag.name !== "open") throw new Error(`${owner}.${key} has the unsupported tag @${tag.name} ${text}`);
   }
   return { key, shape, fallback, isOptional: fallback !== undefined || membersOf(type).some(isUndefined) };
 }

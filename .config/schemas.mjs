@@ -10,6 +10,8 @@ const config = { ...DEFAULT_CONFIG, topRef: false, sortProps: false };
 /** What src/compiler/targets/validate/schema-errors.ts adds to JSON Schema. Other programs read the schemas of the output, and don't know these. */
 const ownKeywords = ["expects", "refersTo", "keysReferTo"];
 
+const forOutput = { expose: "none", additionalProperties: true, extraTags: ["open"] };
+
 export function programOf(files) {
   return ts.createProgram(
     files.map((file) => join(root, file)),
@@ -33,7 +35,7 @@ export function schemasIn(files) {
     );
   return {
     // Later versions add keys to their output, which must stay valid.
-    ofOutput: (name) => withWholeNumbers(generate(name, { ...config, expose: "none", additionalProperties: true })),
+    ofOutput: (name) => withOpenLists(withWholeNumbers(generate(name, { ...config, ...forOutput }))),
     ofTargetFile: (name) => withSchemaKey(generate(name, { ...config, extraTags: ownKeywords })),
   };
 }
@@ -42,6 +44,15 @@ export function schemasIn(files) {
 function withSchemaKey(schema) {
   if (schema.properties === undefined) return schema;
   return { ...schema, properties: { $schema: { type: "string" }, ...schema.properties } };
+}
+
+/** A list of values with the tag `@open` can grow, so its schema also accepts other strings. */
+function withOpenLists(schema) {
+  return JSON.parse(JSON.stringify(schema), (_, value) => {
+    if (value?.open !== true) return value;
+    const description = `${value.description ?? ""} Later versions can add values.`.trim();
+    return { description, anyOf: [{ type: value.type, enum: value.enum }, { type: "string" }] };
+  });
 }
 
 /** All numbers in what commands print are whole. */

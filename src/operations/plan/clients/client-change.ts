@@ -4,7 +4,7 @@ import { citeStep } from "../steps/citations.ts";
 export interface ClientChange {
   /** The name in its `client` declaration. */
   readonly client: string;
-  /** `earlier-settings`: the baseline doesn't record the client, so any of its own settings may have changed. */
+  /** `earlier-settings`: the baseline doesn't record the client, so any of its own settings may have changed. @open */
   readonly subject:
     | "addresses"
     | "credentials"

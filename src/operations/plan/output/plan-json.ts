@@ -39,7 +39,8 @@ export interface PlanJson {
   }[];
 }
 
-interface ChangeJson extends Pick<PlannedChange, "node" | "kind"> {
+interface ChangeJson extends Pick<PlannedChange, "kind"> {
+  readonly node: string;
   readonly service: string;
   /** The changed settings; empty for services that are added or removed. */
   readonly differences: readonly {
@@ -81,7 +82,7 @@ interface ClientChangeJson extends ClientChange {
 }
 
 interface PredecessorJson {
-  /** `process` belongs to no service. `service` is a service of the init system with a different name. */
+  /** `process` belongs to no service. `service` is a service of the init system with a different name. @open */
   readonly kind: "process" | "service" | "runit" | "supervisor" | "container";
   /** The name of the service, or of the supervised program. */
   readonly name?: string | undefined;
@@ -99,6 +100,8 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   readonly software?: readonly string[];
   /** For `copy`: the node whose state is copied to the others. */
   readonly from?: string;
+  /** For `extend`: the `server.N=…` line to add to the deployed files. */
+  readonly line?: string;
   /** Interim settings that apply until a later step, by option name. Omitted if there are none. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Options that keep their previous values until a later step. A trailing `*` matches any suffix. Omitted if empty. */
@@ -111,7 +114,7 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   readonly interrupts?: readonly string[];
   /** The nodes whose predecessor this step stops and disables; see `changes`. Omitted if empty. */
   readonly handovers?: readonly string[];
-  /** For `backup`: the kind of change that it precedes, as in the names of its archives. Omitted before a removal. */
+  /** For `backup`: the kind of change that it precedes, as in the names of its archives. Omitted before a removal. @open */
   readonly reason?: Risk;
   /** Whether each master's replicated log is backed up while the step has stopped that master. Omitted if not. */
   readonly savesLogs?: true;
@@ -186,6 +189,7 @@ function stepJson(step: Step): StepJson {
     ...(installs.length > 0 && { installs }),
     ...(step.software !== undefined && step.software.length > 0 && { software: step.software }),
     ...(from !== undefined && { from }),
+    ...(step.line !== undefined && { line: step.line }),
     ...(phase !== undefined && { settings: phase.settings }),
     ...(keeps.length > 0 && { keeps }),
     ...(step.rotation !== undefined && { rotation: step.rotation }),

@@ -13,6 +13,7 @@ export interface Step {
    * `replace`: agents are drained, and then started as new agents. `backup`: running servers save their data.
    * `open`: firewalls admit the new connections too. `close`: they admit only those. `install`: hosts get missing software.
    * `extend`: a leaving server restarts with one more voter in its list. `yield`: it restarts if it is the leader.
+   * @open
    */
   readonly action:
     | "start"
