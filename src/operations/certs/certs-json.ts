@@ -5,6 +5,8 @@ export interface CertsJson {
   readonly directory: string;
   /** Has the private files: the directory to back up. */
   readonly keyDirectory: string;
+  /** The private files that were in `directory` instead, as version 0.5 leaves them. Omitted if there were none. */
+  readonly strayKeys?: { readonly files: readonly string[]; readonly moved: boolean };
   readonly issuer: "mesosc" | "external";
   /** The trusted CAs, the required certificates, and then the unused ones. */
   readonly certificates: readonly CertificateJson[];

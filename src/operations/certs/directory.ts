@@ -6,10 +6,11 @@ import { busy } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { prepareSecretsDirectory } from "../../compiler/emit/secrets-directory.ts";
 import { attempt, pathExists, physicalPath } from "../../compiler/emit/system.ts";
+import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { replaceFile } from "../../compiler/emit/whole-file.ts";
 import { damaged } from "./codes.ts";
-import { ignorePatterns, isPrivate } from "./layout.ts";
+import { ignorePatterns, isPrivate, PREVIOUS } from "./layout.ts";
 
 const [LOCK, STAGED, COMMITTED, JOURNAL] = [".mesosc-lock", ".mesosc-staged", ".mesosc-committed", "journal.json"];
 
@@ -70,6 +71,34 @@ export class CertificateDirectory {
       fs.mkdirSync(dirname(join(this.root, file)), { recursive: true });
       attempt(() => fs.symlinkSync(this.linkTarget(file), join(this.root, file)), "EEXIST", "EPERM", "ENOTSUP");
     }
+  }
+
+  /** The private files that version 0.5 wrote next to the certificates, although the others are in secrets/. */
+  strayFiles(): readonly string[] {
+    if (this.keyRoot === this.root) return [];
+    const files = filesIn(this.root).filter((file) => isPrivate(file) && fs.lstatSync(join(this.root, file)).isFile());
+    // The key of an offline CA is only here for this run.
+    const { caKey } = certificateFiles;
+    return files.join() === caKey && !pathExists(join(this.keyRoot, caKey)) ? [] : files.sort();
+  }
+
+  /** Archives the files that they supersede. A stray file has precedence until it is removed, so this can be interrupted. */
+  private moveStrayFiles(): void {
+    const archive = this.newArchive();
+    for (const file of this.strayFiles()) {
+      const [stray, inSecrets] = [join(this.root, file), join(this.keyRoot, file)];
+      const content = fs.readFileSync(stray);
+      const superseded = pathExists(inSecrets) ? fs.readFileSync(inSecrets) : content;
+      if (!superseded.equals(content)) writePrivate(join(this.keyRoot, archive, file), superseded);
+      writePrivate(inSecrets, content);
+      fs.unlinkSync(stray);
+    }
+  }
+
+  /** An unused directory in previous/. */
+  newArchive(): string {
+    const numbers = this.list(PREVIOUS).map((path) => Number(/\/(\d{1,9})$/.exec(path)?.[1] ?? 0));
+    return `${PREVIOUS}/${Math.max(0, ...numbers) + 1}`;
   }
 
   get roots(): readonly string[] {
@@ -143,6 +172,8 @@ export class CertificateDirectory {
       this.ignorePrivateFiles();
       if (this.changes.size > 0) this.commit();
       this.applyCommitted();
+      // Only now, because `change` rejects stray keys that are older than their certificates.
+      this.moveStrayFiles();
       this.linkPrivateFiles();
       return result;
     } finally {
@@ -202,6 +233,11 @@ export class CertificateDirectory {
     }
     this.discard(COMMITTED);
   }
+}
+
+function writePrivate(path: string, content: Buffer): void {
+  fs.mkdirSync(dirname(path), { recursive: true });
+  fs.writeFileSync(path, content, { mode: 0o600, flush: true });
 }
 
 /** Everything below a directory, which doesn't have to exist. */

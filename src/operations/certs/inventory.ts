@@ -30,6 +30,8 @@ export interface Inventory {
   readonly policy: Policy;
   readonly entries: readonly Entry[];
   readonly problems: OutputProblem[];
+  /** See `strayFiles`. */
+  readonly strayKeys: readonly string[];
   /** The content of ca.pem. */
   trusted: Certificates;
   /** The CAs that this run added. */
@@ -122,10 +124,7 @@ function archive(inventory: Inventory, file: string): void {
   const { directory } = inventory;
   const content = directory.read(file);
   if (content === undefined) return;
-  if (inventory.archive === undefined) {
-    const numbers = directory.list(PREVIOUS).map((path) => Number(/\/(\d{1,9})$/.exec(path)?.[1] ?? 0));
-    inventory.archive = `${PREVIOUS}/${Math.max(0, ...numbers) + 1}`;
-  }
+  inventory.archive ??= directory.newArchive();
   directory.write(`${inventory.archive}/${file}`, content);
 }
 

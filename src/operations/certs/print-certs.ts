@@ -52,6 +52,7 @@ export function printNextSteps(report: CertsJson, mode: "check" | "update" | "re
   const { directory, certificates, problems } = report;
   const required = certificates.filter(({ kind, state }) => kind !== "ca" && state !== "unused");
   const lines = [...caNotes(report), ...subjectNotes(required), ...changeNotes(required, directory)];
+  if (report.strayKeys !== undefined) lines.push(strayNote(report, report.strayKeys));
   const requests = required.filter(({ request }) => request !== null).length;
   // A rejected certificate has its own advice.
   if (requests > 0 && !problems.some(({ code }) => code === rejected.code))
@@ -84,6 +85,16 @@ function caNotes({ directory, keyDirectory, certificates, archive }: CertsJson):
     ),
     ...(archive === null ? [] : [`The replaced files are in ${archives}. Keep them until the rollout is complete.`]),
   ];
+}
+
+function strayNote(
+  { directory, keyDirectory }: CertsJson,
+  { files, moved }: NonNullable<CertsJson["strayKeys"]>,
+): string {
+  const count = pluralize(files.length, "private file");
+  return moved
+    ? `Moved ${count} from ${directory} to ${keyDirectory}. Back up that directory again.`
+    : `${directory} has ${count} that a backup of ${keyDirectory} would miss. Run \`mesosc certs\` to move the keys there.`;
 }
 
 function lostCaNotes(required: readonly CertificateJson[]): readonly string[] {

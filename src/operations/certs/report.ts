@@ -8,12 +8,13 @@ import { issuedFiles, pathOf, readChain, type Entry, type Inventory } from "./in
 import { companionsOf } from "./layout.ts";
 
 export function reportOf(inventory: Inventory, check: boolean): CertsJson {
-  const { cluster, directory, policy, entries, archive = null, problems } = inventory;
+  const { cluster, directory, policy, entries, archive = null, problems, strayKeys } = inventory;
   const changed = check ? "outdated" : "written";
   return {
     cluster,
     directory: directory.shown(),
     keyDirectory: directory.shownPath(directory.keyRoot),
+    ...(strayKeys.length > 0 && { strayKeys: { files: strayKeys, moved: !check } }),
     issuer: policy.issuer,
     certificates: [
       ...caRows(inventory),

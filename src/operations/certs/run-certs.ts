@@ -49,6 +49,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
     const inventory: Inventory = {
       cluster: cluster.name,
       directory,
+      strayKeys: directory.strayFiles(),
       policy: { ...cluster.certificates, now: options.now },
       trusted: readChain(directory, certificateFiles.ca),
       entries: required.map((each) => readEntry(directory, each)),
