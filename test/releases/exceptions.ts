@@ -1,0 +1,121 @@
+// Every known difference from a release, with its reason. A test fails if an entry no longer matches anything.
+
+export type Rule =
+  | "artifacts"
+  | "cluster files"
+  | "command lines"
+  | "flags"
+  | "restarts"
+  | "schemas"
+  | "types"
+  | "variables";
+
+export interface Exception {
+  readonly rule: Rule;
+  readonly versions: readonly string[];
+  /** Each must occur for each of the versions. */
+  readonly findings: readonly (string | RegExp)[];
+  readonly reason: string;
+  /** A quotation from docs/migration.md. */
+  readonly announcement?: string;
+}
+
+const before05 = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"];
+
+export const exceptions: readonly Exception[] = [
+  {
+    rule: "artifacts",
+    versions: ["0.1.0"],
+    findings: ["variables.json", "secrets-ansible"],
+    reason: "The playbook came with 0.2.0.",
+  },
+  {
+    rule: "artifacts",
+    versions: ["0.1.0", "0.2.0"],
+    findings: ["secrets-ansible.deployed", "imported"],
+    reason: "State files came with 0.3.0.",
+  },
+  {
+    rule: "artifacts",
+    versions: before05,
+    findings: ["clients-ansible", "clients-ansible.deployed", "certificates.tar.gz"],
+    reason: "Clients, users, backups, firewalls and `certs` came with 0.5.0.",
+  },
+  {
+    rule: "cluster files",
+    versions: ["0.1.0", "0.2.0"],
+    findings: [/^option-required: `(csi_plugin_config_dir|image_providers = docker)` requires/],
+    reason: "These clusters never worked, because the agent exits.",
+  },
+  {
+    rule: "command lines",
+    versions: ["0.1.0"],
+    findings: ["check: exits with 1, not 2", "compile good.mesos: exits with 0, not 2"],
+    reason: "These were usage errors. The cluster file and the output directory now have defaults.",
+  },
+  {
+    rule: "restarts",
+    versions: before05,
+    findings: [/^(zookeeper|mesos-master|mesos-slave): (restart|files changed|files unknown)$/],
+    reason: "0.5.0 added the start guard, which keeps a service from starting without its data.",
+    announcement: "Each ZooKeeper server, master and agent restarts once to add the start guard",
+  },
+  {
+    rule: "restarts",
+    versions: before05,
+    findings: ["marathon: restart", "marathon: restart_delay", "marathon: environment JDK_JAVA_OPTIONS"],
+    reason: "0.5.0 changed these settings.",
+    announcement: "Marathon also restarts once, to set `restart_delay`",
+  },
+  {
+    rule: "restarts",
+    versions: ["0.1.0", "0.2.0"],
+    findings: ["zookeeper: environment JMXLOCALONLY"],
+    reason: "Without it, other hosts could connect to JMX without a password.",
+    announcement: "sets `JMXLOCALONLY=true`",
+  },
+  {
+    rule: "restarts",
+    versions: ["0.1.0"],
+    findings: ["mesos-slave: systemd_enable_support"],
+    reason: "Without it, an agent exits on a host with cgroups v2.",
+    announcement: "`systemd_enable_support = false`",
+  },
+  {
+    rule: "schemas",
+    versions: before05,
+    findings: [/ is new$/],
+    reason: "These schemas forbid unknown keys, so they reject every addition. Later ones allow them.",
+    announcement: "Refresh them. They reject the keys and the plan actions that were added later.",
+  },
+  {
+    rule: "schemas",
+    versions: ["0.2.0", "0.3.0", "0.4.0"],
+    findings: [/^plan\.json \.steps\[\]\.action can be "(pause|backup|open|close)"$/],
+    reason: "A plan without these steps would be unsafe to follow.",
+    announcement: "Refresh them. They reject the keys and the plan actions that were added later.",
+  },
+  {
+    rule: "schemas",
+    versions: ["0.2.0", "0.3.0", "0.4.0", "0.5.0"],
+    findings: ["install", "extend", "yield"].map((action) => `plan.json .steps[].action can be "${action}"`),
+    reason: "0.6.0 added these steps, and a plan without them would be unsafe to follow.",
+    announcement: "the actions `install`, `extend` and `yield`",
+  },
+  {
+    rule: "types",
+    versions: ["0.1.0"],
+    findings: [
+      /^\(it: Written\d+\): api\.(CheckResult|CompileResult|NodePlan|PlannedFile|Service) /,
+      /(it\.content|each\(it\.command\)|each\(it\.environment\)\.value|each\(it\.optionFolders\)) satisfies string;$/,
+    ],
+    reason: "0.2.0 wraps secrets in objects, and has more required properties. No declaration can satisfy both.",
+    announcement: "Where 0.1.0 and 0.2.0 behave differently, mesosc follows 0.2.0",
+  },
+  {
+    rule: "types",
+    versions: ["0.2.0"],
+    findings: [/^\(it: Written\d+\): api\.CompileResult /],
+    reason: "In every other release, the files of this type have `secret`. No declaration can satisfy both.",
+  },
+];
