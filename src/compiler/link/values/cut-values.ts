@@ -20,9 +20,8 @@ export function withCutValues(
 ): readonly Diagnostic[] {
   const secrets = diagnostics.flatMap(({ redact }) => redact);
   const warnings = files
-    .flatMap((file) => file.comments.flatMap((comment) => warningFor(comment, file, targets) ?? []))
+    .flatMap((file) => warningsIn(file, targets))
     .concat(cutDefinitions(definitions))
-    .slice(0, maxDiagnostics)
     .map((each) => (secrets.some((span) => isWithin(span, each.span)) ? { ...each, redact: [each.span] } : each));
   const others = diagnostics.map((diagnostic) => {
     const { code, span, fix } = diagnostic;
@@ -49,6 +48,15 @@ function cutDefinitions(definitions: ReadonlyMap<string, ValueSyntax>): readonly
 
 function markerIn(span: Span): string | undefined {
   return /#|\/[/*]/.exec(spanText(span))?.[0];
+}
+
+function warningsIn(file: FileSyntax, targets: Targets): readonly Diagnostic[] {
+  const warnings: Diagnostic[] = [];
+  for (const comment of file.comments) {
+    const warning = warningFor(comment, file, targets);
+    if (warning !== undefined && warnings.push(warning) === maxDiagnostics) break;
+  }
+  return warnings;
 }
 
 function warningFor({ span, valueStart }: CommentSyntax, file: FileSyntax, targets: Targets): Diagnostic | undefined {
