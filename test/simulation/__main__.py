@@ -31,6 +31,7 @@ from .mutations import MUTATIONS, WITNESSES, detect
 from .operators import with_playbook
 from .restore_mutations import RULES
 from .restore_scenario import RestoreCampaign, RestoreSimulation
+from .reverted_fixes import FIXES, violations_without
 from .scenario import Change, Scenario
 from .table import Case, read_state_file
 
@@ -76,6 +77,16 @@ def mutate(request: Request) -> object:
     rules = RULES if request.get("restores") else {name: (MUTATIONS[name], WITNESSES[name]) for name in MUTATIONS}
     rules = MAINTENANCE_RULES if request.get("maintains") else rules
     return {name: detect(campaign, name, *rules[name]) for name in request.get("rules", rules)}
+
+
+def revert(request: Request) -> object:
+    """For each pair of a fix and a scenario, the invariants that fail without the fix."""
+    campaign = _campaign(request)
+    return [violations_without(fix, campaign, Scenario.parse(scenario)) for fix, scenario in request["cases"]]
+
+
+def fixes(_: Request) -> object:
+    return sorted(FIXES)
 
 
 def record(request: Request) -> object:
@@ -137,6 +148,7 @@ gc.set_threshold(50_000)
 
 received = ask_parent({"ready": True})
 functions = {
-    each.__name__: each for each in (run, trace, summaries, mutate, record, run_cases, read, contract, contract_gaps)
+    each.__name__: each
+    for each in (run, trace, summaries, mutate, revert, fixes, record, run_cases, read, contract, contract_gaps)
 }
 ask_parent({"result": functions[received["do"]](received)})

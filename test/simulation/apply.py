@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from unittest.mock import ANY
 
+from mesosc_rollout.advice import Advice
+from mesosc_rollout.hosts.lock import Holder
 from mesosc_rollout.inputs_generated import ReviewEvent
 from mesosc_rollout.rollout import roll_out
 from mesosc_rollout.run import ROLLBACK, Scope
@@ -13,10 +16,14 @@ from mesosc_rollout.runner import INTERNAL_ERROR, Event, Runner
 from mesosc_rollout.steps.forecast import with_forecast
 from mesosc_rollout.store import MemoryStore
 
-from .ansible import Invocation
+from .ansible import Flags, Invocation
+from .compiler import CompileError, LoadedProject
 from .invariants import announces_downtime
+from .moments import the
 from .session import Session
+from .world import World
 
+MAX_REVIEWS = 5
 READING = (
     "gather",
     "preflight",
@@ -57,27 +64,47 @@ ACTIONS = {
 
 
 class Apply(Invocation):
-    """The executor's `Driver`. To save time, most runs have no separate review, and approve their own."""
+    """The executor's `Driver`, for a plan that is already compiled. Without a review, it does the same as the playbook."""
 
     def _execute(self) -> None:
         self.events: list[Event] = []
         self.forecast: tuple[str, ...] = ()
         self.began, approval = self.world.clock.now, ANY
         if self.flags.is_reviewed:
-            self.moments.review = "the review"
-            self._roll_out(None)
-            self.moments.review = ""
-            for _, session in [each for each in self.sessions if each[1].name not in READING]:
-                self.world.violate("check mode", f"{session.label} in a review")
-            if self.status != 0 or self.is_interrupted():
-                self.status = 2
+            approval = self._approve()
+            if approval is None:
                 return
-            approval, self.store, self.status = self.events[0]["approval"], MemoryStore(), None
+            self._reset()
         try:
             self._roll_out(approval)
         finally:
             self._check_sessions()
         self._check_end()
+
+    def _approve(self) -> str | None:
+        """None if no run follows."""
+        self._review(1)
+        return self._approval()
+
+    def _approval(self) -> str | None:
+        if self.status != 0 or self.is_interrupted():
+            self.status = 2
+            return None
+        return self.events[0]["approval"]
+
+    def _reset(self) -> None:
+        """A review has no lock, and a host that it has missed may be back."""
+        self.store, self.status = MemoryStore(), None
+        self.watch.displaced_on, self.watch.unreached = set(), set()
+
+    def _review(self, count: int) -> None:
+        self._reset()
+        self.events = []
+        self.moments.review = the(count, "review")
+        self._roll_out(None)
+        self.moments.review = ""
+        for _, session in [each for each in self.sessions if each[1].name not in READING]:
+            self.world.violate("check mode", f"{session.label} in a review")
 
     def _roll_out(self, approval: str | None) -> None:
         scope = Scope(
@@ -140,6 +167,63 @@ class Apply(Invocation):
             violate("wrong forecast", f"the run has acted, although a review would refuse it: {self.forecast}")
         if self.events[-1]["outcome"] == "outdated" and self.world.last_fault <= 0:
             violate("no end", "the review is outdated, although nothing has happened")
+
+
+class Deployment(Apply):
+    """`mesosc apply` as a whole. It models the class of that name in src/surfaces/cli/deploy/deploy.ts."""
+
+    def __init__(
+        self,
+        plan: Callable[[], LoadedProject],
+        name: str,
+        world: World,
+        project: LoadedProject,
+        holder: Holder,
+        flags: Flags,
+    ) -> None:
+        """`plan` compiles with the current state file."""
+        super().__init__(name, world, project, holder, replace(flags, is_reviewed=True))
+        self.plan = plan
+
+    def _execute(self) -> None:
+        """The command works on a copy of the state file, and discards it unless a step has begun or the run has succeeded."""
+        state = self.project.state
+        try:
+            super()._execute()
+        finally:
+            if self.status != 0 and not any(each.get("phase") == "step" for each in self.events):
+                self.project.state_file.write_text(state)
+
+    def _approve(self) -> str | None:
+        """A review refreshes the state file from the hosts. If that changes it, the plan was based on an outdated state."""
+        for count in range(1, MAX_REVIEWS + 1):
+            state = self.project.state
+            error = self._plan()
+            self._review(count)
+            is_in_sync = self.status == 0 and not self.events[0]["steps"]
+            if is_in_sync or self.project.state == state:
+                break
+        else:
+            if not self.world.has_rival and self.world.last_fault < self.began:
+                self.world.violate("unstable state file", f"each of {MAX_REVIEWS} reviews has changed it")
+            return self._refuse("the hosts' records keep changing, as during another rollout.")
+        if error:
+            return self._refuse(f"the cluster file has errors.\n{error}")
+        return None if is_in_sync else self._approval()
+
+    def _plan(self) -> str:
+        """Returns the errors. They may result from an outdated state file, so a review follows, here with the last valid plan."""
+        if self.compiled.state != self.project.state:
+            try:
+                self.project = self.plan()
+            except CompileError as error:
+                return str(error)
+            self.compiled = self.project.compiled
+            self.world.log(f"{self.name} plans again")
+        return ""
+
+    def _refuse(self, reason: str) -> None:
+        self.status, self.output, self.advice = 2, f"Nothing was changed: {reason}", [Advice("replan", "", "")]
 
 
 def _accounts_for(step: dict, host: str, session: Session) -> bool:

@@ -16,7 +16,7 @@ from .faults import FROM_THE_START, INTERRUPTION, OF_ONE_HOST, WITHOUT_VICTIM
 from .mesos_faults import kinds_at
 from .moments import START
 from .operators import with_playbook
-from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation
+from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation, deployed_world
 
 MAX_DRAWS = 3
 
@@ -34,6 +34,10 @@ class Campaign:
         simulation = Simulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
         simulation.run()
         return simulation
+
+    def deploy(self, scenario: Scenario) -> None:
+        """Deploys the cluster that a scenario begins with, which is then cached. A patch that follows can't affect it."""
+        deployed_world(self.folder, self.changes[scenario.change], scenario.favorite)
 
     def compare_drivers(self, scenario: Scenario) -> Simulation:
         """Ansible reaches the hosts outside a play in sequence. The loop has to as well, for a fault to hit the same command."""
@@ -54,7 +58,7 @@ class Campaign:
 
     def record(self, scenario: Scenario, *, is_written: bool = False) -> Simulation:
         """A written scenario fails if one of its faults doesn't happen. A sampled one is reported without that fault."""
-        is_compared = self.compares and scenario.start != "review" and INTERRUPTION not in str(scenario)
+        is_compared = self.compares and not scenario.is_apply and INTERRUPTION not in str(scenario)
         simulation = self.compare_drivers(scenario) if is_compared else self.simulate(scenario)
         self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
         self.counts.update(filter(None, [simulation.world.excused]))
@@ -74,8 +78,18 @@ class Campaign:
 
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""
-        sample = _Sample(self, change)
         self.counts["changes"] += 1
+        chance = random.Random(f"{self.seed} {change.name}")
+        is_apply = self.draws_apply(chance)
+        self._run_sample(_Sample(self, change, chance, is_apply), singles, pairs)
+        if singles is None:
+            self._run_sample(_Sample(self, change, chance, not is_apply), singles, pairs)
+
+    def draws_apply(self, chance: random.Random) -> bool:
+        """Whether the sample of a change uses `mesosc apply`. The playbook has no reviews to compare with."""
+        return not self.compares and chance.random() < 0.5
+
+    def _run_sample(self, sample: _Sample, singles: int | None, pairs: int) -> None:
         if singles is None:
             sample.run_all_single_faults()
         # The first fault of a pair is one of the single faults.
@@ -92,9 +106,9 @@ class Campaign:
 class _Sample:
     """Builds the scenarios of one change fault by fault, each from the moments of the scenario before it."""
 
-    def __init__(self, campaign: Campaign, change: Change) -> None:
-        self.campaign, self.chance = campaign, random.Random(f"{campaign.seed} {change.name}")
-        self.base = Scenario(change.name, change.start, favorite=self.chance.randrange(14))
+    def __init__(self, campaign: Campaign, change: Change, chance: random.Random, is_apply: bool) -> None:
+        self.campaign, self.chance = campaign, chance
+        self.base = Scenario(change.name, change.start, favorite=chance.randrange(14), is_apply=is_apply)
         self.plain = campaign.record(self.base)
 
     def run_all_single_faults(self) -> None:

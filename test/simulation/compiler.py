@@ -184,4 +184,8 @@ def compile_in(folder: Path, source: str, state: str, playbook: str = "rollout")
     return Compiled(folder / "out", answer["plays"], state)
 
 
-compile_cached = lru_cache(maxsize=300)(compile_in)
+_compile_once = lru_cache(maxsize=300)(compile_in)
+
+
+def compile_cached(folder: Path, source: str, state: str, playbook: str = "rollout") -> Compiled:
+    return _compile_once(folder, source, state, playbook)

@@ -31,6 +31,8 @@ interface Request extends Readonly<Record<string, unknown>> {
     | "trace"
     | "summaries"
     | "mutate"
+    | "revert"
+    | "fixes"
     | "record"
     | "run_cases"
     | "read"

@@ -65,7 +65,7 @@ class RunMoments:
         self._counts: Counter[object] = Counter()
 
     def of_command(self, run: Run, task: str, index: int, host: str, command: Command) -> CommandMoments:
-        phase, turn = self._phase(run, task, index)
+        phase, turn = self._phase(run, task, index, command.words[0])
         subject = _subject(command)
         subject = f" of {subject}" if subject and not (task in tasks.IN_STEPS and subject in phase) else ""
         name = f"{command.words[0]}{subject} on {self.name_of(host)}"
@@ -86,7 +86,7 @@ class RunMoments:
         self._counts[key] += 1
         return self._counts[key] == 1
 
-    def _phase(self, run: Run, task: str, index: int) -> tuple[str, str]:
+    def _phase(self, run: Run, task: str, index: int, command: str) -> tuple[str, str]:
         """The step or the health check that a task belongs to, and the host whose turn it is."""
         if self.review:
             return self.review, ""
@@ -101,7 +101,11 @@ class RunMoments:
             return f"the check after {_step_name(run, index - 1, hosts)}{only}", ""
         if task in ("check_rollback", "watch_rollback"):
             return "the check after the rollback", ""
-        return "the undo" if task == "undo" else "", ""
+        if task == "undo":
+            return "the undo", ""
+        # Any task may read a host. That must not rename the reads of another task.
+        is_read = command in ("gather", "probe") and task not in ("gather", "gather_late")
+        return f"the {task} task" if is_read else "", ""
 
 
 class CommandMoments:

@@ -16,7 +16,7 @@ from mesosc_rollout.survey import preflight, prepare, progress, start_tasks
 from mesosc_rollout.task import Call
 
 from .campaign import Campaign
-from .scenario import Fault, Scenario
+from .scenario import Scenario
 
 Disable = Callable[[], AbstractContextManager[object]]
 
@@ -33,7 +33,11 @@ class Witness:
 
     @property
     def scenario(self) -> Scenario:
-        return Scenario(self.change, self.start, 0, tuple(map(Fault.parse, self.faults)), self.reaction)
+        return Scenario.parse(" / ".join([self.change, self.start, "leader 0", *self.faults, self.reaction]))
+
+
+def returning(target: object, name: str, result: object = None) -> Disable:
+    return lambda: patch.object(target, name, lambda *_: result)
 
 
 def _without_rule(rule: object) -> Disable:
@@ -159,8 +163,8 @@ WITNESSES: dict[str, Witness] = {
     "review_is_complete": Witness(f"firewall, {GROWTH}", ()),
     "approval": Witness(
         "resync, servers: 3 stay, 0 join, 0 leave",
-        ("s1 is-edited after the gather on s1 in the review",),
-        start="review",
+        ("s2 is-edited", "s1 is-edited before the gather on s1"),
+        start="plan with apply",
     ),
     "consent": Witness(RESTART, (), start="full-restart"),
     "interruption": Witness(

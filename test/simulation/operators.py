@@ -15,7 +15,7 @@ from mesosc_rollout.hosts.lock import Holder
 
 from . import procedures
 from .ansible import Flags, Invocation
-from .apply import Apply
+from .apply import Apply, Deployment
 from .compiler import LoadedProject, compile_cached
 from .host import Service
 from .restore_invariants import RestoreWatch
@@ -43,6 +43,7 @@ class Operator:
     def __init__(self, name: str, world: World, folder: Path, source: str, state: str) -> None:
         self.name, self.world, self.folder, self.source = name, world, folder, source
         self.runs: list[Invocation] = []
+        self.uses_apply = False
         self.postponed = ""
         """The cluster file to return to, if advice has led to a temporary edit."""
         self.suspects: set[str] = set()
@@ -63,9 +64,18 @@ class Operator:
         self.world.log(f"{self.name} rolls out with {flags}")
         # Colleagues revert each other on purpose, which must be as safe as any other change.
         flags = replace(flags, variables={**flags.variables, "mesosc_revert": True, "mesosc_confirm": "main,masters"})
-        driver = Invocation if flags.check or flags.tags or flags.needs_playbook else Apply
-        self.runs.append(driver(self.name, self.world, self.project, holder_for(self.name, self.world), flags))
+        arguments = (self.name, self.world, self.project, holder_for(self.name, self.world), flags)
+        if flags.check or flags.tags or flags.needs_playbook:
+            self.runs.append(Invocation(*arguments))
+        else:
+            self.runs.append(Deployment(self._plan_again, *arguments) if self.uses_apply else Apply(*arguments))
         return self.runs[-1]
+
+    def _plan_again(self) -> LoadedProject:
+        playbook = "restore" if "restore.json" in self.project.compiled.files else "rollout"
+        compiled = compile_cached(self.folder / "compiler", self.source, self.project.state, playbook)
+        self.project = LoadedProject(self.project.directory, compiled)
+        return self.project
 
     def run(self, flags: Flags | None = None) -> Invocation:
         run = self.prepare(flags or Flags())

@@ -1,118 +1,349 @@
-// Scenarios in which the simulation has found a fault.
+// Scenarios in which the simulation has found a bug. docs/internals/development.md explains their moments.
 
-export const regressions: readonly string[] = [
+interface Regression {
+  /** The name of its fix in reverted_fixes.py, which can't revert a fix in TypeScript or in the simulation itself. */
+  readonly fix?: string;
+  /** Without the fix, each of these violates an invariant. */
+  readonly scenarios: readonly string[];
+  /** Related scenarios, which pass even without the fix. */
+  readonly variants?: readonly string[];
+}
+
+export const regressions: readonly Regression[] = [
   // A process that was started by hand counted as the service.
-  "a setting: 5 stay, 0 join, 0 leave / one-fork / leader 10 / s2 is-started-by-hand before the probe on s5 in the restart of zookeeper on s3 / check",
-  "another limit: 3 stay, 0 join, 0 leave / plan / leader 5 / s2 is-started-by-hand after the change on s2 in the restart of mesos-master / no-state",
+  {
+    fix: "port_owner",
+    scenarios: [
+      "a setting: 5 stay, 0 join, 0 leave / one-fork / leader 10 / s2 is-started-by-hand before the change on s3 in the restart of zookeeper / check",
+      "another limit: 3 stay, 0 join, 0 leave / plan / leader 5 / s2 is-started-by-hand after the change on s2 in the restart of mesos-master / no-state",
+    ],
+  },
   // A departed voter that was in no state file formed a second quorum.
-  "servers: 2 stay, 1 join, 1 leave / no-state / leader 9 / l1 hangs before the gather on j1 / check",
+  {
+    fix: "unrecorded_leavers",
+    scenarios: ["servers: 2 stay, 1 join, 1 leave / no-state / leader 9 / l1 hangs before the gather on j1 / check"],
+  },
   // Foreign data without an ID joined while its probe timed out.
-  "another port: 3 stay, 0 join, 0 leave / plan / leader 13 / s3 serves-foreign-data after the probe on s1 in the restart of zookeeper / repeat",
-  "servers: s1 s2 p1 d1 / plan / leader 9 / s1 serves-foreign-data after the probe of zookeeper on p1 in the check after the restart of zookeeper / stale-checkout",
+  {
+    fix: "unidentified_data",
+    scenarios: [
+      "another port: 3 stay, 0 join, 0 leave / plan / leader 13 / s3 serves-foreign-data after the survey / repeat",
+    ],
+    variants: [
+      "servers: s1 s2 p1 d1 / plan / leader 9 / s1 serves-foreign-data before the check after the restart of zookeeper / stale-checkout",
+    ],
+  },
   // Masters that can't lead passed the health check.
-  "another limit: 3 stay, 0 join, 0 leave / plan / leader 0 / files-fail-in-leader at the start / repeat",
-  // The masters gave up on an agent while the playbook was waiting for it.
-  "agents: 3 change, 1 joins / plan / leader 0 / files-hang at the start / repeat",
-  "agents: 3 change, 1 joins / plan / leader 0 / files-prevent-registration at the start / repeat",
+  {
+    fix: "leading_master",
+    scenarios: [
+      "another limit: 3 stay, 0 join, 0 leave / plan / leader 0 / files-fail-in-leader at the start / repeat",
+    ],
+  },
+  // The masters gave up on an agent that hung while the playbook was waiting for it.
+  {
+    fix: "agent_deadline",
+    scenarios: ["agents: 3 change, 1 joins / plan / leader 0 / files-hang at the start / repeat"],
+  },
+  // The masters gave up on an agent that couldn't register while the playbook was waiting for it.
+  {
+    fix: "registration_deadline",
+    scenarios: ["agents: 3 change, 1 joins / plan / leader 0 / files-prevent-registration at the start / repeat"],
+  },
   // An agent that the masters dropped during its drain counted as drained.
-  "agents: 2 are replaced / plan / leader 0 / a1 crashes after the 5th roster on m1 in the replace of mesos-slave on a1 / repeat",
+  {
+    fix: "dropped_agent",
+    scenarios: [
+      "agents: 2 are replaced / plan / leader 0 / a1 crashes after the drain on m1 in the replace of mesos-slave on a1 / repeat",
+    ],
+  },
   // Masters that refuse all agents passed the health check.
-  "masters with agents / plan / leader 0 / files-prevent-registration at the start / repeat",
-  "masters with agents / plan / leader 0 / files-prevent-registration at the start / controller-is-killed after the 4th probe of mesos-master on s2 in the check after the restart of mesos-master / repeat",
+  {
+    fix: "returning_agents",
+    scenarios: [
+      "masters with agents / plan / leader 0 / files-prevent-registration at the start / repeat",
+      "masters with agents / plan / leader 0 / files-prevent-registration at the start / controller-is-killed before the check after the restart of mesos-master / repeat",
+    ],
+  },
   // The plan restarted the agents before it started the only master.
-  "agents: between two restarts of the masters / restart / leader 2 / m1 is-reinstalled after the 8th probe of mesos-master on m1 in the check after the restart of mesos-master on m1 / no-state",
+  {
+    scenarios: [
+      "agents: between two restarts of the masters / restart / leader 2 / m1 is-reinstalled before the restart of mesos-slave on a1 / no-state",
+    ],
+  },
   // The only master came back with its previous files after its log was copied.
-  "masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-mount after the probe on j2 in the start of mesos-master / no-state",
+  {
+    fix: "paused_master",
+    scenarios: [
+      "masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-mount before the change on s1 in the start of mesos-master / no-state",
+    ],
+  },
   // A downtime began that the run couldn't end.
-  "masters: 1 stay, 2 join, 0 leave / one-fork / leader 0 / repeat",
-  "servers: 1 stay, 2 join, 0 leave / plan / leader 0 / j1 loses-mount at the start / repeat",
+  {
+    fix: "downtime_will_end",
+    scenarios: ["servers: 1 stay, 2 join, 0 leave / plan / leader 0 / j1 loses-mount at the start / repeat"],
+    variants: ["masters: 1 stay, 2 join, 0 leave / one-fork / leader 0 / repeat"],
+  },
   // The rest of an interrupted membership change was taken for a rolling restart.
-  "servers: 3 stay, 0 join, 2 leave / plan / leader 5 / files-do-not-start at the start / recompile",
-  "servers: 3 stay, 0 join, 2 leave / plan / leader 5 / s2 is-started-by-hand before the stop on l1 in the stop of zookeeper / no-state",
-  "masters: 3 stay, 2 join, 0 leave / plan / leader 2 / j1 is-reinstalled after the 2nd roster on s1 in the check after the restart of mesos-master / stale-revert",
+  {
+    fix: "interrupted_membership_change",
+    scenarios: [
+      "servers: 3 stay, 0 join, 2 leave / plan / leader 5 / controller-is-killed before the restart of zookeeper on s2 / no-state",
+    ],
+    variants: [
+      "servers: 3 stay, 0 join, 2 leave / plan / leader 5 / files-do-not-start at the start / recompile",
+      "masters: 3 stay, 2 join, 0 leave / plan / leader 2 / j1 is-reinstalled before the start of mesos-master on j1 / stale-revert",
+      "servers: 3 stay, 0 join, 2 leave / plan / leader 5 / s2 is-started-by-hand before the stop on l1 in the stop of zookeeper / no-state",
+    ],
+  },
   // The gate didn't probe the voter that had joined early.
-  "servers: 3 stay, 2 join, 0 leave / plan / leader 12 / j1 is-stopped before the probe on j1 in the restart of zookeeper on s1 / repeat",
+  {
+    scenarios: [
+      "servers: 3 stay, 2 join, 0 leave / plan / leader 12 / j1 is-stopped before the restart of zookeeper on s1 / repeat",
+    ],
+  },
   // A host with an interrupted change was skipped.
-  "TLS: 3 stay, 0 join, 0 leave / plan / leader 2 / power-fails during the change on s3 (stopped) in the 3rd restart of zookeeper / revert",
+  {
+    fix: "interrupted_host",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / plan / leader 2 / power-fails during the change on s3 (stopped) in the 3rd restart of zookeeper / revert",
+    ],
+  },
   // A full restart left out some members.
-  "TLS: 3 stay, 0 join, 0 leave / plan / leader 2 / certificates-expire after the probe on s2 in the 2nd restart of zookeeper on s1 / recompile",
+  {
+    fix: "whole_full_restart",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / plan / leader 2 / certificates-expire before the 2nd restart of zookeeper on s1 / recompile",
+    ],
+  },
   // A new server waited for peers whose certificates had expired.
-  "a setting with TLS: 3 stay, 2 join, 0 leave / plan / leader 0 / certificates-expire at the start / repeat",
-  "no TLS any more: 2 stay, 1 join, 1 leave / plan / leader 0 / certificates-expire after the probe of zookeeper on s2 in the check after the restart of zookeeper / repeat",
+  {
+    fix: "expired_peers",
+    scenarios: [
+      "a setting with TLS: 3 stay, 2 join, 0 leave / plan / leader 0 / certificates-expire at the start / repeat",
+      "no TLS any more: 2 stay, 1 join, 1 leave / plan / leader 0 / certificates-expire before the start of zookeeper on j1 / repeat",
+    ],
+  },
   // A revert left out the server whose change was interrupted.
-  "TLS on another port: 2 stay, 1 join, 1 leave / plan / leader 0 / s1 reboots during the change on s2 (started) in the restart of zookeeper / revert",
+  {
+    fix: "interrupted_host_in_revert",
+    scenarios: [
+      "TLS on another port: 2 stay, 1 join, 1 leave / plan / leader 0 / s1 reboots during the change on s2 (started) in the restart of zookeeper / revert",
+    ],
+  },
   // A leaving server with foreign data couldn't be stopped.
-  "servers: 1 stay, 2 join, 0 leave / plan / leader 0 / j1 serves-foreign-data after the change on j2 in the start of zookeeper / revert",
+  {
+    fix: "foreign_leaver",
+    scenarios: [
+      "servers: 1 stay, 2 join, 0 leave / plan / leader 0 / j1 serves-foreign-data after the change on j2 in the start of zookeeper / revert",
+    ],
+  },
   // A step began that needed the vote of a damaged member.
-  "servers: 3 stay, 0 join, 2 leave / plan / leader 6 / s2 is-reinstalled during the change on s3 (stopped) in the restart of zookeeper / revert",
-  "a setting with TLS: s1 l1 p1 o1 n1 r1 / plan / leader 6 / o1 loses-data before the check after the stop of zookeeper on r1 / stale-checkout",
-  "masters: 2 stay, 4 join, 4 leave first / plan / leader 4 / l3 loses-data at the start / repeat",
+  {
+    fix: "damaged_voter",
+    scenarios: [
+      "servers: 3 stay, 0 join, 2 leave / plan / leader 6 / s2 is-reinstalled during the change on s3 (stopped) in the restart of zookeeper / revert",
+      "a setting with TLS: s1 l1 p1 o1 n1 r1 / plan / leader 6 / o1 loses-data before the check after the stop of zookeeper on r1 / stale-checkout",
+    ],
+  },
+  // A step began that needed the vote of a leaving master without data.
+  {
+    fix: "missing_leavers",
+    scenarios: ["masters: 2 stay, 4 join, 4 leave first / plan / leader 4 / l3 loses-data at the start / repeat"],
+  },
   // A restore didn't find the server that an imported cluster had removed.
-  "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 is-reinstalled during the change on s2 (files placed) in the restart of zookeeper / recompile",
+  {
+    scenarios: [
+      "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 is-reinstalled during the change on s2 (files placed) in the restart of zookeeper / recompile",
+    ],
+  },
   // A restore couldn't tell the only intact server from one with foreign data.
-  "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 has-foreign-data at the start / s2 loses-data at the start / repeat",
+  {
+    scenarios: [
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 has-foreign-data at the start / s2 loses-data at the start / repeat",
+    ],
+  },
   // Masters that had moved to other hosts counted as removed, so a revert started their outdated logs.
-  "masters: 0 stay, 4 join, 7 leave / plan / leader 13 / rival-runs after the 9th roster on j4 in the check after the restart of mesos-master / revert",
-  // A run without steps accepted a crash loop, or foreign data.
-  "a data move: 1 stay, 0 join, 0 leave / no-state / leader 10 / files-fail-in-leader at the start / command-is-stuck during the change on s1 (stopped) in the restart of zookeeper / no-state",
-  "masters: 3 stay, 0 join, 0 leave / plan / leader 11 / s3 has-foreign-data after the gather on z1 / s3 reboots after the gather on z3 / stale-revert",
+  {
+    scenarios: ["masters: 0 stay, 4 join, 7 leave / plan / leader 13 / rival-runs before the release on j1 / revert"],
+  },
+  // A run without steps accepted a crash loop.
+  {
+    fix: "crash_loop",
+    scenarios: [
+      "a data move: 1 stay, 0 join, 0 leave / no-state / leader 10 / files-fail-in-leader at the start / command-is-stuck during the change on s1 (stopped) in the restart of zookeeper / no-state",
+    ],
+  },
+  // A run without steps accepted foreign data.
+  {
+    fix: "own_data",
+    scenarios: [
+      "masters: 3 stay, 0 join, 0 leave / plan / leader 11 / s3 has-foreign-data after the gather on z1 / s3 reboots after the gather on z3 / stale-revert",
+    ],
+  },
   // A reinstalled server repeated a phase that all others had left.
-  "no TLS any more: 3 stay, 2 join, 0 leave / plan / leader 1 / controller-is-killed after the probe on j2 in the start of zookeeper / s2 is-reinstalled after the probe on s1 in the 2nd restart of zookeeper on j1 in the reaction / check",
+  {
+    fix: "reinstalled_server",
+    scenarios: [
+      "no TLS any more: 3 stay, 2 join, 0 leave / plan / leader 1 / controller-is-killed before the change on j2 in the start of zookeeper / s2 is-reinstalled before the 2nd restart of zookeeper on j1 in the reaction / check",
+    ],
+  },
   // A host that only a departed one listed counted as unreachable.
-  "servers: 3 stay, 2 join, 0 leave / tags / leader 8 / j1 dies before the 2nd probe on s1 in the restart of zookeeper / stale-revert",
+  {
+    fix: "lists_of_departed_hosts",
+    scenarios: [
+      "servers: 3 stay, 2 join, 0 leave / tags / leader 8 / j1 dies before the change on s1 in the restart of zookeeper / stale-revert",
+    ],
+  },
   // The rest of a paused membership change was taken for a rolling restart.
-  "servers: 3 stay, 0 join, 2 leave / check / leader 6 / operator-interrupts after the probe on s1 in the stop of zookeeper on l2 in the reaction / no-state",
-  // The advice started foreign data, or overlooked the logs of removed masters.
-  "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / s1 has-foreign-data after the 3rd roster on s1 in the check after the start of mesos-master / j1 loses-data before the 2nd probe on j1 in the stop of mesos-master in the reaction / revert",
-  "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / j2 is-overloaded after the 4th roster on j1 in the check after the start of mesos-master / s1 corrupts-data before the release on s1 in the reaction / stale-revert",
+  {
+    fix: "paused_membership_change",
+    scenarios: [
+      "servers: 3 stay, 0 join, 2 leave / check / leader 6 / operator-interrupts before the stop of zookeeper on l2 in the reaction / no-state",
+    ],
+  },
+  // The advice started foreign data.
+  {
+    fix: "no_start_of_foreign_data",
+    scenarios: [
+      "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / s1 has-foreign-data before the check after the start of mesos-master / j1 loses-data before the release on s1 in the reaction / revert",
+    ],
+  },
+  // The advice overlooked the logs of removed masters.
+  {
+    scenarios: [
+      "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / j2 is-overloaded before the check after the start of mesos-master / s1 corrupts-data before the release on s1 in the reaction / stale-revert",
+    ],
+  },
   // The agents' step waited for masters that had lost their data.
-  "agents: between two restarts of the masters / plan / leader 2 / m1 is-reinstalled after the probe on a1 in the restart of mesos-slave / recompile",
+  {
+    fix: "advice_for_masters",
+    scenarios: [
+      "agents: between two restarts of the masters / plan / leader 2 / m1 is-reinstalled before the change on a1 in the restart of mesos-slave / recompile",
+    ],
+  },
   // The death of the only agent rolled the masters back.
-  "masters with agents / plan / leader 13 / an-agent-dies before the restart of mesos-master on s3 / check",
+  {
+    fix: "only_agent",
+    scenarios: [
+      "masters with agents / plan / leader 13 / an-agent-dies before the restart of mesos-master on s3 / check",
+    ],
+  },
   // An ensemble was declared again without the host that had its last writes.
-  "redeclaration, servers: 2 stay, 1 join, 1 leave / plan / leader 0 / s1 loses-data before the start of zookeeper on s1 / repeat",
+  {
+    scenarios: [
+      "redeclaration, servers: 2 stay, 1 join, 1 leave / plan / leader 0 / s1 loses-data before the start of zookeeper on s1 / repeat",
+    ],
+  },
   // Each way to repair data: a resync, a postponed membership change, a restore, the masters' log, and an empty start.
-  "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s2 corrupts-data at the start / repeat",
-  "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / s2 loses-data at the start / repeat",
-  "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 corrupts-data at the start / s2 loses-data at the start / repeat",
-  "another limit: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 loses-data at the start / s2 loses-data at the start / repeat",
-  "a setting: 1 stay, 0 join, 0 leave / plan / leader 0 / s1 loses-data at the start / repeat",
+  {
+    scenarios: [
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s2 corrupts-data at the start / repeat",
+      "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / s2 loses-data at the start / repeat",
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 corrupts-data at the start / s2 loses-data at the start / repeat",
+      "another limit: 3 stay, 0 join, 0 leave / plan / leader 0 / s1 loses-data at the start / s2 loses-data at the start / repeat",
+      "a setting: 1 stay, 0 join, 0 leave / plan / leader 0 / s1 loses-data at the start / repeat",
+    ],
+  },
   // No advice led to the end.
-  "TLS: 3 stay, 0 join, 0 leave / plan / leader 1 / s1 has-foreign-data before the probe on s2 in the restart of zookeeper / check",
-  "TLS: 3 stay, 0 join, 0 leave / plan / leader 10 / s3 has-foreign-data after the 2nd probe on s1 in the 3rd restart of zookeeper / certificates-expire after the probe on s2 in the 3rd restart of zookeeper on s3 / recompile",
-  "a new CA: 5 servers / plan / leader 3 / s3 is-reinstalled after the change on s3 in the restart of zookeeper / no-state",
+  {
+    fix: "resync_in_phase",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / plan / leader 1 / s1 has-foreign-data before the restart of zookeeper on s2 / check",
+    ],
+    variants: [
+      "TLS: 3 stay, 0 join, 0 leave / plan / leader 10 / s3 has-foreign-data before the change on s1 in the 3rd restart of zookeeper / certificates-expire before the 3rd restart of zookeeper on s3 / recompile",
+    ],
+  },
+  // The advice didn't name the member that blocks a new CA.
+  {
+    scenarios: [
+      "a new CA: 5 servers / plan / leader 3 / s3 is-reinstalled after the change on s3 in the restart of zookeeper / no-state",
+    ],
+  },
   // Returning servers joined one that had missed their removal, and had foreign data.
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / revert",
-  "new ID, servers: 2 stay, 1 join, 1 leave / full-restart / leader 11 / power-fails after the change on s2 in the restart of zookeeper / no-state",
-  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 crashes during the add_voter on l1 (stopped) in the extend of zookeeper / repeat",
+  {
+    fix: "returning_servers",
+    scenarios: [
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / revert",
+    ],
+  },
+  // A power failure or a crash interrupts a replacement under a new ID.
+  {
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / full-restart / leader 11 / power-fails after the change on s2 in the restart of zookeeper / no-state",
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 crashes during the add_voter on l1 (stopped) in the extend of zookeeper / repeat",
+    ],
+  },
   // With four interim voters: the leaving server leads, it dies, or the change is reverted.
-  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / l1 dies after the change on s2 in the restart of zookeeper / recompile",
-  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / controller-is-killed during the change on s1 (started) in the 2nd restart of zookeeper / revert",
-  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / s1 crashes during the change on j1 (started) in the start of zookeeper / repeat",
+  {
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / l1 dies after the change on s2 in the restart of zookeeper / recompile",
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / controller-is-killed during the change on s1 (started) in the 2nd restart of zookeeper / revert",
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 2 / s1 crashes during the change on j1 (started) in the start of zookeeper / repeat",
+    ],
+  },
   // A run that couldn't reach the new server removed it from the hosts' records.
-  "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 rival-unlocks-all-but after the probe on s2 in the restart of zookeeper on s1 / stale-revert",
+  {
+    fix: "unreachable_new_server",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 rival-unlocks-all-but before the restart of zookeeper on s1 / stale-revert",
+    ],
+  },
   // While their copies were unknown, a run backed up the foreign data, and `restore` then recommended that backup.
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
-  "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck after the gather on s1 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
+  {
+    scenarios: [
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
+      "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
+    ],
+  },
   // The run failed just before the respawned daemon had a quorum again.
-  "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 respawns before the gather on l1 / check",
+  {
+    scenarios: [
+      "imported, a setting: 2 stay, 1 join, 1 leave / plan / leader 13 / s2 respawns before the gather on l1 / check",
+    ],
+  },
   // The downtime began although a later restart was certain to be refused.
-  "servers: s1 l1 p1 p2 p3 p4 / plan / leader 5 / p3 rejects-probes after the probe of zookeeper on p3 in the check after the restart of zookeeper on p2 / revert",
+  {
+    fix: "later_restart",
+    scenarios: [
+      "servers: s1 l1 p1 p2 p3 p4 / plan / leader 5 / p3 rejects-probes before the 2nd restart of zookeeper on p3 / revert",
+    ],
+  },
   // The advice counted a new voter that nobody listed yet, and that couldn't rejoin without the damaged server.
-  "servers: s1 s2 j1 l1 p1 p2 / plan / leader 5 / s2 corrupts-data after the 2nd probe on s1 in the start of zookeeper on j1 / p1 reboots after the gather on p1 in the reaction / revert",
-  "servers: 3 stay, 2 join, 0 leave / plan / leader 0 / s2 corrupts-data after the intend on j2 / j1 reboots after the release on j1 / recompile",
+  {
+    fix: "stranded_voter",
+    scenarios: [
+      "servers: s1 s2 j1 l1 p1 p2 / plan / leader 5 / s2 corrupts-data before the change on j1 in the start of zookeeper / p1 reboots after the survey in the reaction / revert",
+      "servers: 3 stay, 2 join, 0 leave / plan / leader 0 / s2 corrupts-data after the intend on j2 / j1 reboots after the release on j1 / recompile",
+    ],
+  },
 ];
 
-export const restoreRegressions: readonly string[] = [
+export const restoreRegressions: readonly Regression[] = [
   // Removing a former server after the restore needs no software on the others.
-  "restore: fewer servers / plan / leader 2 / l1 dies at the start / s1 lacks-software before the 6th probe of zookeeper on s1 in the 2nd run / l1 returns before the release on s1 in the 2nd run / repeat",
+  {
+    scenarios: [
+      "restore: fewer servers / plan / leader 2 / l1 dies at the start / s1 lacks-software before the restore_finish on s1 in the 2nd run / l1 returns before the release on s1 in the 2nd run / repeat",
+    ],
+  },
   // One server had missed the restore, another lost its data, and neither could be resynced first.
-  "restore: with masters / check / leader 4 / s2 dies at the start / s2 returns after the gather on s3 in the 2nd run / s1 loses-data after the 6th probe of zookeeper on s3 in the 2nd run / repeat",
+  {
+    fix: "caught_up_server",
+    scenarios: [
+      "restore: with masters / check / leader 4 / s2 dies at the start / s2 returns before the restore_stage on s1 in the 2nd run / s1 loses-data before the restore_finish on s1 in the 2nd run / repeat",
+    ],
+  },
   // A refused rollout dropped the records of imported servers, which an undo then brought back.
-  "restore: imported servers / plan / leader 6 / backup-is-corrupt at the start / s1 is-reinstalled after the 3rd probe of zookeeper on s2 / rollout",
+  {
+    fix: "imported_records",
+    scenarios: [
+      "restore: imported servers / plan / leader 6 / backup-is-corrupt at the start / s1 is-reinstalled after the restore_swap on s1 / rollout",
+    ],
+  },
 ];

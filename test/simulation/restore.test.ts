@@ -4,7 +4,6 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
-import { restoreRegressions } from "./regressions.ts";
 import { afterRemoval, restores, unmodeled, withMisplacedData } from "./restore-inputs.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
@@ -23,10 +22,6 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
     if (scale > 1) process.stdout.write(`restores: ${JSON.stringify(outcome.counts)}\n`);
     expect(outcome.failures).toEqual([]);
     expect(outcome.counts["faults"]).toBeGreaterThan(0);
-  });
-
-  test("keeps the invariants in the scenarios that once failed", async () => {
-    expect(await simulate({ do: "run", ...request(), scenarios: restoreRegressions })).toMatchObject({ failures: [] });
   });
 
   test("sends the same commands through the loop and through the playbook", async () => {

@@ -8,47 +8,42 @@ from mesosc_rollout.restore import after_restore, restore_tasks, undo
 from mesosc_rollout.restore.old_servers import OldServers
 from mesosc_rollout.restore.restore_survey import RestoreSurvey
 
-from .mutations import Disable, Witness
+from .mutations import Disable, Witness, returning
 from .restore_commands import RestoreShell
-
-
-def _returning(target: object, name: str, result: object = None) -> Disable:
-    return lambda: patch.object(target, name, lambda *_: result)
-
 
 SAME, MOVED = "restore: the same hosts", "restore: new hosts, and the old ones run"
 
 RULES: dict[str, tuple[Disable, Witness]] = {
-    "confirmation": (_returning(RestoreSurvey, "require_request"), Witness(SAME, (), start="unconfirmed")),
-    "resume": (_returning(RestoreSurvey, "resumed_epoch"), Witness(SAME, ())),
-    "new_epoch": (_returning(RestoreSurvey, "new_epoch", 2), Witness(SAME, ())),
-    "late_server": (_returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies",))),
+    "confirmation": (returning(RestoreSurvey, "require_request"), Witness(SAME, (), start="unconfirmed")),
+    "resume": (returning(RestoreSurvey, "resumed_epoch"), Witness(SAME, ())),
+    "new_epoch": (returning(RestoreSurvey, "new_epoch", 2), Witness(SAME, ())),
+    "late_server": (returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies",))),
     "old_quorum": (
-        _returning(OldServers, "require_no_quorum"),
+        returning(OldServers, "require_no_quorum"),
         Witness(MOVED, ("l1 loses-ssh", "l2 loses-ssh")),
     ),
     "same_voters": (
-        _returning(OldServers, "require_harmless_returns"),
+        returning(OldServers, "require_harmless_returns"),
         Witness("restore: more servers", ("s2 dies",)),
     ),
-    "unknown_servers": (_returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
+    "unknown_servers": (returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
     "retire": (lambda: patch.dict(restore_tasks.ACTIONS, retire=lambda *_: []), Witness(MOVED, ())),
     "preflight": (
         lambda: patch.object(RestoreSurvey, "_checked", lambda _, rollout: rollout),
         Witness(SAME, ("s2 lacks-software",)),
     ),
     "rollout_refuses": (
-        _returning(after_restore, "require_finished"),
+        returning(after_restore, "require_finished"),
         Witness(SAME, ("killed-at-first-stop",), "rollout", "one-fork"),
     ),
-    "undo": (_returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
+    "undo": (returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
     "undo_without_writes": (
-        _returning(RestoreShell, "undo_state", "possible"),
+        returning(RestoreShell, "undo_state", "possible"),
         Witness(SAME, ("probes-are-rejected during the restore_start on s1 (marked)",)),
     ),
     "undo_is_final": (
         lambda: patch.object(RestoreSurvey, "phases", lambda *_: {}),
         Witness(SAME, ("backup-is-corrupt", "controller-is-killed after the restore_revert on s1 in the undo")),
     ),
-    "resync": (_returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies",))),
+    "resync": (returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies",))),
 }

@@ -34,7 +34,7 @@ WITHOUT_VICTIM = (
 )
 FLAWS = {"backup-is-corrupt": DATA, "heap-is-too-small": HEAP}
 """No server starts with the backup, until the operator has chosen another archive or a larger heap."""
-STARTS = ("plan", "no-state", "one-fork", "check", "unconfirmed", "limit", "review")
+STARTS = ("plan", "no-state", "one-fork", "check", "unconfirmed", "limit")
 REACTIONS = ("repeat", "rollout", "wait")
 """Before anything is repaired, the operator repeats the command, runs an ordinary rollout, or does nothing."""
 
@@ -65,7 +65,6 @@ class RestoreSimulation(Simulation):
             "one-fork": Flags(forks=1),
             "check": Flags(check=True),
             "limit": Flags(limit=nodes[:1]),
-            "review": Flags(is_reviewed=True),
         }
         return self._restore(flags.get(start, Flags()), is_confirmed=start not in ("check", "unconfirmed"))
 
@@ -282,7 +281,7 @@ class RestoreCampaign(Campaign):
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""
         chance = random.Random(f"{self.seed} {change.name}")
-        base = Scenario(change.name, favorite=chance.randrange(14), reaction="wait")
+        base = Scenario(change.name, favorite=chance.randrange(14), reaction="wait", is_apply=self.draws_apply(chance))
         self.counts["changes"] += 1
         self._sample(base, chance, singles, pairs)
         self._sample(replace(base, faults=(Fault(chance.choice(list(FLAWS))),)), chance, singles, pairs)

@@ -15,7 +15,7 @@ import {
   typicalRollouts,
   type Kind,
 } from "./inputs.ts";
-import { regressions } from "./regressions.ts";
+import { changesIn } from "./named-changes.ts";
 
 const { SIMULATE: size, SCENARIO: traced, MODE: mode } = process.env;
 /** How many times larger than the sample of CI. */
@@ -31,17 +31,6 @@ function sampleSize(singles: number, pairs: number): { readonly singles: number 
 interface Outcome {
   readonly counts: Readonly<Record<string, number>>;
   readonly failures: readonly object[];
-}
-
-function membershipChanges(kind: Kind): readonly ClusterChange[] {
-  return [...changesOf(kind, 7), ...(kind.service === "zookeeper" ? observerChangesOf(kind, 6) : [])];
-}
-
-function changesIn(scenarios: readonly string[]): readonly object[] {
-  const names = new Set(scenarios.map((each) => each.split(" / ")[0]));
-  return [...typicalRollouts, ...caRotations, ...securityChanges, ...kinds.flatMap(membershipChanges)].filter(
-    ({ name }) => names.has(name),
-  );
 }
 
 /** Evenly spaced, from an offset that depends on the seed. */
@@ -93,13 +82,9 @@ describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {
   // Unlike a run, a review takes no lock, so it reads hosts that have no records at all.
   test("finishes a first rollout and a handover after a separate review", async () => {
     const changes = typicalRollouts.filter(({ before, imported }) => before === "" || imported === true);
-    const scenarios = changes.map(({ name }) => `${name} / review / leader 0 / repeat`);
+    const scenarios = changes.map(({ name }) => `${name} / plan with apply / leader 0 / repeat`);
     const { failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, changes, scenarios });
     expect(failures).toEqual([]);
-  });
-
-  test("keeps the invariants in the scenarios that once failed", async () => {
-    await expectNoFailures("regressions", { changes: changesIn(regressions), scenarios: regressions });
   });
 
   if (traced?.startsWith("restore: ") === false) {

@@ -67,8 +67,9 @@ class Fault:
         return Fault(kind, " ".join(words[end:]) or START, "".join(victim))
 
 
-STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync", "review")
+STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync")
 """How the first run is compiled or started."""
+WITH_APPLY = " with apply"
 REACTIONS = ("repeat", "recompile", "check", "revert", "stale-checkout", "stale-revert", "no-state")
 """The operator's reaction to the first run, before anything is repaired. A colleague performs the last three."""
 
@@ -80,14 +81,19 @@ class Scenario:
     favorite: int = 0
     faults: tuple[Fault, ...] = ()
     reaction: str = "repeat"
+    is_apply: bool = False
+    """Whether the operators use `mesosc apply`, which plans for itself. Otherwise they run the plan that they have compiled."""
 
     def __str__(self) -> str:
-        return " / ".join([self.change, self.start, f"leader {self.favorite}", *map(str, self.faults), self.reaction])
+        start = self.start + (WITH_APPLY if self.is_apply else "")
+        return " / ".join([self.change, start, f"leader {self.favorite}", *map(str, self.faults), self.reaction])
 
     @staticmethod
     def parse(text: str) -> Scenario:
         change, start, leader, *faults, reaction = text.split(" / ")
-        return Scenario(change, start, int(leader.split()[1]), tuple(map(Fault.parse, faults)), reaction)
+        favorite, is_apply = int(leader.split()[1]), start.endswith(WITH_APPLY)
+        start = start.removesuffix(WITH_APPLY)
+        return Scenario(change, start, favorite, tuple(map(Fault.parse, faults)), reaction, is_apply)
 
 
 @lru_cache(maxsize=20)
@@ -201,6 +207,7 @@ class Simulation:
         # Without its state file, an imported cluster has to be imported again.
         state = state or (self.committed_state if self.change.imported else "")
         self.operators.append(Operator(name, self.world, self.folder, source, state))
+        self.operators[-1].uses_apply = self.scenario.is_apply
         return self.operators[-1]
 
     def run(self) -> None:
@@ -274,7 +281,6 @@ class Simulation:
         resynced = members[(2 * self.scenario.favorite + 1) % len(members)]
         return {
             "forced-resync": Flags({"mesosc_resync": f"{resynced}:{self.change.service}"}),
-            "review": Flags(is_reviewed=True),
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
             "tags": Flags(tags=("zookeeper",)),

@@ -100,7 +100,7 @@ interface Attempt {
 }
 
 const healthLabel = "Current state of";
-/** Each review can discover hosts that only the next one reads. */
+/** Each review can discover hosts that only the next one reads. test/simulation/apply.py has a model of this loop. */
 const maxReviews = 5;
 /** A wrapper such as npx forwards the Ctrl-C that the terminal has already sent. */
 const repeatedSignalMilliseconds = 1000;

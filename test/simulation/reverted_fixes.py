@@ -1,0 +1,128 @@
+"""Reverts the fixes of the bugs in regressions.ts, one at a time. The scenario of each bug has to find it again."""
+
+from __future__ import annotations
+
+import inspect
+import textwrap
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from unittest.mock import patch
+from weakref import WeakSet
+
+from mesosc_rollout import finish_tasks, gate, repairs
+from mesosc_rollout.hosts.host import Host
+from mesosc_rollout.mesos import drain, registration
+from mesosc_rollout.run import Scope
+from mesosc_rollout.state import deployed
+from mesosc_rollout.steps import checkpoint, step_tasks
+from mesosc_rollout.survey import ownership, prepare, progress, start_tasks
+from mesosc_rollout.survey.returning_data import ReturningData
+from mesosc_rollout.survey.survey import Survey
+from mesosc_rollout.task import Result
+
+from .ansible import Connection, Invocation
+from .campaign import Campaign
+from .commands import Shell
+from .mutations import MUTATIONS, Disable, returning
+from .scenario import Scenario
+
+
+def _edited(function: Callable[..., object], fix: str, before: str = "False") -> Disable:
+    """For a fix that is only a part of a function. `before` replaces it in the source."""
+
+    @contextmanager
+    def edit() -> Iterator[None]:
+        source, original = textwrap.dedent(inspect.getsource(function)), function.__code__
+        if source.count(fix) != 1:
+            raise AssertionError(f"{function.__qualname__} must contain this exactly once: {fix}")
+        module = compile(source.replace(fix, before), original.co_filename, "exec")
+        function.__code__ = next(each for each in module.co_consts if getattr(each, "co_name", "") == original.co_name)
+        try:
+            yield
+        finally:
+            function.__code__ = original
+
+    return edit
+
+
+def _all_of(*parts: Disable) -> Disable:
+    @contextmanager
+    def disable() -> Iterator[None]:
+        with ExitStack() as stack:
+            for part in parts:
+                stack.enter_context(part())
+            yield
+
+    return disable
+
+
+FIXES: dict[str, Disable] = {
+    "port_owner": _all_of(MUTATIONS["port_is_owned"], _edited(gate.relapse, "if now.intruder", "if False")),
+    "unrecorded_leavers": returning(start_tasks, "_unrecorded_leavers", []),
+    "unidentified_data": _edited(gate.members_share_one_history, 'report.status == "unknown"'),
+    "leading_master": lambda: patch.object(checkpoint.Checkpoint, "watch", None),
+    "registration_deadline": MUTATIONS["registration_deadline"],
+    "dropped_agent": _edited(drain._await_drained, "each in roster.agents and host", "host"),
+    "returning_agents": MUTATIONS["agents_are_back"],
+    "downtime_will_end": MUTATIONS["downtime_will_end"],
+    "interrupted_membership_change": _all_of(
+        returning(Survey, "_have_different_lists", False), returning(Survey, "_has_vacated_hosts", False)
+    ),
+    "interrupted_host": _edited(progress._progress, "min(reached)", "reached[0]"),
+    "whole_full_restart": _edited(Survey._with_repairs, "self._to_restart(group) if is_full else ", ""),
+    "expired_peers": _edited(gate.host_can_rejoin, "expired if is_new", "[] if is_new"),
+    "interrupted_host_in_revert": returning(Survey, "_require_interrupted_hosts"),
+    "foreign_leaver": _edited(gate._is_expendable, " or is_outsider", ""),
+    "damaged_voter": _all_of(
+        _edited(gate.membership_change_reaches_all, "absent and step.changes_membership and ends_downtime"),
+        _edited(gate.downtime_will_end, "set(turn.upcoming).intersection(turn.damaged)"),
+    ),
+    "missing_leavers": returning(gate, "_missing_leavers"),
+    "crash_loop": _edited(checkpoint.Checkpoint._final_checks, "settles=settles", "settles=0"),
+    "own_data": returning(checkpoint, "_require_own_data"),
+    "reinstalled_server": _edited(Survey._to_change, "len(members) > 2 and members[1] > phase"),
+    "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
+    "paused_membership_change": _edited(
+        finish_tasks._still_departed, "unfinished.update(rollout.ownership.departed)", "pass"
+    ),
+    "no_start_of_foreign_data": _edited(gate._advice_to_start, "turn.leaving and list(turn.data_ids) == stopped"),
+    "only_agent": _edited(checkpoint.Checkpoint._checks_for_step, "own.voters and len(agents) == 1"),
+    "paused_master": _edited(Shell.do_pause, "self.service.is_paused = True", "pass"),
+    "resync_in_phase": _edited(Survey._with_repairs, "is_full else self._to_resync(group)", "is_full else []"),
+    "advice_for_masters": returning(registration, "_recoveries", []),
+    "agent_deadline": _edited(step_tasks._change, "elif permit.status in HEALTHY", "elif False"),
+    "returning_servers": returning(ReturningData, "_require_own_data"),
+    "unreachable_new_server": _edited(prepare.prepare, " or node[1] in earlier", ""),
+    "later_restart": _edited(gate.downtime_will_end, "not step.ends_healthy and turn.healthy(group.voters)"),
+    "stranded_voter": _edited(repairs.Members.of, 'host in waiting and role == "voter"'),
+    "caught_up_server": returning(gate, "caught_up_hosts", []),
+    "imported_records": _edited(deployed._imported_in_restore, "any(each.is_unfinished for each in found)"),
+}
+"""By the name that regressions.ts uses."""
+
+
+@contextmanager
+def with_extra_command() -> Iterator[None]:
+    """Each run begins with one more gather, as it would if the executor gained a task."""
+    begun: WeakSet[Invocation] = WeakSet()
+    original = Invocation.perform
+
+    def perform(self: Invocation, action: str, node: str, step: int, scope: Scope) -> Result:
+        if self not in begun:
+            begun.add(self)
+            run = self.new_run(scope)
+            Host(run, node, Connection(self, run, node, "extra", step)).gather("", with_preflight=False)
+        return original(self, action, node, step, scope)
+
+    with patch.object(Invocation, "perform", perform):
+        yield
+
+
+def violations_without(fix: str, campaign: Campaign, scenario: Scenario) -> list[str]:
+    """The first invariant that fails without the fix: in the executor as it is, and with an extra command."""
+    campaign.deploy(scenario)
+    with FIXES[fix]():
+        plain = campaign.simulate(scenario)
+        with with_extra_command():
+            shifted = campaign.simulate(scenario)
+    return [next(iter(each.world.violations), "") for each in (plain, shifted)]
