@@ -65,8 +65,8 @@ class Deployment(NamedTuple):
         try:
             _, cluster, run, outcome, details = line.split(" ", 4)
             # Version 0.6 doesn't record why it has paused.
-            defaults: dict[str, object] = {"client_advice": "", "awaited_clients": outcome == "paused"}
-            fields = {**defaults, **json.loads(details), "cluster": cluster, "run": run, "outcome": outcome}
+            fields: dict[str, object] = {"client_advice": "", "awaited_clients": outcome == "paused"}
+            fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
             # The commit becomes an argument of git.
