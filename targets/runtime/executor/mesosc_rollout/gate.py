@@ -14,7 +14,7 @@ from .errors import RolloutError
 from .hosts.report import NOT_RUNNING, Report
 from .mesos import lost_logs
 from .plan import Group, Step
-from .repairs import Members, caught_up_hosts, foreign_hosts
+from .repairs import Members, caught_up_hosts, foreign_hosts, late_members
 from .restore import lost_majority
 from .wording import listed
 
@@ -104,7 +104,7 @@ class Turn:
     @property
     def foreign(self) -> list[str]:
         reports = {host: each for host, each in self.reports.items() if self.holds_history(host)}
-        return foreign_hosts(reports, self.first_data_id)
+        return foreign_hosts(reports, self.first_data_id) or late_members(reports, self.group.voters)
 
     @property
     def damaged(self) -> list[str]:
@@ -522,7 +522,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
 def _describe_damage(turn: Turn) -> str:
     def describe(host: str) -> str:
         if host in turn.foreign:
-            return f"{host} has another cluster's data"
+            return f"{host} has different data from the others"
         if turn.report(host).is_corrupt:
             return f"{host} has corrupt data"
         return f"{host} has no data" if turn.report(host).data in ("lost", "none") else f"{host} awaits its resync"

@@ -93,6 +93,16 @@ def caught_up_hosts(reports: Mapping[str, Report]) -> list[str]:
     return [host for host, each in serving.items() if host not in restored and each.epoch in epochs]
 
 
+def late_members(reports: Mapping[str, Report], voters: tuple[str, ...]) -> list[str]:
+    """The members whose data is from before a restore that a majority has. It may serve again, but its old logs remain."""
+    epoch, restored = latest_restore(reports)
+    if 2 * sum(host in voters for host in {*restored, *caught_up_hosts(reports)}) <= len(voters):
+        return []
+    others = {host: each for host, each in reports.items() if host not in restored}
+    # Imported data has no ID, and neither has that of an interrupted first start.
+    return [host for host, each in others.items() if each.data_id or 0 < (each.epoch or 0) < epoch]
+
+
 def describe_ids(reports: Mapping[str, Report]) -> str:
     return ", ".join(f"{host} has {each.data_id}" for host, each in sorted(reports.items()) if each.data_id)
 

@@ -7,8 +7,7 @@ from dataclasses import replace
 
 from ..errors import RolloutError
 from ..hosts.facts import Facts
-from ..hosts.report import Report
-from ..repairs import caught_up_hosts, latest_restore
+from ..repairs import late_members
 from ..run import Run
 from ..survey.ownership import Ownership
 
@@ -34,7 +33,7 @@ def mark_late_members(run: Run) -> None:
         service, gathered = group.service, run.facts.all()
         members = {host: gathered[host] for host in group.members if host in gathered}
         reports = {host: facts.reports[service] for host, facts in members.items() if service in facts.reports}
-        for host in _late_members(reports, group.voters):
+        for host in late_members(reports, group.voters):
             facts, record = members[host], run.project.former_record(host, service) or run.project.record(host, service)
             marked = replace(
                 facts,
@@ -44,13 +43,3 @@ def mark_late_members(run: Run) -> None:
                 pending={name: each for name, each in facts.pending.items() if name != service},
             )
             run.facts.put(marked, host)
-
-
-def _late_members(reports: Mapping[str, Report], voters: tuple[str, ...]) -> list[str]:
-    """The members whose data is from before a restore that a majority has. It may serve again, but its old logs remain."""
-    epoch, restored = latest_restore(reports)
-    if 2 * sum(host in voters for host in {*restored, *caught_up_hosts(reports)}) <= len(voters):
-        return []
-    others = {host: each for host, each in reports.items() if host not in restored}
-    # Imported data has no ID, and neither has that of an interrupted first start.
-    return [host for host, each in others.items() if each.data_id or 0 < (each.epoch or 0) < epoch]
