@@ -18,6 +18,7 @@ _MANUAL = {
     "restore": "run `mesosc restore`",
     "restore_log": "restore the masters' log, as `mesosc explain restore-masters` describes",
     "former_hosts": "declare it on all its former hosts, and change its members in a later rollout",
+    "new_id": "give {value} an unused ID in `ids`",
     "start": "start {argument} on {value}",
     "voters": "in the cluster file, make {value} the only voters of {argument}",
     "observers": "{value} its only observers",

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from .. import review
-from ..advice import flag, offer
+from ..advice import flag, offer, placeholder
 from ..errors import RolloutError
 from ..hosts.facts import Facts
 from ..hosts.lock import Lock
@@ -147,6 +147,7 @@ def rollout_of(
 
 
 def _survey(run: Run) -> Rollout:
+    _require_former_voters_removed(run)
     facts, found = inspect_hosts(run)
     after_restore.require_finished(run, facts, found)
     state = state_file.read(state_file.path_for(run.project.directory))
@@ -247,7 +248,31 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
         if step.kind.shrinks and step.changes_membership and follows and hosts:
             raise RolloutError(
                 f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
-                f"If it is powered off or disconnected, add {offer('down', *hosts)}"
+                f"{_shared_id_advice(run, step, hosts)}If it is powered off or disconnected, add {offer('down', *hosts)}"
+            )
+
+
+def _shared_id_advice(run: Run, step: Step, leavers: Sequence[str]) -> str:
+    """ZooKeeper counts votes by ID, and a server starts when its host does."""
+    state = state_file.read(state_file.path_for(run.project.directory))
+    ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
+    planned = {host: run.project.record(host, step.service) for host in run.plan.group(step.group).voters}
+    heirs = [host for host, each in planned.items() if each and each.service.get("id") in ids - {None}]
+    advice = f"If it can ever start again, first {placeholder('new_id', step.service, *heirs)}"
+    return f"{advice}: two servers with one ID can lose writes. " if heirs else ""
+
+
+def _require_former_voters_removed(run: Run) -> None:
+    """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
+    state, facts = state_file.read(state_file.path_for(run.project.directory)), deployed.reached_facts(run)
+    for group in run.plan.groups:
+        left = {each.address for each in state if each.name == group.service and "unreached" in each.fields}
+        hosts = [host for host in group.voters if run.plan.address(host) in left]
+        hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
+        if 0 < len(hosts) < len(group.voters):
+            raise RolloutError(
+                f"{listed(hosts)} was unreachable when it left {group.role}, so it may vote with outdated data. Roll out "
+                f"the previous cluster file while it is reachable, which removes {group.service} there. Then add it again."
             )
 
 
