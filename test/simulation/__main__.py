@@ -33,6 +33,7 @@ from .restore_mutations import RULES
 from .restore_scenario import RestoreCampaign, RestoreSimulation
 from .reverted_fixes import FIXES, violations_without
 from .scenario import Change, Scenario
+from .sequence_player import run_sequences
 from .table import Case, read_state_file
 
 Request = dict[str, Any]
@@ -147,8 +148,6 @@ findings.json = SimpleNamespace(loads=lru_cache(maxsize=500)(json.loads))
 gc.set_threshold(50_000)
 
 received = ask_parent({"ready": True})
-functions = {
-    each.__name__: each
-    for each in (run, trace, summaries, mutate, revert, fixes, record, run_cases, read, contract, contract_gaps)
-}
+scenario_functions = (run, trace, summaries, mutate, revert, fixes, record, run_sequences)
+functions = {each.__name__: each for each in (*scenario_functions, run_cases, read, contract, contract_gaps)}
 ask_parent({"result": functions[received["do"]](received)})

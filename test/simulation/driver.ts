@@ -35,6 +35,7 @@ interface Request extends Readonly<Record<string, unknown>> {
     | "fixes"
     | "record"
     | "run_cases"
+    | "run_sequences"
     | "read"
     | "contract"
     | "contract_gaps";

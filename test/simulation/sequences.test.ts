@@ -1,0 +1,76 @@
+// Runs sequences of operations that a host can miss. docs/internals/development.md explains `SIMULATE`.
+import { describe, expect, test } from "vitest";
+import { temporaryFolder } from "../helpers/folder.ts";
+import { seed } from "../helpers/fuzz.ts";
+import { lacks } from "../helpers/needs.ts";
+import { simulate } from "./driver.ts";
+
+const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
+const scale = size === "all" ? 300 : Number(size);
+
+/** `Sequence` in sequences.py describes the events. */
+const regressions: readonly string[] = [
+  // The servers with the restored data copied that of a server that had missed the restore and the removal.
+  "sequence: 3 servers with backups / leader 0 / z3 dies / restore / remove / z3 returns / declare",
+  // The advice didn't say that the old server could still vote under the ID of its successor.
+  "sequence: 3 servers / leader 0 / z2 dies / replace z2 by z4 / z4 dies / z2 returns",
+  // A server that had missed its own replacement counted as a member when it was declared again.
+  "sequence: 3 servers / leader 2 / z2 dies / replace z2 by z4 / z2 returns / replace z3 by z2",
+  "sequence: 3 servers / leader 0 / z3 dies / replace z3 by z4 / remove / replace z4 by z3",
+  // The cluster got a new ID when it was declared again, so no run removed a server that had left earlier.
+  "sequence: 3 servers / leader 0 / z3 dies / replace z3 by z4 / remove / declare",
+  // The advised resync of a server that had missed a restore was impossible during a membership change.
+  "sequence: 3 servers / leader 1 / z2 dies / restore / replace z3 by z4",
+  // `start` refused a server that had missed a restore without naming it, and `apply` skipped that server.
+  "sequence: 3 servers / leader 1 / stop z1 / z1 dies / restore",
+];
+
+/** Open bugs. The resync of a server that has missed a restore needs a second source, which can't start before that resync. */
+const deadlocks: readonly string[] = [
+  "sequence: 3 servers / leader 0 / z2 dies / restore / stop z1 / z2 returns / start z1",
+  "sequence: 3 servers / leader 1 / z1 dies / restore / z3 dies / remove / z1 returns / declare",
+];
+
+interface Outcome {
+  readonly counts: Readonly<Record<string, number>>;
+  readonly failures: readonly { readonly scenario: string; readonly invariant: string }[];
+  readonly trace: readonly string[];
+}
+
+/** `run_sequences` in sequence_player.py describes the request. */
+function run(request: object): Promise<Outcome> {
+  return simulate({ do: "run_sequences", folder: temporaryFolder(), ...request });
+}
+
+describe.skipIf(lacks("python3"))("a sequence of operations", scale > 1 ? { timeout: 0 } : {}, () => {
+  test("keeps the invariants", async () => {
+    const { counts, failures } = await run({ seed, count: 6 * scale });
+    if (scale > 1) process.stdout.write(`sequences: ${JSON.stringify(counts)}\n`);
+    expect(failures).toEqual([]);
+    expect(counts["missed"]).toBeGreaterThan(0);
+  });
+
+  test("keeps the invariants in the sequences that once failed", async () => {
+    expect(await run({ scenarios: regressions })).toMatchObject({ failures: [] });
+  });
+
+  test("still has no way out of the known deadlocks", async () => {
+    expect(await run({ scenarios: deadlocks })).toMatchObject({
+      failures: deadlocks.map(() => ({ invariant: "no end" })),
+    });
+  });
+
+  test("serves data from before a restore unless returning servers compare their data", async () => {
+    const { failures } = await run({ seed: 1, count: 20, having: ["restore", "remove"], reverts: "compare_data" });
+    expect(failures).toMatchObject([{ invariant: "old data" }]);
+    expect(await run({ scenarios: failures.map(({ scenario }) => scenario) })).toMatchObject({ failures: [] });
+  });
+
+  if (traced?.startsWith("sequence: ") === true) {
+    test("prints the trace of a sequence", async () => {
+      const { trace, failures } = await run({ scenarios: [traced], isTraced: true });
+      process.stdout.write(`${trace.join("\n")}\n`);
+      expect(failures).toEqual([]);
+    });
+  }
+});
