@@ -3,7 +3,7 @@
 interface Regression {
   /** The name of its fix in reverted_fixes.py, which can't revert a fix in TypeScript or in the simulation itself. */
   readonly fix?: string;
-  /** Without the fix, each of these violates an invariant. */
+  /** With a `fix`, a test checks that each of these violates an invariant without it. */
   readonly scenarios: readonly string[];
   /** Related scenarios, which pass even without the fix. */
   readonly variants?: readonly string[];
@@ -297,6 +297,8 @@ export const regressions: readonly Regression[] = [
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 serves-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
+    ],
+    variants: [
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-ssh after the note_release on s3 / revert",
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / revert",
       "removal, servers: 3 stay, 0 join, 0 leave / tags / leader 8 / command-is-stuck before the gather on s2 / s2 has-foreign-data during the back_up on s3 (data read) in the backup of zookeeper / s1 loses-mount after the note_release on s3 / s3 loses-mount after the note_release on s3 / revert",
