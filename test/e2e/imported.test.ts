@@ -2,9 +2,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { runInBash, type Session } from "../helpers/console.ts";
+import type { Session } from "../helpers/console.ts";
 import { followPage } from "../helpers/doc-pages.ts";
 import { findProgram } from "../helpers/installed.ts";
+import { follow, shellIn } from "../helpers/manual.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { startE2eCluster, prepareE2eSuite, type E2eCluster } from "./boot/e2e-cluster.ts";
@@ -74,11 +75,9 @@ describe.skipIf(lacks(...rollouts, "curl"))("a cluster that grows", () => {
     const idsBefore = await agentIds();
     const guide = readFileSync(join(root, "docs/mesos/grow.md"), "utf8");
     await followPage(guide, e2e.session);
-    const [command = "false"] = /^mesosc apply .*/m.exec(guide) ?? [];
     const [steps = "no steps"] = /^Steps\n[^]*?\n\n/m.exec(guide) ?? [];
-    const output = await runInBash(`${command}; echo "exit $?"`, withSshConfig(e2e.session));
-    expect(output).toMatch(/exit 0\n$/);
-    expect(output).toContain(steps);
+    const shell = shellIn(withSshConfig(e2e.session));
+    expect(await follow("docs/mesos/grow.md#from-three-masters-to-five: mesosc apply", shell)).toContain(steps);
     for (const master of [m1, m2, m3, m4, m5]) {
       expect((await master.run("cat", "/etc/mesos-master/quorum")).stdout.trim()).toBe("3");
     }

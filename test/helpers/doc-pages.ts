@@ -1,6 +1,7 @@
 // The pages of the documentation, and the current output of their examples.
 import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import fastGlob from "fast-glob";
 import { runExamples, runInBash, type Session } from "./console.ts";
 import { temporaryFolder } from "./folder.ts";
 
@@ -9,6 +10,11 @@ const root = join(import.meta.dirname, "../..");
 export const pages = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" }).flatMap((name) =>
   name.endsWith(".md") ? [`docs/${name}`] : [],
 );
+
+const editorPages = fastGlob.sync("editors/*/*.md", { cwd: root });
+
+/** Every page that can show a command. */
+export const manualPages = ["README.md", "ARCHITECTURE.md", "grammar/language.md", ...editorPages, ...pages];
 
 export const guides = pages.filter((page) => !/^docs\/(reference|internals)\//.test(page));
 

@@ -35,7 +35,7 @@ export interface InstallOptions {
   readonly javaHomes?: Readonly<Record<string, number>> | undefined;
 }
 
-const library = "/usr/lib/mesosc-simulators";
+export const library = "/usr/lib/mesosc-simulators";
 
 /** Each simulator bundled to a CommonJS file, by name. */
 export async function bundleSimulators(): Promise<Bundles> {

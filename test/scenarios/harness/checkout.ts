@@ -8,7 +8,7 @@ import { quickAnsible } from "../../e2e/boot/quick-ansible.ts";
 import { driver, type Driver } from "./driver.ts";
 import { killGroup, startInLab } from "./scripts.ts";
 
-const mesosc = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));
+export const mesoscBuild = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));
 
 export interface Result {
   readonly exit: number | "killed" | "hung";
@@ -65,7 +65,7 @@ export function openCheckout(folder: string, controller: Controller): Checkout {
     const id = ++jobCount;
     const outputFile = join(controller.lab.folder, `job-${id}.log`);
     const output = openSync(outputFile, "w");
-    const prelude = `mesosc() { "${process.execPath}" "${mesosc}" "$@"; }; cd "${folder}"`;
+    const prelude = `mesosc() { "${process.execPath}" "${mesoscBuild}" "$@"; }; cd "${folder}"`;
     const isolate = ["unshare", "--uts", "--pid", "--fork", "--kill-child", "--mount-proc"];
     const command =
       container === undefined

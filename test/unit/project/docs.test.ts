@@ -6,9 +6,10 @@ import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { formatted } from "../../../.config/format.mjs";
 import { groups } from "../../../site/guides.ts";
-import { guides, pages, withCurrentOutput } from "../../helpers/doc-pages.ts";
+import { guides, manualPages, pages, withCurrentOutput } from "../../helpers/doc-pages.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts";
+import { anchorOf } from "../../helpers/manual.ts";
 import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
@@ -36,7 +37,7 @@ async function withTables(text: string, page: string): Promise<string> {
   return updated === text ? text : formatted(page, updated);
 }
 
-test.each(["README.md", ...pages])("%s shows what mesosc prints", async (page) => {
+test.each(manualPages)("%s shows what mesosc prints", async (page) => {
   const updated = await withCurrentOutput(page);
   await expect(await withTables(updated, page)).toMatchFileSnapshot(join(root, page));
 });
@@ -92,22 +93,10 @@ test.each(Object.entries(pictures))("the picture %s shows %s", async (name, clus
 /** The anchors that GitHub gives the headings of a page. */
 function anchorsOf(page: string): string[] {
   const headings = read(page).match(/(?<=^#+ ).*$/gm) ?? [];
-  return headings.map((heading) =>
-    heading
-      .replace(/[^\w\- ]/g, "")
-      .replaceAll(" ", "-")
-      .toLowerCase(),
-  );
+  return headings.map(anchorOf);
 }
 
-test.each([
-  "README.md",
-  "ARCHITECTURE.md",
-  "CHANGELOG.md",
-  "grammar/language.md",
-  "editors/vscode/README.md",
-  ...pages,
-])("the links of %s work", (page) => {
+test.each(["CHANGELOG.md", ...manualPages])("the links of %s work", (page) => {
   const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
   const broken = links.filter(([, path = "", anchor = ""]) => {
     const target = path === "" ? page : join(dirname(page), path);
@@ -182,7 +171,8 @@ test("no page names a release by its day", () => {
 });
 
 test("the README installs the command where an ordinary user may write", () => {
-  expect(read("README.md").match(/npm install -g \S+ \S+/g)).toEqual(["npm install -g --prefix ~/.local"]);
+  const commands = new Set(read("README.md").match(/npm install -g \S+ \S+/g));
+  expect([...commands]).toEqual(["npm install -g --prefix ~/.local"]);
 });
 
 test.each(["docs/tutorial.md", "docs/reference/zookeeper.md"])("%s refers running servers to import first", (page) => {

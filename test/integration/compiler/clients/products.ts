@@ -37,6 +37,11 @@ done`;
   return undefined;
 }
 
+/** Installs a program from conda-forge, into `bin` in the returned directory. */
+export function fromConda(name: string, version: string): string | undefined {
+  return installed(name, `micromamba create --yes --quiet --prefix "$1" -c conda-forge ${name}=${version}`);
+}
+
 const pip = '/usr/bin/python3 -m venv "$1" && "$1/bin/pip" install --quiet --no-compile --no-deps';
 export const maven = `MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn --batch-mode --quiet --file "$2" -DoutputDirectory="$1" \
 org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies`;

@@ -1,0 +1,21 @@
+// The manual's commands that no test runs with `follow`. manual.ts describes the selectors.
+
+/** Commands that can't run on a test machine, with the reason. */
+export const untestable: Readonly<Record<string, string>> = {
+  "docs/pipelines.md#check-pull-requests: gh pr comment": "It needs a pull request on GitHub.",
+  "docs/mesos/upgrade.md#upgrade-mesos-and-its-frameworks: install='yum":
+    "It needs a Red Hat host, and a repository with Mesos.",
+};
+
+/** Commands that could run in a test, with what that test would need. */
+export const notYetTested: Readonly<Record<string, string>> = {
+  "docs/mesos/security.md#tls: mesosc apply": "the real Mesos, built with TLS",
+  "docs/reference/performance.md#run-the-benchmark: npm run bench": "20 minutes on an idle machine",
+  "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- zookeeper": "well over 6 minutes",
+};
+
+/** Commands that are the tests themselves. They can have variables and arguments. */
+export const testSuites: readonly string[] = ["npm test", "npm run test:integration", "npm run scenarios"];
+
+/** Commands whose text is in `.ci/run`. */
+export const runByCi: readonly string[] = ["README.md#quick-start: npm ci"];

@@ -1,0 +1,133 @@
+// Runs the manual's commands that need no hosts, and whose output the pages don't show.
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { expect, onTestFinished, test } from "vitest";
+import { temporaryFolder } from "../../helpers/folder.ts";
+import { follow, shellIn } from "../../helpers/manual.ts";
+import { lacks } from "../../helpers/needs.ts";
+
+const cluster = `cluster prod { os = debian12 }
+
+node zk[1..3] at 10.0.0.[11..13]
+
+ensemble main on zk*
+
+client app at 10.30.0.0/24 { zk = main/app }
+`;
+
+function project(files: Readonly<Record<string, string>>, environment: Readonly<Record<string, string>> = {}) {
+  const folder = temporaryFolder(files);
+  const read = (file: string): string => readFileSync(join(folder, file), "utf8");
+  return { folder, read, shell: shellIn({ folder, environment }) };
+}
+
+test("`explain` has an answer for each example", async () => {
+  const { shell } = project({});
+  expect(await follow("docs/reference/commands.md#explain", shell)).toMatch(/quorum-wrong[^]*tickTime[^]*fetch/);
+  expect(await follow("docs/rollout-failures.md#a-service-doesnt-start", shell)).toContain("restore");
+  expect(await follow("docs/mesos/recover.md#restore-the-masters-log", shell)).toContain("replicated_log");
+});
+
+test.skipIf(lacks("jq"))("jq prints the ingress rules", async () => {
+  const { shell } = project({ "cluster.mesos": cluster });
+  expect(await follow("docs/reference/ports.md#csv-and-json", shell)).toContain(": tcp 2181-2181 from 10.30.0.0/24\n");
+});
+
+test.skipIf(lacks("ansible", "jq"))("an Ansible inventory becomes addresses, without its passwords", async () => {
+  const { shell, read } = project({
+    "hosts.ini": "[zookeeper]\nzk1 ansible_host=10.0.0.17 ansible_password=hunter2\n",
+    "cluster.mesos": 'cluster prod { os = debian12 }\nnode zk1 at json("hosts.json")\nensemble main on zk1\n',
+  });
+  await follow("docs/addresses.md#ansible", shell);
+  expect(read("hosts.json")).not.toContain("hunter2");
+  expect((await shell("mesosc client-config --for plain")).output).toContain("10.0.0.17:2181");
+});
+
+test.skipIf(lacks("openssl"))("certificates from a company's CA are accepted", async () => {
+  const source = cluster
+    .replace("debian12", "$&  certificates { issuer = external }")
+    .replace("zk*", "$& { tls = true }");
+  const { shell } = project({ "cluster.mesos": source });
+  const sign = `set -e; mesosc certs || true; mkdir signed
+openssl req -x509 -newkey rsa:2048 -nodes -days 900 -subj /CN=root -keyout root.key -outform DER -out company-root.cer
+for request in $(find certs -name '*.csr'); do
+  openssl x509 -req -in "$request" -CA company-root.cer -CAkey root.key -days 90 -copy_extensions copy >"signed/\${request##*/}.crt"
+done`;
+  expect(await shell(sign)).toMatchObject({ exit: 0 });
+  await follow("docs/certificates.md#a-companys-ca", shell);
+  expect(await shell("mesosc certs --check")).toMatchObject({ exit: 0 });
+});
+
+test("a Mesos cluster with TLS gets its certificates", async () => {
+  const { shell } = project({
+    "cluster.mesos": `cluster prod { os = debian12  versions { mesos = 1.11.0 } }
+node m1 at 10.0.0.11
+ensemble main on m1
+masters on m1 { tls = true }
+agents on m1 { tls = true }
+framework marathon on m1 { tls = true }
+`,
+  });
+  expect(await follow("docs/mesos/security.md#tls: mesosc certs", shell)).toMatch(/nodes\/m1\.pem .* issued/);
+});
+
+test("returning to an older version removes the guard from every service", async () => {
+  const facts = "address=10.0.0.11\n# End of the facts\n";
+  const names = ["mesos-master.facts", "zookeeper.facts"];
+  const guarded = Object.fromEntries(names.map((name) => [name, `${facts}declare -F list_history\n`]));
+  const { folder, shell, read } = project({ ...guarded, "history-prod": "" });
+  await follow("docs/internals/records.md#older-versions", shell, { values: { "/var/lib/mesosc": folder } });
+  expect(names.map(read)).toEqual([facts, facts]);
+  expect((await shell("ls")).output).not.toContain("history");
+});
+
+/** Stands in for GitLab's API, and collects the requests. */
+async function serveNotes() {
+  const requests: { url: string | undefined; token: unknown; body: string | null }[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((form) => {
+      const { url, headers } = request;
+      requests.push({ url, token: headers["private-token"], body: new URLSearchParams(form).get("body") });
+      response.end();
+    });
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  return { requests, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+}
+
+test.skipIf(lacks("git", "curl"))("the jobs for a pull request check it, and post its plan", async () => {
+  const { requests, url } = await serveNotes();
+  const { shell, read } = project(
+    { "cluster.mesos": cluster },
+    {
+      GITHUB_BASE_REF: "main",
+      CI_MERGE_REQUEST_TARGET_BRANCH_NAME: "main",
+      CI_API_V4_URL: url,
+      CI_PROJECT_ID: "7",
+      CI_MERGE_REQUEST_IID: "12",
+      PLAN_TOKEN: "token",
+      no_proxy: "127.0.0.1",
+    },
+  );
+  const propose = `set -e; git init --quiet --initial-branch main; git remote add origin .
+commit() { git add .; git -c user.name=A -c user.email=a@lab.test -c commit.gpgsign=false commit --quiet --message "$1"; }
+commit First; git fetch --quiet; git switch --quiet --create change
+sed -i 's/on zk\\*/& { maxClientCnxns = 100 }/' cluster.mesos; commit Second`;
+  expect(await shell(propose)).toMatchObject({ exit: 0 });
+  await follow("docs/pipelines.md#check-pull-requests: mesosc fmt", shell);
+  await follow("docs/pipelines.md#check-pull-requests: mesosc check", shell);
+  await follow('docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since "origin', shell);
+  const plan = read("plan.md");
+  expect(plan).toContain("maxClientCnxns");
+
+  await follow("docs/pipelines.md#check-pull-requests: git fetch", shell);
+  await follow("docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since FETCH_HEAD", shell);
+  await follow("docs/pipelines.md#check-pull-requests: curl", shell);
+  const body = expect.stringContaining("maxClientCnxns");
+  expect(requests).toEqual([{ url: "/projects/7/merge_requests/12/notes", token: "token", body }]);
+});
