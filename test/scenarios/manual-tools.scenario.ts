@@ -50,9 +50,19 @@ describe.skipIf(lacks("git"))("the installation", () => {
     await expectInstalled();
   });
 
-  test("in a deployment's job works with npm 10, also over an earlier one", async () => {
+  test("in GitLab's deployment works with npm 10", async () => {
     const { shell, expectInstalled } = newUser("10.9.4");
-    await follow("docs/pipelines.md#deploy: npm install", shell, { values: url });
+    await follow('docs/pipelines.md#deploy: npm install -g --allow-git=all "$MESOSC_URL"', shell);
+    await expectInstalled();
+  });
+
+  test("on a self-hosted runner replaces that of the previous job", async () => {
+    const { shell, expectInstalled } = newUser("10.9.4");
+    const previous = `mkdir ~/old && cd ~/old && echo '{ "name": "mesosc", "version": "0.1.0" }' >package.json &&
+npm install -g "./$(npm pack --silent)"`;
+    expect(await shell(previous)).toMatchObject({ exit: 0 });
+    await follow("docs/pipelines.md#deploy: npm uninstall", shell);
+    await follow('docs/pipelines.md#deploy: npm install -g --allow-git=all "${{', shell, { values: url });
     await expectInstalled();
   });
 
