@@ -10,7 +10,7 @@ export const untestable: Readonly<Record<string, string>> = {
 /** Commands that could run in a test, with what that test would need. */
 export const notYetTested: Readonly<Record<string, string>> = {
   "docs/mesos/security.md#tls: mesosc apply": "the real Mesos, built with TLS",
-  "docs/reference/performance.md#run-the-benchmark: npm run bench": "20 minutes on an idle machine",
+  "docs/reference/performance.md#run-the-benchmark": "20 minutes on an idle machine, and a clone with its history",
   "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- zookeeper": "well over 6 minutes",
 };
 

@@ -115,9 +115,4 @@ describe("the developers' tools", () => {
     );
     expect(output).toContain("sslQuorum");
   });
-
-  test("run two parts of the benchmark", async () => {
-    const output = await follow("docs/reference/performance.md#run-the-benchmark: npm run bench -- check", shell);
-    expect(output).toContain("compile");
-  });
 });
