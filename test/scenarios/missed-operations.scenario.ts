@@ -13,9 +13,9 @@ const ensemble = clusterFile({ settings: 'backup { to = "/backup"  keep = 2 }' }
 const declared = `${ensemble}client app at ${controllerAddress} { zk = main/app }\n`;
 const removed = `${cluster}\n${nodeRange("1..3")}\n`;
 
-function restoreCommand(args: string): string {
-  const flags = driver.restoreArguments(`--set tries=${scaledSeconds(60)}`);
-  return `mesosc restore --confirm main --ssh-config "$SSH_CONFIG" ${args} ${flags}`;
+function restoreCommand(archive = "", args = ""): string {
+  const flags = driver.restoreArguments(`--set tries=${scaledSeconds(60)} ${args}`);
+  return `mesosc restore --confirm main --ssh-config "$SSH_CONFIG" ${archive} ${flags}`;
 }
 
 /** The workload starts afterward, so that the restore discards none of its writes. */
@@ -23,7 +23,7 @@ async function restoreWithoutZ3({ checkout, hosts: { z1, z3 } }: Environment): P
   assertSucceeded(await checkout.rollOut(declared), "the rollout of the baseline");
   const archive = await shell(z1, "systemctl start zookeeper-backup.service; ls /backup/*Z.tar");
   await z3.cut();
-  assertSucceeded(await checkout.run(restoreCommand(`z1:${archive} --set down=z3`)), "the restore");
+  assertSucceeded(await checkout.run(restoreCommand(`z1:${archive}`, "--set down=z3")), "the restore");
 }
 
 scenario(
@@ -39,7 +39,7 @@ scenario(
     const { exit, output } = await run.checkout.rollOut(declared);
     assert.notEqual(exit, 0, "the data from before the restore was accepted");
     assert.include(output, "run `mesosc restore`");
-    assertSucceeded(await run.checkout.run(restoreCommand("")), "the advised restore");
+    assertSucceeded(await run.checkout.run(restoreCommand()), "the advised restore");
     await untilServing(run, run.verified);
     await assertFinishes(run, declared, "", run.verified);
   },
