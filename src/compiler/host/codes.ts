@@ -242,7 +242,7 @@ export const storageVolatile = declare<Words>({
   title: "data on storage that a reboot erases",
   why: `A data directory, or the \`to\` of \`backup\`, is in memory (tmpfs, ramfs, zram or a RAM disk), or systemd-tmpfiles empties it at boot. Preflight follows symbolic links, bind mounts, overlays, loop devices, LVM and RAID.
 
-The finding is an error if a rollout would move existing data there from other storage, and otherwise a warning. Even if you allow it, \`mesosc restart --reboot\` requires \`--confirm\` before it erases the data of a server or a master.`,
+The finding is an error if a rollout would move existing data there from other storage. Otherwise it is a warning, also for storage that preflight can't identify. Even if you allow it, \`mesosc restart --reboot\` requires \`--confirm\` before it erases the data of a server or a master.`,
   bad: `
 ensemble main on m[1..3] { dataDir = "/mnt/ramdisk/zookeeper" }`,
   good: ["ramdisk", "ssd"],

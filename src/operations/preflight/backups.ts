@@ -1,17 +1,11 @@
 // Requires a destination for a service's backups, and cron if that runs its backup script.
 import { archivePrefix, backupBundles } from "../../compiler/generate/backup.ts";
-import {
-  diskFull,
-  mountMissing,
-  pathInaccessible,
-  softwareMissing,
-  storageVolatile,
-} from "../../compiler/host/codes.ts";
+import { diskFull, mountMissing, pathInaccessible, softwareMissing } from "../../compiler/host/codes.ts";
 import type { Code } from "../../compiler/diagnostics/code.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { BackupSettings } from "../../compiler/model/cluster.ts";
 import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";
-import { lowSpace } from "./paths.ts";
+import { lowSpace, storageWarnings } from "./paths.ts";
 import { failure, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 
 /** All findings are warnings, because the service runs without its backups. */
@@ -48,9 +42,7 @@ function destinationRequirements(
       test: "storage",
       arguments: [to],
       claim: `the backups in ${to} survive a reboot`,
-      failures: {
-        volatile: failure(storageVolatile, false, `a reboot erases the backups in ${to}: {detail}`, "change `to`"),
-      },
+      failures: storageWarnings(`the backups in ${to}`, "change `to`"),
       span,
     },
     {

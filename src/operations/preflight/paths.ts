@@ -25,7 +25,7 @@ import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Span } from "../../compiler/text/source.ts";
-import { failure, softwareFailure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import { failure, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 import { writtenSpan } from "./software.ts";
 
 export function userRequirements(context: ServiceContext): ServiceRequirement[] {
@@ -261,14 +261,13 @@ function storageRequirements({ member, service, deployed }: ServiceContext): Ser
     const { option, fallback = option, setting, base, below } = directory;
     const former = [service.name, String(index + 1), deployedDirectory(directory, deployed) ?? "", below];
     const remedy = `set \`${setting ? option : fallback}\` to a directory on a disk`;
-    const volatile = failure(storageVolatile, false, `a reboot erases the data in ${base}: {detail}`, remedy);
     return {
       test: "storage",
       // A rollout doesn't move the directory of an agent.
       arguments: [base + below, ...(member.role.target.rollout.drained === true ? [] : former)],
       claim: `the data of \`${option}\` survives a reboot`,
       failures: {
-        ...(all.find((each) => each.base === base) === directory && { volatile }),
+        ...(all.find((each) => each.base === base) === directory && storageWarnings(`the data in ${base}`, remedy)),
         moves: failure(
           storageVolatile,
           true,
@@ -279,6 +278,15 @@ function storageRequirements({ member, service, deployed }: ServiceContext): Ser
       span: settingSpan(setting ?? settingOf(member, fallback), member.role),
     };
   });
+}
+
+/** For the outcomes of the test `storage` in which no data moves. */
+export function storageWarnings(files: string, remedy: string): Readonly<Record<string, Failure>> {
+  const doubt = `it is unknown whether a reboot erases ${files}: {detail}`;
+  return {
+    volatile: failure(storageVolatile, false, `a reboot erases ${files}: {detail}`, remedy),
+    unidentified: failure(storageVolatile, false, doubt, `if it does, ${remedy}`),
+  };
 }
 
 function deployedDirectory(

@@ -62,6 +62,7 @@ describe.skipIf(lacks("namespaces", "dash", "iproute2", "java", "openssl", "pyth
       echo 'D /srv/disk/cleaned' >/etc/tmpfiles.d/cleaned.conf
       printf 'directories=%q\\n' $'/srv/old\\n/srv/disk/data' >/var/lib/mesosc/zk.facts`;
     const inMemory = "/run is in memory (tmpfs)";
+    const odd = "the storage behind /srv/odd type (proc) can't be identified";
     expectOutcomes(setup, {
       "storage /srv/disk/new/data": "ok",
       "storage /srv/link/new": "ok",
@@ -71,7 +72,9 @@ describe.skipIf(lacks("namespaces", "dash", "iproute2", "java", "openssl", "pyth
       "storage /srv/bound/data": "volatile /srv/bound is in memory (tmpfs)",
       "storage /srv/layered/data": "volatile /srv is in memory (tmpfs)",
       "storage /srv/disk/cleaned/data": "volatile systemd-tmpfiles empties /srv/disk/cleaned at boot",
-      "storage '/srv/odd type'": "unknown the storage behind /srv/odd type (proc) can't be identified",
+      "storage '/srv/odd type'": `unidentified ${odd}`,
+      "storage '/srv/odd type' imported 1 /srv/disk/data /version-2": `unknown ${odd}`,
+      "storage '/srv/odd type/sys' imported 1 '/srv/odd type' /sys": `unidentified ${odd}`,
       "storage /run/data zk 1 /srv/disk/data /version-2": `volatile ${inMemory}`,
       "storage /run/data zk 2 '' /version-2": `moves ${inMemory}`,
       "storage /run/data imported 1 /srv/disk/data /version-2": `moves ${inMemory}`,

@@ -94,22 +94,23 @@ test_mount() {
   esac
 }
 
-# storage DIRECTORY [SERVICE LINE FORMER BELOW]: volatile REASON, or moves REASON if the data is now on other storage
+# storage DIRECTORY [SERVICE LINE FORMER BELOW]: volatile REASON, unidentified REASON, or moves REASON if the data is now
+# on other storage. Only such a move can be an error, so only then does unidentified storage make the host unknown.
 #
 # The data is in BELOW under the directory in that LINE of the service's stored `directories`, or else under FORMER.
 test_storage() {
-  local reason former
+  local reason former stays=volatile moves=moves
   reason=$(volatile_storage "$1")
   case $? in
     1) outcome ok; return ;;
-    2) outcome unknown "$reason"; return ;;
+    2) stays=unidentified moves=unknown ;;
   esac
   # shellcheck disable=SC2016 # The second shell expands it.
   former=$(bash -c '. "$0" && echo "$directories"' "/var/lib/mesosc/$2.facts" | sed -n "${3:-1}p")
   former=${former:-$4}
-  if [[ -z $former || ! -d $former$5 ]] || is_empty "$former$5" || volatile_storage "$former$5" >/dev/null; then
-    outcome volatile "$reason"
-  else outcome moves "$reason"
+  if [[ -z $former || $former$5 == "$1" || ! -d $former$5 ]] || is_empty "$former$5" || volatile_storage "$former$5" >/dev/null; then
+    outcome "$stays" "$reason"
+  else outcome "$moves" "$reason"
   fi
 }
 
