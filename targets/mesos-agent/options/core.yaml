@@ -152,6 +152,9 @@ options:
   - name: work_dir
     summary: Directory for sandboxes and checkpointed state
     type: path
+    risky:
+      - when: { below: /tmp }
+        why: "risks losing the agent's state and its tasks: systems clean `/tmp` at boot or after a few days"
     default:
       - { value: /tmp/mesos }
       - { since: 1.0.0, value: null }

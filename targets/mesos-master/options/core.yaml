@@ -154,6 +154,9 @@ options:
     type: path
     requiredIf:
       - when: { option: registry, is: replicated_log }
+    risky:
+      - when: { below: /tmp }
+        why: "risks losing the replicated log: systems clean `/tmp` at boot or after a few days"
     notes:
       - text: Contains the replicated log. Two masters must not share it.
 

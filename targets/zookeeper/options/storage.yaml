@@ -1,5 +1,8 @@
 # yaml-language-server: $schema=../../schemas/yaml/options.json
 definitions:
+  - &below-tmp
+    when: { below: /tmp }
+    why: "can be deleted along with the ensemble's data: the operating system cleans `/tmp` at boot or after a few days"
   - &not-positive
     when:
       - { like: ^(?:-|0+$), stated: true }
@@ -55,6 +58,7 @@ options:
   - name: dataDir
     summary: Directory for snapshots and the `myid` file
     type: path
+    risky: [*below-tmp]
     pattern: ^[^=]*$
     expects: an absolute path without `=`
     required: true
@@ -77,6 +81,7 @@ options:
     summary: Directory for transaction logs
     type: path
     risky:
+      - *below-tmp
       - since: 3.4.11
         until: 3.4.11
         why: >-

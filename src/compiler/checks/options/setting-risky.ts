@@ -39,7 +39,8 @@ masters on m[1..3] { log_auto_initialize = false }
     },
   ],
   *checkRole(role) {
-    for (const { setting, caution, span } of cautionsOf(role, "risky")) {
+    const cautions = [...cautionsOf(role, "risky")];
+    for (const { setting, caution, span } of cautions) {
       const key = writtenKey(setting);
       if (!isWritten(setting)) {
         yield { span, message: `\`${key}\`, which \`tls = true\` sets, ${caution.why}` };
@@ -58,7 +59,7 @@ masters on m[1..3] { log_auto_initialize = false }
     for (const key of role.target.stateDirectories) {
       for (const { setting, span } of settingGroups(role.members, key, "written")) {
         const volatile = volatileDirectoryOf(normalizePath(setting.text));
-        if (volatile === undefined) continue;
+        if (volatile === undefined || cautions.some((each) => each.setting === setting)) continue;
         const message = `\`${writtenKey(setting)} = ${spanText(span)}\` risks losing the data: it is in ${volatile.directory}, which ${volatile.reason}`;
         yield { span, message, help: "use a permanent directory, such as one in /var/lib" };
       }

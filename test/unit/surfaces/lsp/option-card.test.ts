@@ -10,7 +10,7 @@ test.each([
   ["extendedTypesEnabled", "the next leader deletes all TTL nodes"],
   ["jute.maxbuffer", "to the same value on all clients"],
   ["largeRequestMaxBytes", "no request is treated as large"],
-  ["sslQuorum", "makes servers accept only certificates from public CAs"],
+  ["dataLogDir", "the operating system cleans `/tmp`"],
 ])("%s: %s", async (name, fact) => {
   const target = linkedBuiltinTargets().daemons.get("zookeeper");
   const facts = target?.options.get(name);
