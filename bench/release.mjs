@@ -1,15 +1,11 @@
-// Finds and builds the previous release of mesosc, which is the baseline of the regression guard.
+// Builds releases of mesosc from the Git history. The previous one is the baseline of the regression guard.
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 const project = join(import.meta.dirname, "..");
 
 const git = (...words) => execFileSync("git", words, { cwd: project, maxBuffer: Infinity, stdio: "pipe" });
-
-/** The versions in a changelog, newest first. */
-const versionsIn = (changelog) =>
-  Array.from(String(changelog).matchAll(/^## (\d+\.\d+\.\d+)/gm), ([, version]) => version);
 
 /** The version below the current one in CHANGELOG.md, and the path of its `dist/mesosc.js`. `MESOSC_PREVIOUS` overrides the path. */
 export function previousRelease() {
@@ -19,35 +15,40 @@ export function previousRelease() {
       version: execFileSync(process.execPath, [program, "--version"], { encoding: "utf8" }).match(/\d\S*/)[0],
       program: resolve(program),
     };
-  const [, version] = versionsIn(readFileSync(join(project, "CHANGELOG.md")));
-  return { version, program: build(version) };
+  const [, version] = readFileSync(join(project, "CHANGELOG.md"), "utf8").match(/(?<=^## )\d+\.\d+\.\d+/gm);
+  return { version, program: programOf(version) };
 }
 
-/** A release is the last commit that changed the changelog while that version was at its top. */
+/** The directory of a release in fixtures/released is named after its commit. */
 function commitOf(version) {
-  const commits = String(git("log", "--format=%H", "--", "CHANGELOG.md"))
-    .trim()
-    .split("\n");
-  const commit = commits.find((each) => versionsIn(git("show", `${each}:CHANGELOG.md`))[0] === version);
-  if (commit !== undefined) return commit;
-  console.error(`mesosc ${version} is not in the Git history: run \`git fetch --unshallow\`, or set MESOSC_PREVIOUS`);
-  return process.exit(2);
+  const released = join(project, "fixtures/released");
+  return readdirSync(released).find((name) => readFileSync(join(released, name, "version"), "utf8").trim() === version);
 }
 
-/** The build is cached for later runs. */
-function build(version) {
+function sourcesOf(version, commit) {
+  try {
+    return git("archive", commit);
+  } catch {
+    throw new Error(`mesosc ${version} is not in the Git history: run \`git fetch --unshallow\``);
+  }
+}
+
+/** The path of a release's `dist/mesosc.js`. The build is cached for later runs. */
+export function programOf(version) {
   const commit = commitOf(version);
   const directory = join(project, "node_modules/.cache", `mesosc-${commit}`);
   const program = join(directory, "dist/mesosc.js");
   if (existsSync(program)) return program;
-  console.error(`building mesosc ${version} (${commit.slice(0, 7)})`);
+  console.error(`building mesosc ${version} (${commit})`);
   const unfinished = `${directory}.part`;
   rmSync(unfinished, { recursive: true, force: true });
   mkdirSync(unfinished, { recursive: true });
-  execFileSync("tar", ["-x", "-C", unfinished], { input: git("archive", commit) });
+  execFileSync("tar", ["-x", "-C", unfinished], { input: sourcesOf(version, commit) });
   // The `prepare` script runs the build.
   execFileSync("npm", ["ci", "--no-audit", "--loglevel=error"], {
     cwd: unfinished,
+    // A test run renames this variable.
+    env: { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS, ...process.env },
     stdio: ["ignore", "ignore", "inherit"],
   });
   rmSync(join(unfinished, "node_modules"), { recursive: true });

@@ -11,13 +11,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
 import { lacks } from "../helpers/needs.ts";
-import {
-  clientPort,
-  debianRelease,
-  otherReleases,
-  startEnsemble,
-  treeIn,
-} from "../integration/runtime/backup/ensemble.ts";
+import { clientPort, debianRelease, startEnsemble, treeIn } from "../integration/runtime/backup/ensemble.ts";
 import type { EnsembleSetup, Release, Server } from "../integration/runtime/backup/ensemble.ts";
 import { archiveOf, password, scriptOf } from "../integration/runtime/backup/script.ts";
 import { keepWriting, type Writer } from "../integration/runtime/backup/writer.ts";
@@ -26,8 +20,9 @@ import { printedBy } from "../integration/runtime/rollout/host-scripts.ts";
 import { restoreSteps } from "../integration/runtime/rollout/restore-steps.ts";
 import { eventually, makeProcesses } from "../integration/simulators/harness/processes.ts";
 import { scriptCommand } from "./harness/scripts.ts";
+import { otherReleases } from "./harness/zookeeper-releases.ts";
 
-const backupCount = Number(process.env["BACKUPS"] ?? 50);
+const backupCount = 50;
 const impatient = "MESOSC_BACKUP_PATIENCE=0";
 
 interface Taken {

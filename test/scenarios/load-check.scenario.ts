@@ -9,9 +9,10 @@ import {
   savedData,
   type Comparison,
 } from "../integration/runtime/backup/corruptions.ts";
-import { debianRelease, otherReleases } from "../integration/runtime/backup/ensemble.ts";
+import { debianRelease } from "../integration/runtime/backup/ensemble.ts";
+import { otherReleases } from "./harness/zookeeper-releases.ts";
 
-const count = Number(process.env["CORRUPTIONS"] ?? 200);
+const count = 200;
 
 const setups = [
   { release: debianRelease, settings: "", share: 0.8 },

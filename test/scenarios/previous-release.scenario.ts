@@ -1,5 +1,6 @@
-// Routine work and a restore on hosts that the previous release has deployed. MESOSC_PREVIOUS names its dist/mesosc.js.
+// Routine work and a restore on hosts that the previous release has deployed.
 import { beforeAll, describe, expect, it } from "vitest";
+import { previousRelease } from "../../bench/release.mjs";
 import { prepareE2eSuite } from "../e2e/boot/e2e-cluster.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
@@ -10,14 +11,12 @@ import { createLog } from "./harness/report.ts";
 import { assertRestored, restore, takeBackup, type Backup, type Run } from "./harness/restores.ts";
 import { startWorkload } from "./harness/workload.ts";
 
-const previous = process.env["MESOSC_PREVIOUS"];
-
 function withThird(id: number): string {
   const settings = `ids = { z1: 1, z2: 2, z${id}: ${id} }  backup { to = "/srv/backup"  every = 24h }`;
   return clusterFile({ nodes: nodeRange(`1,2,${id}`), settings });
 }
 
-describe.skipIf(previous === undefined || lacks(...rollouts))("an ensemble from the previous release", () => {
+describe.skipIf(lacks(...rollouts, "git"))("an ensemble from the previous release", () => {
   prepareE2eSuite();
   let run: Run;
   let backup: Backup;
@@ -26,7 +25,7 @@ describe.skipIf(previous === undefined || lacks(...rollouts))("an ensemble from 
     const environment = await openEnvironment(4, createLog("previous-release"));
     const { checkout, lab, hosts } = environment;
     checkout.write("prod.mesos", withThird(3));
-    assertSucceeded(await checkout.run(playbook.rollOut("").replace("mesosc", `node '${previous}'`)));
+    assertSucceeded(await checkout.run(playbook.rollOut("").replace("mesosc", `node '${previousRelease().program}'`)));
     run = { ...environment, workload: startWorkload(lab, [hosts.z1, hosts.z2, hosts.z3, hosts.z4]) };
     backup = await takeBackup(run, hosts.z1);
   });

@@ -8,10 +8,9 @@ import { lacks } from "../helpers/needs.ts";
 import { printedBy } from "../integration/runtime/rollout/host-scripts.ts";
 import { restoreSteps } from "../integration/runtime/rollout/restore-steps.ts";
 import { scriptCommand } from "./harness/scripts.ts";
+import { otherReleases } from "./harness/zookeeper-releases.ts";
 
-/** Debian's server, and each directory of JAR files in `ZOOKEEPER_JARS`. */
-const directories = process.env["ZOOKEEPER_JARS"]?.split(":") ?? [];
-const classPaths = ["/usr/share/java/zookeeper.jar", ...directories.map((directory) => `${directory}/*`)];
+const releases = [{ version: "3.8.0", classPath: ["/usr/share/java/zookeeper.jar"] }, ...otherReleases];
 
 /**
  * The servers are the services z1 to z5. `configure SERVERS MEMBERS [SETTING]` writes their configuration. A leader
@@ -70,8 +69,9 @@ function run(classPath: string, steps: string): Promise<string> {
   return printedBy(servers(classPath) + steps, folder);
 }
 
-describe.skipIf(lacks("namespaces", "java", "zookeeper")).each(classPaths)("%s", (classPath) => {
-  const isVersion34 = classPath.includes("3.4");
+describe.skipIf(lacks("namespaces", "java", "zookeeper")).each(releases)("ZooKeeper $version", (release) => {
+  const classPath = release.classPath.join(":");
+  const isVersion34 = release.version.startsWith("3.4.");
 
   test("a server that missed the restore gets the restored tree, which it wouldn't without the fence", async () => {
     const steps = `
@@ -114,22 +114,6 @@ load 4 newer; elect 5 2 1; start 4; echo "from the first: $(tree 4)"`;
 from the first: 1 large, ${isVersion34 ? "" : "30 newer, "}30 saved, 1 written`);
   });
 
-  test.skipIf(isVersion34)("with dynamic reconfiguration, a former server can impose the old membership", async () => {
-    const steps = `
-members() { ask $1 conf | sed -n 's/^server\\.\\(.\\).*/\\1/p' | xargs; }
-configure '1 2 3' '1 2 3' reconfigEnabled=true; start 1 2 3; serving 1 2 3
-write 1 /saved{1..30}; back_up 1; write 3 /newer{1..30}; stop 1 2 3; save 3 newer
-restore_as() { stop 1 2 3 4; load 3 newer; epoch=$((epoch + 100)); configure "$2" "$1" reconfigEnabled=true; put_back $2; }
-restore_as '1 2 3' '1 2'; start 3 1; echo "a member, in the first election: $(tree 3); $(members 1)"
-restore_as '1 2 4' '1 2 4'; start 1 4; serving 1 4; start 3 2; serving 2; sleep 10; stop 1 2 4; start 1 2
-echo "a former server, later: $(tree 1); $(members 1); $(tree 3)"
-restore_as '1 2 4' '1 2 4'; start 3 1; serving 1; start 2 4; serving 2
-echo "a former server, in the first election: $(tree 3); $(members 1)"`;
-    expect(await run(classPath, steps)).toBe(`a member, in the first election: 30 saved; 1 2 3
-a former server, later: 30 saved; 1 2 4; 30 saved
-a former server, in the first election: 30 saved; 1 2 3`);
-  });
-
   test("data moves between a standalone server and an ensemble, with its clients and without old sessions", async () => {
     const steps = `
 configure 1 ''; start 1; write 1 /saved{1..30} /ephemeral; back_up 1
@@ -146,5 +130,24 @@ echo "response: $(head -c 4 <&3 | wc -c) bytes"`;
     expect(await run(classPath, steps)).toBe(`replicated: 1 ephemeral, 30 saved
 standalone: 30 saved, 1 second
 response: 4 bytes`);
+  });
+
+  // Version 3.4 has no dynamic reconfiguration.
+  if (isVersion34) return;
+
+  test("with dynamic reconfiguration, a former server can impose the old membership", async () => {
+    const steps = `
+members() { ask $1 conf | sed -n 's/^server\\.\\(.\\).*/\\1/p' | xargs; }
+configure '1 2 3' '1 2 3' reconfigEnabled=true; start 1 2 3; serving 1 2 3
+write 1 /saved{1..30}; back_up 1; write 3 /newer{1..30}; stop 1 2 3; save 3 newer
+restore_as() { stop 1 2 3 4; load 3 newer; epoch=$((epoch + 100)); configure "$2" "$1" reconfigEnabled=true; put_back $2; }
+restore_as '1 2 3' '1 2'; start 3 1; echo "a member, in the first election: $(tree 3); $(members 1)"
+restore_as '1 2 4' '1 2 4'; start 1 4; serving 1 4; start 3 2; serving 2; sleep 10; stop 1 2 4; start 1 2
+echo "a former server, later: $(tree 1); $(members 1); $(tree 3)"
+restore_as '1 2 4' '1 2 4'; start 3 1; serving 1; start 2 4; serving 2
+echo "a former server, in the first election: $(tree 3); $(members 1)"`;
+    expect(await run(classPath, steps)).toBe(`a member, in the first election: 30 saved; 1 2 3
+a former server, later: 30 saved; 1 2 4; 30 saved
+a former server, in the first election: 30 saved; 1 2 3`);
   });
 });

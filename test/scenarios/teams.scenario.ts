@@ -1,5 +1,6 @@
 // Stale compiles, stale checkouts, and older versions of mesosc.
 import { assert } from "vitest";
+import { programOf } from "../../bench/release.mjs";
 import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
@@ -11,8 +12,8 @@ const ssh = '--ssh-config "$SSH_CONFIG"';
 const apply = `mesosc apply --yes ${ssh}`;
 const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
 const commit = "git add prod.mesos out.deployed && git -c user.name=a -c user.email=a@example.com commit -qm change";
-/** The mesosc.js of released versions, separated by colons. */
-const releases = process.env["OLDER_MESOSC"]?.split(":") ?? [];
+/** These versions refuse hosts that a newer one has deployed. */
+const releases = ["0.3.0", "0.4.0", "0.5.0"].map(programOf);
 
 // The lab gives every service this variable, which `status` would otherwise report as drift.
 const labSettings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;

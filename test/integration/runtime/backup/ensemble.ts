@@ -1,6 +1,6 @@
 // Real ZooKeeper servers on loopback addresses. They start from the files that `packaging = custom` compiles to.
 import { randomInt } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -24,12 +24,6 @@ export const debianRelease: Release = {
   version: "3.8.0",
   classPath: [...classPath, "/usr/share/java/snappy-java.jar"],
 };
-
-/** A release for each directory of JAR files in `ZOOKEEPER_JARS`. */
-export const otherReleases = (process.env["ZOOKEEPER_JARS"]?.split(":") ?? []).map((directory): Release => {
-  const [version = ""] = readdirSync(directory).flatMap((name) => /^zookeeper-([\d.]+)\.jar$/.exec(name)?.[1] ?? []);
-  return { version, classPath: [`${directory}/*`] };
-});
 
 export interface EnsembleSetup {
   readonly voters: number;

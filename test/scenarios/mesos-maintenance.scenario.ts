@@ -1,0 +1,93 @@
+// `mesosc restart`, `stop` and `start` on agents with running tasks.
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { closeLabs } from "../e2e/boot/lab.ts";
+import { leadingMarathon, runApp } from "../e2e/boot/marathon.ts";
+import { installPackages, installRealMesos } from "../e2e/boot/packages.ts";
+import { lacks, rollouts } from "../helpers/needs.ts";
+import { contractVersions, java8Home, mesosRoot } from "../integration/simulators/real-daemons.ts";
+import { assertSucceeded } from "./harness/assertions.ts";
+import { addresses, nodeRange } from "./harness/cluster-files.ts";
+import { openEnvironment } from "./harness/environment.ts";
+import { shell, waitFor } from "./harness/hosts.ts";
+import { createLog } from "./harness/report.ts";
+import { scriptCommand, startInLab } from "./harness/scripts.ts";
+import { command, endedTasks, runningTasks } from "./mesos/tasks.ts";
+import { assertPatchedOnce, operate, patch } from "./harness/operator.ts";
+
+it.skipIf(lacks(...rollouts, "curl"))("a rolling reboot stops while replacements crash", async ({ onTestFinished }) => {
+  onTestFinished(closeLabs);
+  const environment = await openEnvironment(3, createLog("a rolling reboot stops while replacements crash"), {
+    install: (folder, names) => installPackages(folder, names, contractVersions, "system"),
+  });
+  const { z1, z2, z3 } = environment.hosts;
+  await shell(z1, "id marathon || useradd --system marathon");
+  const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} } }
+${nodeRange("1..3")}
+ensemble main on z1 { jvm { heap = 64MB } }
+masters on z1
+agents on z[2..3] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
+framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" } }
+`;
+  assertSucceeded(await environment.checkout.rollOut(source, "--set tries=300", { deadline: 900 }));
+  const agents = [z2, z3];
+  const cmd = `if [ -e /etc/broken ]; then sleep 2; exit 1; fi; ${command("pinned")}`;
+  const app = { id: "/web", cmd, instances: 2, constraints: [["hostname", "UNIQUE"]] };
+  await runApp(environment.lab, await leadingMarathon(environment.lab, [z1]), app);
+  await waitFor("a task on each agent", () => agents.every((host) => runningTasks([host]).length === 1));
+  for (const host of agents) await shell(host, "touch /etc/broken");
+
+  const [operator, reboot] = [await operate(environment, [z1, ...agents]), "restart agents --reboot"];
+  const stopped = await operator.mesosc(reboot);
+  expect([stopped.exit, runningTasks(agents).length]).toEqual([1, 1]);
+  expect(stopped.output).toContain("marathon web (1 of 2 missing");
+  const other = await operator.mesosc("stop z3 --allow downtime", environment.clone("colleague"));
+  expect([other.exit, runningTasks([z3]).length]).toEqual([1, 1]);
+  expect(other.output).toContain("Not drained: z3");
+
+  for (const host of agents) await shell(host, "rm /etc/broken");
+  await waitFor("the replacement", () => runningTasks(agents).length === 2);
+  assertSucceeded(await operator.mesosc(reboot));
+  expect(operator.reboots).toEqual(agents);
+  expect(runningTasks(agents)).toHaveLength(2);
+});
+
+it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
+  "the real Mesos: a rolling reboot",
+  async ({ onTestFinished }) => {
+    onTestFinished(closeLabs);
+    const environment = await openEnvironment(6, createLog("the real Mesos: a rolling reboot"), {
+      install: (folder, names) => {
+        for (const name of names) installRealMesos(mesosRoot ?? "", join(folder, name));
+        return Promise.resolve();
+      },
+    });
+    const hosts = Object.values(environment.hosts).slice(0, 6);
+    const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+${nodeRange("1..6")}
+ensemble main on z[1..3] { jvm { heap = 64MB } }
+masters on z[1..3] { service { restart_delay = 2s } }
+agents on z[3..6] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
+`;
+    assertSucceeded(await environment.checkout.rollOut(source, "--set tries=200"));
+    const masters = [addresses.z1, addresses.z2, addresses.z3];
+    startInLab(environment.lab, [...scriptCommand("scheduler"), command("pinned"), "", ...masters]);
+    await waitFor("the tasks", () => runningTasks(hosts).length === 4);
+    const [operator, tasks] = [await operate(environment, hosts), runningTasks(hosts)];
+    assertSucceeded(await operator.mesosc(`${patch} z1 z2`));
+    assertSucceeded(await operator.mesosc("restart agents"));
+    expect(endedTasks(tasks)).toEqual([]);
+    const result = await operator.mesosc(`${patch} agents --set drain_batch=2`);
+    assertSucceeded(result);
+    expect(result.output).toContain("drain the agent on z5 and z6");
+    await assertPatchedOnce(operator, hosts);
+    expect(runningTasks(hosts)).toHaveLength(4);
+    // Its task can't move.
+    assertSucceeded(await operator.mesosc("stop z4 --set ignore_lost_tasks=true"));
+    expect(runningTasks(hosts)).toHaveLength(3);
+    assertSucceeded(await operator.mesosc("stop --allow downtime"));
+    expect(runningTasks(hosts)).toEqual([]);
+    assertSucceeded(await operator.mesosc("start"));
+    await waitFor("new tasks", () => runningTasks(hosts).length === 4);
+  },
+);
