@@ -1,10 +1,14 @@
-// Vitest configuration. `--mode` selects the suites of a command; without it, all suites share one pool of workers.
+// Vitest configuration. `--mode` selects the tests of a command, from test/levels.ts.
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { defineConfig, type ViteUserConfig } from "vitest/config";
-import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
+import { defaultExclude, defineConfig, type ViteUserConfig } from "vitest/config";
+import { BaseSequencer, JsonReporter, type Reporter, type TestSpecification } from "vitest/node";
 import { waitTimeout } from "../test/helpers/timeouts.ts";
+import { selections } from "../test/levels.ts";
 import { nativeSources } from "./native-sources.ts";
+import { failOnSkip, slowestFiles } from "./reporters.ts";
+
+type Reporters = (Reporter | "minimal" | "default")[];
 
 /** The slowest files, in starting order. If one of them started late, the run would end with idle cores. */
 const slowFiles = [
@@ -26,36 +30,32 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-const failOnSkip: Reporter = {
-  onTestRunEnd(files) {
-    for (const test of files.flatMap(({ children }) => [...children.allTests("skipped")])) {
-      console.error(`Skipped despite NO_SKIP: ${test.module.relativeModuleId} > ${test.fullName}`);
-      process.exitCode = 1;
-    }
-  },
-};
+function selectedBy(mode: string): ViteUserConfig["test"] {
+  const { include, exclude = [], isSerial = false } = selections[mode] ?? { include: ["test/**/*.test.ts"] };
+  const files = { include: [...include], exclude: [...defaultExclude, ...exclude] };
+  if (isSerial) return { ...files, maxWorkers: 1, disableConsoleIntercept: true };
+  // The tests of `npm test` rarely wait, and each additional worker has to load the sources. The other tests spend half of
+  // their time waiting, so they get more workers than two cores can run.
+  return { ...files, maxWorkers: mode === "basic" ? Math.min(availableParallelism(), 6) : 5 };
+}
 
-const modes: Readonly<Record<string, ViteUserConfig["test"]>> = {
-  basic: {
-    include: ["test/{unit,simulation}/**/*.test.ts"],
-    // These tests rarely wait, and each additional worker has to load the sources.
-    maxWorkers: Math.min(availableParallelism(), 6),
-  },
-  integration: { include: ["test/{integration,e2e}/**/*.test.ts"] },
-  // Scenarios measure outages, so they must not compete for the CPU.
-  scenarios: { include: ["test/scenarios/*.scenario.ts"], maxWorkers: 1, disableConsoleIntercept: true },
-};
+function reportersOf(mode: string): Reporters {
+  const { CI: ci, NO_SKIP: noSkip, TEST_REPORT: outputFile } = process.env;
+  const reporters: Reporters = [mode === "basic" ? "minimal" : "default"];
+  if (noSkip === "1") reporters.push(failOnSkip);
+  if (ci !== undefined) reporters.push(slowestFiles);
+  if (outputFile !== undefined) reporters.push(new JsonReporter({ outputFile }));
+  return reporters;
+}
 
 export default defineConfig(({ mode }) => ({
   root: join(import.meta.dirname, ".."),
   // Watch mode needs the sources in Vitest's module graph.
   plugins: process.argv.includes("run") ? [nativeSources] : [],
   test: {
-    include: ["test/**/*.test.ts"],
+    ...selectedBy(mode),
     globalSetup: ["test/helpers/global-setup.ts"],
     setupFiles: ["test/helpers/setup.ts"],
-    // More workers than two cores can run, because integration tests spend half of their time waiting.
-    maxWorkers: 5,
     sequence: { sequencer: SlowestFirst },
     // Each worker loads the sources once, so a test must leave modules and globals unchanged.
     isolate: false,
@@ -73,8 +73,7 @@ export default defineConfig(({ mode }) => ({
     ],
     // test/helpers/suites.ts has the timeouts of tests and hooks.
     expect: { requireAssertions: true, poll: { timeout: waitTimeout } },
-    reporters: [mode === "basic" ? "minimal" : "default", ...(process.env["NO_SKIP"] === "1" ? [failOnSkip] : [])],
+    reporters: reportersOf(mode),
     slowTestThreshold: 10_000,
-    ...modes[mode],
   },
 }));

@@ -1,7 +1,10 @@
 // Sizes generated tests. They try a tenth of their inputs, or all of them with `FUZZ=<seed>`.
 
-const { FUZZ: chosen } = process.env;
+const { FUZZ: chosen, MODE: mode } = process.env;
 export const isFull = chosen !== undefined;
+
+/** Whether this is `npm test`, which has to be quick. */
+export const isQuick = mode === "basic" && !isFull;
 
 export const seed = Number(chosen ?? 1);
 
@@ -13,4 +16,9 @@ export function runs(count: number): { readonly numRuns: number; readonly seed: 
 /** All items with FUZZ, and otherwise every tenth. */
 export function someOf<Item>(items: readonly Item[]): readonly Item[] {
   return isFull ? items : items.filter((_, index) => index % 10 === 0);
+}
+
+/** Every fifth item in `npm test`, and otherwise all. `.ci/run` therefore repeats the files that call this. */
+export function fewOf<Item>(items: readonly Item[]): readonly Item[] {
+  return isQuick ? items.filter((_, index) => index % 5 === 0) : items;
 }

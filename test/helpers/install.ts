@@ -27,6 +27,7 @@ execute("apt-get", "install", "--yes", "--no-install-recommends", "--no-upgrade"
 execute("/usr/bin/python3", "-m", "venv", lintersFolder);
 execute(join(lintersFolder, "bin/pip"), "install", "--quiet", "--requirement", ".ci/requirements.txt");
 mkdirSync(join(lintersFolder, "path"), { recursive: true });
-execute("ln", "-sf", "../bin/ruff", "../bin/ansible-lint", join(lintersFolder, "path"));
+// A version manager's Python starts through a script, and is usually built without Debian's optimizations.
+execute("ln", "-sf", "../bin/ruff", "../bin/ansible-lint", "/usr/bin/python3", join(lintersFolder, "path"));
 
 execute("npm", "run", "vscode");

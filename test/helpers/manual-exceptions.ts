@@ -15,7 +15,7 @@ export const notYetTested: Readonly<Record<string, string>> = {
 };
 
 /** Commands that are the tests themselves. They can have variables and arguments. */
-export const testSuites: readonly string[] = ["npm test", "npm run test:integration", "npm run scenarios"];
+export const testSuites: readonly string[] = ["npm test", "npm run test:integration", "npm run scenarios", ".ci/full"];
 
 /** Commands whose text is in `.ci/run`. */
 export const runByCi: readonly string[] = ["README.md#quick-start: npm ci"];

@@ -46,7 +46,8 @@ export function linkPrograms(testRun: Run): void {
     mkdirSync(folder);
     for (const [name, path] of Object.entries(found)) if (path !== undefined) symlinkSync(path, join(folder, name));
   }
-  const python = run("python3", ["-c", "import shlex, sys; print(shlex.quote(sys.executable))"]);
+  const printPath = "import shlex, sys; print(shlex.quote(sys.executable))";
+  const python = run("env", [`PATH=${fullPath}`, "python3", "-c", printPath]);
   if (python.status !== 0) return;
   // With -S, only the standard library can be imported.
   const script = `#!/bin/sh\nexec ${python.stdout.trim()} -S "$@"\n`;
@@ -55,9 +56,11 @@ export function linkPrograms(testRun: Run): void {
 
 export const lintersFolder = join(import.meta.dirname, "../../node_modules/.cache/linters");
 
-const fullPath = [join(lintersFolder, "path"), process.env["PATH"], "/usr/local/sbin", "/usr/sbin", "/sbin"];
+const fullPath = [join(lintersFolder, "path"), process.env["PATH"], "/usr/local/sbin", "/usr/sbin", "/sbin"].join(
+  delimiter,
+);
 
 /** The PATH of a suite's tests. */
 export function pathOf(testRun: Run, suite: string): string {
-  return suite in basicSuites ? programsFolder(testRun, suite) : fullPath.join(delimiter);
+  return suite in basicSuites ? programsFolder(testRun, suite) : fullPath;
 }

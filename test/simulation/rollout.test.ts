@@ -1,7 +1,7 @@
 // Runs the real executor against simulated hosts, with faults. docs/internals/development.md explains `SIMULATE`.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { isFull, seed } from "../helpers/fuzz.ts";
+import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { planOf, type ClusterChange } from "./changes.ts";
 import { simulate } from "./driver.ts";
@@ -17,14 +17,11 @@ import {
 } from "./inputs.ts";
 import { changesIn } from "./named-changes.ts";
 
-const { SIMULATE: size, SCENARIO: traced, MODE: mode } = process.env;
+const { SIMULATE: size, SCENARIO: traced } = process.env;
 /** How many times larger than the sample of CI. */
 const scale = size === "all" ? Infinity : Number(size ?? 1);
-/** `npm test` runs each change without faults, and then only the first scenario of CI's sample. */
-const isQuick = mode === "basic" && size === undefined && !isFull;
 
 function sampleSize(singles: number, pairs: number): { readonly singles: number | null; readonly pairs: number } {
-  if (isQuick) return { singles: 1, pairs: 0 };
   return scale === Infinity ? { singles: null, pairs: 500 } : { singles: singles * scale, pairs: pairs * scale };
 }
 

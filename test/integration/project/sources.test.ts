@@ -9,5 +9,8 @@ test.concurrent.for(["types", "lint", "formatting", "generated"])("npm run %s", 
 });
 
 test.skipIf(lacks("shellcheck"))("shellcheck accepts the CI scripts", async ({ expect }) => {
-  expect(await runAsync("shellcheck", [".ci/run", ".ci/as-new-user"])).toMatchObject({ status: 0, stdout: "" });
+  expect(await runAsync("shellcheck", [".ci/run", ".ci/full", ".ci/as-new-user"])).toMatchObject({
+    status: 0,
+    stdout: "",
+  });
 });

@@ -1,4 +1,4 @@
-// `npm test` needs nothing but Node and basic Unix tools, and each test file belongs to one command.
+// `npm test` needs nothing but Node and basic Unix tools.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import glob from "fast-glob";
@@ -21,11 +21,6 @@ function filesOf(suite: string): readonly string[] {
   }
   return [...files].filter((file) => file !== join(tests, "helpers/needs.ts"));
 }
-
-test("every test file is in a suite that a command runs", () => {
-  const suites = [...Object.keys(basicSuites), "integration", "e2e"];
-  expect(testFiles.filter((file) => !suites.includes(suiteOf(file)))).toEqual([]);
-});
 
 test.each(Object.entries(basicSuites))("test/%s declares only %j, and downloads nothing", (suite, allowed) => {
   const excess = filesOf(suite).flatMap((file) =>

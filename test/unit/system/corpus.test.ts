@@ -4,13 +4,14 @@ import { compare } from "../../../src/compiler/record/compare.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { corpus } from "../../helpers/corpus.ts";
+import { fewOf } from "../../helpers/fuzz.ts";
 import { importAgain } from "../../helpers/import-again.ts";
 import { targets } from "../../helpers/init.ts";
 import { differences } from "../compiler/record/read-back.ts";
 import { digestOf, readServiceLines, stored } from "../compiler/record/state-lines.ts";
 import { expectInSync } from "../operations/status/in-sync.ts";
 
-const clusters = corpus().flatMap(({ name, files, given }) => {
+const clusters = fewOf(corpus()).flatMap(({ name, files, given }) => {
   const { checked } = analysisOf(files, given);
   return checked === undefined ? [] : [{ name, checked }];
 });

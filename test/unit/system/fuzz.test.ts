@@ -8,7 +8,7 @@ import { isSafePath } from "../../../src/compiler/emit/output.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf, type Given } from "../../helpers/analyze.ts";
 import { corpus, type CorpusEntry } from "../../helpers/corpus.ts";
-import { runs } from "../../helpers/fuzz.ts";
+import { fewOf, runs } from "../../helpers/fuzz.ts";
 import { anyCharacter, hostileText } from "../../helpers/hostile-text.ts";
 import { literal, validCluster } from "../../helpers/valid-cluster.ts";
 
@@ -90,7 +90,7 @@ const mutant = fc
   });
 
 test("the invariants hold for the repository's cluster files", () => {
-  expect(entries.map(({ files, given }) => compileAny(files, given))).toContain("compiled");
+  expect(fewOf(entries).map(({ files, given }) => compileAny(files, given))).toContain("compiled");
 });
 
 test("the invariants hold for cluster files with random changes", () => {

@@ -10,7 +10,7 @@ import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf } from "../../../helpers/analyze.ts";
 import { badExamples } from "../../../helpers/examples.ts";
-import { runs, someOf } from "../../../helpers/fuzz.ts";
+import { fewOf, runs, someOf } from "../../../helpers/fuzz.ts";
 import { clusterFiles, goodExamples, languageSources, type LabeledSources } from "../../../helpers/cluster-files.ts";
 import { validCluster } from "../../../helpers/valid-cluster.ts";
 
@@ -167,7 +167,7 @@ describe("an error causes no follow-on errors", () => {
     expect(programs.length).toBeGreaterThan(100);
   });
 
-  test.each(programs)("in %s", (_, program) => {
+  test.each(fewOf(programs))("in %s", (_, program) => {
     expectNoFollowOnErrors(program);
   });
 

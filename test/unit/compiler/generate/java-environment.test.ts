@@ -6,6 +6,7 @@ import { sectionsOf } from "../../../../src/compiler/link/values/language-settin
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { reveal } from "../../../../src/support/secret.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
 
@@ -87,7 +88,7 @@ const deployments = [...targets.daemons.values()]
     ),
   );
 
-test.each(deployments)(
+test.each(fewOf(deployments))(
   "home of %s with {%s} is generated and imported under each init system",
   async (role, settings) => {
     for (const system of ["os = debian12", "os = debian12  init = sysv", "os = ubuntu14.04"]) {

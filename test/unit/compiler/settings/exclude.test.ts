@@ -8,6 +8,7 @@ import { codes } from "../../../../src/compiler/codes.generated.ts";
 import { matchesExclude } from "../../../../src/compiler/settings/exclude.ts";
 import { readSettings } from "../../../../src/compiler/settings/read-settings.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { runs } from "../../../helpers/fuzz.ts";
 
 const isExcluded = (glob: string, path: string): boolean => matchesExclude([glob], path, `/ops/${path}`);
 
@@ -98,7 +99,7 @@ test("random globs exclude the same files as in 0.4.0", () => {
   const property = fc.property(globsOf(fc.oneof(word, group)), (glob) => {
     expect(excludedBy(matchesExclude, [glob])).toEqual(excludedBy(v4.matchesExclude, [glob]));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  fc.assert(property, runs(300));
 });
 
 test("random globs that 0.4.0 misread exclude the same files as in 0.3.0 and 0.5.0", () => {
@@ -114,5 +115,5 @@ test("random globs that 0.4.0 misread exclude the same files as in 0.3.0 and 0.5
     fc.pre(v5.globProblem(glob) === undefined && !glob.includes(")?"));
     expect(excludedBy(matchesExclude, [glob]).filter(undisputed)).toEqual(released.filter(undisputed));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  fc.assert(property, runs(300));
 });

@@ -7,7 +7,7 @@ import { findAllows } from "../../../../src/compiler/syntax/allows.ts";
 import { maxDiagnostics, parse, parseValue, type ParsedFile } from "../../../../src/compiler/syntax/parse.ts";
 import { syntaxAt, visit } from "../../../../src/compiler/syntax/walk.ts";
 import type { Span } from "../../../../src/compiler/text/source.ts";
-import { runs, someOf } from "../../../helpers/fuzz.ts";
+import { fewOf, runs, someOf } from "../../../helpers/fuzz.ts";
 import { anyCharacter } from "../../../helpers/hostile-text.ts";
 
 const walkthrough = readFileSync(new URL("../../../../fixtures/walkthrough/cluster.mesos", import.meta.url), "utf8");
@@ -105,7 +105,7 @@ test("a stray character causes two errors at most and loses no declaration", () 
 // Anything slower than linear time would take hours.
 describe("large input", () => {
   const size = 400_000;
-  test.each([
+  const lines = [
     ["word", "a".repeat(size), 0],
     ["string", `let a = "${"x".repeat(size)}"`, 0],
     ["string of escapes", `let a = "${"\\n".repeat(size / 2)}"`, 0],
@@ -124,7 +124,8 @@ describe("large input", () => {
     ["list of unquoted addresses", `let a = [${"a:1,".repeat(size / 4)}]`, 1],
     ["row of separators", "; ".repeat(size / 2), maxDiagnostics],
     ["row of NULs", "\0".repeat(size), 1],
-  ])("a line of 400 kilobytes: %s", (_, text, most) => {
+  ] as const;
+  test.each(fewOf(lines))("a line of 400 kilobytes: %s", (_, text, most) => {
     const { diagnostics } = parse({ uri: "a", name: "a", text });
     expect(diagnostics.length).toBeLessThanOrEqual(most);
   });

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { storeOf, type FileStore } from "../../../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../../../src/operations/import/import-cluster.ts";
 import { reveal } from "../../../../src/support/secret.ts";
-import { isFull, seed } from "../../../helpers/fuzz.ts";
+import { fewOf, isFull, seed } from "../../../helpers/fuzz.ts";
 import { targets } from "../../../helpers/init.ts";
 import { readGoldenCase } from "../../../helpers/golden-case.ts";
 
@@ -117,7 +117,7 @@ const cases = fastGlob.sync("*.golden", { cwd: folder }).sort();
 /** The number of values to change. `FUZZ=1` changes all of them. */
 const sample = 6;
 
-test.each(cases)("%s", async (goldenCase) => {
+test.each(fewOf(cases))("%s", async (goldenCase) => {
   const trees = treesOf(goldenCase);
   const read = new Set<string>();
   const before = await outcomeOf(trees, read);

@@ -9,7 +9,7 @@ import { isWritten } from "../../../../src/compiler/model/spans.ts";
 import { compare } from "../../../../src/compiler/record/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { runs } from "../../../helpers/fuzz.ts";
+import { fewOf, runs } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
 import { validCluster } from "../../../helpers/valid-cluster.ts";
@@ -79,7 +79,7 @@ const layouts = [...targets.daemons.values()].flatMap((target) =>
   ),
 );
 
-test.each(layouts)("$name without any of mesosc's defaults", async ({ checked }) => {
+test.each(fewOf(layouts))("$name without any of mesosc's defaults", async ({ checked }) => {
   await expectNoChange(withoutDerived(checked, () => true));
 });
 

@@ -8,6 +8,7 @@ import { importCluster } from "../../../../src/operations/import/import-cluster.
 import { reveal } from "../../../../src/support/secret.ts";
 import type { LayoutFacts, DaemonTarget } from "../../../../src/compiler/targets/target.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { packagingSettings, platformNamed, targets } from "../../../helpers/init.ts";
 
 const layouts = ["debian12", "debian7", "ubuntu14.04", "centos6"].flatMap((os) =>
@@ -47,7 +48,7 @@ function treeOf(program: DaemonTarget, packaging: string, layout: LayoutFacts, o
   return checked && [...generate(checked).nodes()][0];
 }
 
-test.each(layouts)("$name", async ({ tree }) => {
+test.each(fewOf(layouts))("$name", async ({ tree }) => {
   const names: string[] = [];
   const add = (): string => {
     const name = `madeup${String.fromCharCode(97 + names.length)}`;

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { planBetween } from "../../../helpers/plan.ts";
 
 /** What an operator edits in the cluster file. */
@@ -71,13 +72,15 @@ function range(first: number, count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => `z${first + index}`);
 }
 
-test.each([
+const kinds = [
   { title: "servers", role: "ensemble", demotes: false, promotes: false },
   { title: "servers that are demoted", role: "ensemble", demotes: true, promotes: false },
   { title: "servers that are promoted", role: "ensemble", demotes: false, promotes: true },
   { title: "servers that swap roles", role: "ensemble", demotes: true, promotes: true },
   { title: "masters", role: "masters", demotes: false, promotes: false },
-] as const)("the advice works for all changes between 1, 3 and 5 $title", ({ role, demotes, promotes }) => {
+] as const;
+
+test.each(fewOf(kinds))("the advice works for all changes between 1, 3 and 5 $title", ({ role, demotes, promotes }) => {
   const rollouts: number[] = [];
   for (const before of [1, 3, 5])
     for (const after of [1, 3, 5])

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { run as runProgram } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
 
@@ -100,7 +101,7 @@ test.skipIf(lacks("git"))("--since compares the files of both revisions", async 
   expect((await plan(["--since", "HEAD"])).changes).toContainEqual(expect.objectContaining({ files: "changed" }));
 });
 
-describe.each(["debian12", "ubuntu14.04", "centos7"])("on %s", (os) => {
+describe.each(fewOf(["debian12", "ubuntu14.04", "centos7"]))("on %s", (os) => {
   test("the digests depend neither on secrets nor on the key", async () => {
     const digests = async (password: string): Promise<readonly string[]> => {
       const { compile, serviceFiles } = project(mesos(os, "a1"));

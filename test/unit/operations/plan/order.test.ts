@@ -10,7 +10,7 @@ import { planChange, type Plan } from "../../../../src/operations/plan/plan.ts";
 import { groupBy } from "../../../../src/support/group-by.ts";
 import { memoizeText } from "../../../../src/support/memoize.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { isFull, seed } from "../../../helpers/fuzz.ts";
+import { fewOf, isFull, seed } from "../../../helpers/fuzz.ts";
 import { planBetween } from "../../../helpers/plan.ts";
 import {
   clusterFile,
@@ -58,7 +58,7 @@ function verdictOn(change: Change): string {
 }
 
 function sampleOf(changes: readonly Change[], count: number): readonly Change[] {
-  return isFull ? changes : fc.sample(fc.constantFrom(...changes), { numRuns: count, seed });
+  return isFull ? changes : fewOf(fc.sample(fc.constantFrom(...changes), { numRuns: count, seed }));
 }
 
 test.each([

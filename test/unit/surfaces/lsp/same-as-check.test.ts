@@ -7,6 +7,7 @@ import { DiagnosticSeverity, type ClientCapabilities, type Diagnostic } from "vs
 import type { DiagnosticJson, DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { examples } from "../../../helpers/examples.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { plainText, startEditor, type Editor } from "./editor.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -119,7 +120,7 @@ test("for the bad example of every code, typed into the good one", async () => {
   }
   // In a workspace, the server would analyze all examples for each one.
   const editor = await startEditor(texts, { capabilities: byCodePoints, environment, folders: [] });
-  for (const { code, texts: files } of typed) {
+  for (const { code, texts: files } of fewOf(typed)) {
     const name = code.code;
     const main = `${name}/cluster.mesos`;
     const good = examples.find((other) => other.code === code && other.kind === "good");

@@ -3,12 +3,12 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { examples } from "../../../helpers/examples.ts";
-import { contentsOf, temporaryFolder } from "../../../helpers/folder.ts";
-import { mesosc } from "../../../helpers/cli.ts";
+import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
+import { examples } from "../../helpers/examples.ts";
+import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
+import { mesosc } from "../../helpers/cli.ts";
 
-const root = join(import.meta.dirname, "../../../..");
+const root = join(import.meta.dirname, "../../..");
 const bundle = join(root, "dist/mesosc.js");
 
 function built(words: readonly string[], folder: string) {

@@ -11,6 +11,7 @@ import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const bytes = await packageExtension();
@@ -44,6 +45,12 @@ const source = readFileSync(join(root, "editors/vscode/extension.mts"), "utf8");
 describe("the package", () => {
   test("is reproducible", async () => {
     expect(Buffer.compare(await packageExtension(), bytes)).toBe(0);
+  });
+
+  test.skipIf(lacks("python3"))("is valid for an independent zip reader", () => {
+    const folder = temporaryFolder({ "mesosc.vsix": bytes });
+    const { stdout, status } = run("python3", ["-m", "zipfile", "-t", join(folder, "mesosc.vsix")]);
+    expect([status, stdout.trim()]).toEqual([0, "Done testing"]);
   });
 
   test("has all files that its manifests mention", () => {

@@ -1,0 +1,181 @@
+// Which command runs which tests. test/unit/project/levels.test.ts checks that no test is left out.
+
+export interface Selection {
+  /** Globs, relative to the repository's root. */
+  readonly include: readonly string[];
+  readonly exclude?: readonly string[];
+  /** Scenarios measure outages, so they must not compete for the CPU. */
+  readonly isSerial?: boolean;
+}
+
+export interface Part extends Selection {
+  readonly name: string;
+  readonly contents: string;
+  readonly environment?: Readonly<Record<string, string>>;
+  /** Whether it tries all generated inputs, from the seed of the run. */
+  readonly isSeeded?: boolean;
+  /** Whether it needs the real Mesos, Marathon and Chronos in `MESOSC_DAEMONS`. Other parts use the simulators. */
+  readonly usesRealMesos?: boolean;
+}
+
+const filesIn = (directory: string, suffix: string, names: string): readonly string[] =>
+  names
+    .trim()
+    .split(/\s+/)
+    .map((name) => `test/${directory}/${name}.${suffix}.ts`);
+
+const tests = (directory: string, names: string): readonly string[] => filesIn(directory, "test", names);
+
+const scenarios = (names: string): Selection => ({ include: filesIn("scenarios", "scenario", names), isSerial: true });
+
+/** The campaigns of the simulation, whose size `SIMULATE` sets. */
+const campaigns = tests("simulation", "rollout restore maintenance sequences");
+
+const slowSimulations = tests("simulation", "mutations relocation reverted-fixes rollout-answers");
+
+/** The unit tests that call `fewOf`. */
+const sampledUnitTests = tests(
+  "unit",
+  `compiler/checks/drop-roles-with-errors compiler/diagnostics/safe-fixes compiler/generate/java-environment
+  compiler/syntax/hostile operations/import/{every-value,kept-defaults,made-up} operations/plan/{advice,file-changes,order}
+  surfaces/lsp/same-as-check system/{corpus,fuzz}`,
+);
+
+/** One life cycle on booted hosts each for `apply`, the playbook, Mesos and SysV. */
+const lifeCycles = tests("e2e", "apply playbook mesos sysvinit");
+
+const slowIntegrationTests = tests("integration", "project/git-install");
+
+export const npmTest: Selection = {
+  include: ["test/{unit,simulation}/**/*.test.ts"],
+  exclude: [...campaigns, ...slowSimulations],
+};
+
+/** What `.ci/run` runs after `npm test`. That stage has no Python, so all of the simulation runs here. */
+export const ciRun: Selection = {
+  include: [...lifeCycles, "test/{integration,releases,simulation}/**/*.test.ts", ...sampledUnitTests],
+  exclude: slowIntegrationTests,
+};
+
+/** The parts of `.ci/full`. Each must take less than 40 minutes on two cores. */
+export const parts: readonly Part[] = [
+  {
+    name: "sweeps",
+    contents: "the unit tests, with all generated inputs",
+    include: ["test/unit/**/*.test.ts"],
+    isSeeded: true,
+  },
+  {
+    name: "simulation",
+    contents: "ten times as many simulated faults as in .ci/run",
+    include: campaigns,
+    environment: { SIMULATE: "10" },
+    isSeeded: true,
+  },
+  {
+    name: "integration",
+    contents: "slow tests with real programs, and those with generated inputs",
+    include: [
+      ...slowIntegrationTests,
+      ...tests(
+        "integration/compiler",
+        "services/{every-*,init-definitions,quoting,sysv-headers,upstart-jobs,value-passing} zookeeper/jaas",
+      ),
+      ...tests("integration/runtime", "ansible-replay rollout/{data,failures,restore}"),
+    ],
+    environment: { SIMULATE: "1" },
+    isSeeded: true,
+  },
+  {
+    name: "end-to-end",
+    contents: "the other life cycles on booted hosts, and the host contract",
+    include: ["test/e2e/*.test.ts"],
+    exclude: lifeCycles,
+    isSeeded: true,
+  },
+  {
+    name: "rollouts",
+    contents: "rollouts with failing hosts, locks, probes and state files",
+    ...scenarios("data evidence interruptions lock probes rejoining resync state"),
+  },
+  {
+    name: "membership",
+    contents: "membership changes and removals",
+    ...scenarios("membership missed-operations removal"),
+  },
+  {
+    name: "security",
+    contents: "TLS, authentication, the firewall and lost keys",
+    ...scenarios("authentication firewall lockout lost-controller tls"),
+  },
+  {
+    name: "hosts",
+    contents: "preflight, installation and maintenance",
+    ...scenarios("maintenance packages preflight production storage"),
+  },
+  {
+    name: "adoption",
+    contents: "imported clusters, and hosts that other versions of mesosc deploy",
+    ...scenarios("imports previous-release teams"),
+  },
+  {
+    name: "backups",
+    contents: "backups and their load check, on five versions of ZooKeeper",
+    ...scenarios("backup backup-* load-check"),
+  },
+  {
+    name: "restores",
+    contents: "restores, corrupt data and lost majorities",
+    ...scenarios("corrupt-log lost-majority restore restore-*"),
+  },
+  {
+    name: "clients",
+    contents: "Kafka, Solr, ClickHouse and Patroni, in every mode",
+    ...scenarios("clients"),
+  },
+  {
+    name: "manual",
+    contents: "the commands of the ZooKeeper guides",
+    ...scenarios("manual-{operations,production,restore,security}"),
+  },
+  {
+    name: "manual-tools",
+    contents: "the commands of the other pages",
+    ...scenarios("manual-{automation,mesos,tools}"),
+  },
+  {
+    name: "playbook",
+    contents: "scenarios of other parts, with Ansible instead of apply",
+    ...scenarios("interruptions lock resync state"),
+    environment: { DRIVER: "playbook" },
+  },
+  {
+    name: "mesos-contract",
+    contents: "the contract tests, on the real Mesos, Marathon and Chronos",
+    include: ["test/integration/contract/*.test.ts"],
+    isSerial: true,
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos",
+    contents: "rollouts on the real Mesos with running tasks",
+    ...scenarios("mesos"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos-operations",
+    contents: "TLS, recovery, maintenance and import on the real Mesos",
+    ...scenarios("mesos-*"),
+    usesRealMesos: true,
+  },
+];
+
+/** By Vitest's `--mode`. Without a mode, the arguments can select any `*.test.ts`. */
+export const selections: Readonly<Record<string, Selection>> = {
+  basic: npmTest,
+  ci: ciRun,
+  simulation: { include: ["test/simulation/**/*.test.ts"] },
+  integration: { include: ["test/{integration,e2e,releases}/**/*.test.ts"] },
+  scenarios: scenarios("*"),
+  ...Object.fromEntries(parts.map((part) => [`full-${part.name}`, part])),
+};
