@@ -258,7 +258,7 @@ function withoutSecret(diagnostic: Diagnostic): Diagnostic {
   const { source, start, end } = diagnostic.span;
   const written = originals.get(source)?.slice(start, end);
   if (written === undefined || written === spanText(diagnostic.span)) return diagnostic;
-  const characters = (text: string): string => text.replaceAll(/….*|[^a-z\d]/gi, "").toLowerCase();
+  const characters = (text: string): string => text.replaceAll(/\u2026.*|[^a-z\d]/gi, "").toLowerCase();
   const secret = characters(written);
   const hide = (quoted: string): string => {
     const own = characters(quoted);
