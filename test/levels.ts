@@ -31,29 +31,45 @@ const scenarios = (names: string): Selection => ({ include: filesIn("scenarios",
 /** The campaigns of the simulation, whose size `SIMULATE` sets. */
 const campaigns = tests("simulation", "rollout restore maintenance sequences");
 
-const slowSimulations = tests("simulation", "mutations relocation reverted-fixes rollout-answers");
+const slowSimulations = tests(
+  "simulation",
+  "masters-with-tls mesos-goal mutations relocation reverted-fixes rollout-answers ssh-adapter state-readers unknown-health",
+);
 
-/** The unit tests that call `fewOf`. */
-const sampledUnitTests = tests(
+/** They kill processes, build huge inputs, or generate many keys. */
+const slowUnitTests = tests(
   "unit",
-  `compiler/checks/drop-roles-with-errors compiler/diagnostics/safe-fixes compiler/generate/java-environment
-  compiler/syntax/hostile operations/import/{every-value,kept-defaults,made-up} operations/plan/{advice,file-changes,order}
-  surfaces/lsp/same-as-check system/{corpus,fuzz}`,
+  "compiler/emit/interruption operations/certs/own-ca operations/plan/{certificates,growth} system/{faults,growth,limits}",
+);
+
+/** `npm test` runs only samples of these, and they guard the compiler's output, its fixes, secrets and editors. */
+const repeatedUnitTests = tests(
+  "unit",
+  "compiler/diagnostics/safe-fixes surfaces/lsp/same-as-check system/{corpus,secret-search,secrets}",
 );
 
 /** One life cycle on booted hosts each for `apply`, the playbook, Mesos and SysV. */
 const lifeCycles = tests("e2e", "apply playbook mesos sysvinit");
 
-const slowIntegrationTests = tests("integration", "project/git-install");
+const slowIntegrationTests = tests(
+  "integration",
+  `compiler/clients/client-products editors/vscode operations/prometheus project/git-install
+  runtime/backup/{copies,load-check} simulators/simulator-versions`,
+);
 
 export const npmTest: Selection = {
   include: ["test/{unit,simulation}/**/*.test.ts"],
-  exclude: [...campaigns, ...slowSimulations],
+  exclude: [...campaigns, ...slowSimulations, ...slowUnitTests],
 };
 
 /** What `.ci/run` runs after `npm test`. That stage has no Python, so all of the simulation runs here. */
 export const ciRun: Selection = {
-  include: [...lifeCycles, "test/{integration,releases,simulation}/**/*.test.ts", ...sampledUnitTests],
+  include: [
+    ...lifeCycles,
+    "test/{integration,releases,simulation}/**/*.test.ts",
+    ...slowUnitTests,
+    ...repeatedUnitTests,
+  ],
   exclude: slowIntegrationTests,
 };
 

@@ -18,7 +18,7 @@ export function someOf<Item>(items: readonly Item[]): readonly Item[] {
   return isFull ? items : items.filter((_, index) => index % 10 === 0);
 }
 
-/** Every fifth item in `npm test`, and otherwise all. `.ci/run` therefore repeats the files that call this. */
+/** Every fifth item in `npm test`, and otherwise all. */
 export function fewOf<Item>(items: readonly Item[]): readonly Item[] {
   return isQuick ? items.filter((_, index) => index % 5 === 0) : items;
 }

@@ -89,10 +89,8 @@ test("each pattern matches a file", () => {
 
 test("a file that samples its inputs is also run with all of them", () => {
   const calling = (pattern: RegExp): string[] => [...selected].filter((file) => pattern.test(read(file))).sort();
-  const sampled = calling(/^import \{.*\bfewOf\b/m);
-  const repeated = filesOf(ciRun);
-  expect(sampled.filter((file) => !repeated.includes(file))).toEqual([]);
-  expect(repeated.filter((file) => file.startsWith("test/unit/") && !sampled.includes(file))).toEqual([]);
+  const whole = [ciRun, ...parts].flatMap(filesOf);
+  expect(calling(/^import \{.*\bfewOf\b/m).filter((file) => !whole.includes(file))).toEqual([]);
   const seeded = parts.filter(({ isSeeded }) => isSeeded === true).flatMap(filesOf);
   const sampling = calling(
     /^import \{.*\b(?:isFull|runs|seed|someOf)\b.*\/fuzz\.ts"|^import .*\/every-(?:line|service)\.ts"/m,

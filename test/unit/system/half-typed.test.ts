@@ -5,7 +5,7 @@ import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { format } from "../../../src/compiler/syntax/format.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
-import { runs, someOf } from "../../helpers/fuzz.ts";
+import { fewOf, runs, someOf } from "../../helpers/fuzz.ts";
 import { validCluster } from "../../helpers/valid-cluster.ts";
 
 /** Has one mistake in each of several roles. `dependencies` lists the declarations that each mistake depends on. */
@@ -96,7 +96,7 @@ test("the cluster file has the expected mistakes", () => {
 
 describe.each(declarationsOf(clusterFile).map((each) => [each.text, each] as const))("%s", (_, declaration) => {
   test("an error in it causes no others, and hides none", () => {
-    for (const instead of someOf([...prefixes(declaration), ...typos(declaration)])) {
+    for (const instead of fewOf(someOf([...prefixes(declaration), ...typos(declaration)]))) {
       expect(followOnErrors(clusterFile, declaration, instead, before), instead).toEqual([]);
       const codes = codesIn(diagnosticsOf(replaceIn(clusterFile, declaration, instead)));
       const independent = Object.entries(dependencies).flatMap(([code, starts]) =>

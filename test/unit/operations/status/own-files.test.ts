@@ -7,6 +7,7 @@ import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { analysisOf, type Given } from "../../../helpers/analyze.ts";
 import { shownClusters } from "../../../helpers/doc-pages.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
 import { expectInSync } from "./in-sync.ts";
@@ -34,11 +35,11 @@ const examples = readdirSync(join(root, "docs/examples"))
   .map(({ name, text }) => ({ name, ...analysisOf(text, secrets) }))
   .filter(({ checked }) => checked !== undefined);
 
-test.each(examples)("the example $name", ({ checked }) => expectRecognized(checked));
+test.each(fewOf(examples))("the example $name", ({ checked }) => expectRecognized(checked));
 
 const clients = [...targets.clients.keys()].map((name) => `--for=${name}`);
 
-test.each(["", ...clients])("the starter of `mesosc init %s`", async (flag) => {
+test.each(fewOf(["", ...clients]))("the starter of `mesosc init %s`", async (flag) => {
   const { results } = await mesosc(["init", ...(flag === "" ? [] : [flag]), "--nodes", "10.0.0.[1..5]"]);
   await expectRecognized(analysisOf(results).checked);
 });
