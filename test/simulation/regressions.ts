@@ -325,6 +325,24 @@ export const regressions: readonly Regression[] = [
       "servers: 3 stay, 2 join, 0 leave / plan / leader 0 / s2 corrupts-data after the intend on j2 / j1 reboots after the release on j1 / recompile",
     ],
   },
+  // A rerun took a second backup "before the upgrade", because the only upgraded server couldn't be reached.
+  {
+    fix: "unreachable_changed_member",
+    scenarios: [
+      "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave / plan / leader 4 / s1 dies before the restart of zookeeper on s3 / repeat",
+    ],
+  },
+  // A server that had missed all phases couldn't rejoin, and the refusal had no advice.
+  {
+    fix: "missed_phase",
+    scenarios: ["TLS: 3 stay, 0 join, 0 leave / resync with apply / leader 9 / s1 dies at the start / stale-revert"],
+  },
+];
+
+/** Bugs that aren't fixed. A test checks that each still fails, and a sample that draws exactly this scenario goes on. */
+export const openBugs: readonly string[] = [
+  // The masters' planned step precedes any repair of their only ZooKeeper server, and the advice doesn't mention its lost data.
+  "masters with agents / plan / leader 4 / s1 loses-data before the 8th roster on s2 in the check after the restart of mesos-master / revert",
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -14,7 +14,7 @@ from mesosc_rollout.hosts.host import Host
 from mesosc_rollout.mesos import drain, registration
 from mesosc_rollout.run import Scope
 from mesosc_rollout.state import deployed
-from mesosc_rollout.steps import checkpoint, step_tasks
+from mesosc_rollout.steps import backups, checkpoint, step_tasks
 from mesosc_rollout.survey import ownership, prepare, progress, start_tasks
 from mesosc_rollout.survey.returning_data import ReturningData
 from mesosc_rollout.survey.survey import Survey
@@ -57,6 +57,8 @@ def _all_of(*parts: Disable) -> Disable:
 
 
 FIXES: dict[str, Disable] = {
+    "missed_phase": _edited(gate._advice_to_start, "is_waiting and turn.step.files"),
+    "unreachable_changed_member": _edited(backups.BackupSurvey._begun.func, "not members <= self.facts.keys()"),
     "port_owner": _all_of(MUTATIONS["port_is_owned"], _edited(gate.relapse, "if now.intruder", "if False")),
     "unrecorded_leavers": returning(start_tasks, "_unrecorded_leavers", []),
     "unidentified_data": _edited(gate.members_share_one_history, 'report.status == "unknown"'),

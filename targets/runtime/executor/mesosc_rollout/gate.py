@@ -516,6 +516,9 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
     if is_waiting and turn.step.changes_membership:
         return [FINISH_FIRST]
+    if is_waiting and turn.step.files:
+        restart = offer("full_restart", turn.step.service)
+        return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
     return []
 
 

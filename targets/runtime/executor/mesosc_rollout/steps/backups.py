@@ -131,17 +131,22 @@ class BackupSurvey:
 
     @cached_property
     def _begun(self) -> Backup | None:
-        """The newest backup, if it preceded this change, and a service has changed since."""
-        newest = self._backups[-1] if self._backups else None
-        if newest is None or newest.change != self.project.plan.change:
+        """The newest backup, if it preceded this change, and a service has changed since, or may have."""
+        plan, newest = self.project.plan, self._backups[-1] if self._backups else None
+        if newest is None or newest.change != plan.change:
             return None
-        return None if self._state <= set(newest.origin.split(",")) else newest
+        origin = set(newest.origin.split(","))
+        members = {host for group in plan.groups if not group.is_batched for host in group.members}
+        if not members <= self.facts.keys():
+            # A member that was reachable for the backup may have taken the change before it was lost.
+            return None if self._state == origin else newest
+        return None if self._state <= origin else newest
 
     @cached_property
     def _state(self) -> set[str]:
         """Digests of the voters that still have to leave, and of each configuration that a service has or was about to get.
 
-        An unreachable host adds no digest, so it doesn't look like a change.
+        An unreachable host adds no digest.
         """
         plan = self.project.plan
         stops = [step for step in self.steps if step.kind.shrinks and step.changes_membership]
