@@ -64,9 +64,9 @@ place() {
     old_paths+=("$path")
     leaves[/$path]=yes
   done
-  if [ ${#old_paths[@]} = 0 ] && is_in_place "$1"; then return 0; fi
   for path in "${old_paths[@]}" "${new_paths[@]}"; do near[$path]=$(directory_near "$path") || return; done
   rm -rf "${near[@]}"
+  if [ ${#old_paths[@]} = 0 ] && is_in_place "$1"; then return 0; fi
   if unpack "$1" && swap; then
     rm -rf "${near[@]}"
     return 0
@@ -81,7 +81,7 @@ is_still_named() {
   [[ ${record-} == *[\"/]"/$1\""* ]] && grep -qsxF -e "$1" "$service.files"
 }
 
-# An interrupted swap has left hidden directories, so it has to run again to remove them.
+# An interrupted swap has to run again.
 is_in_place() {
   [ -z "${resumed-}" ] && [ -s "$work/new.files" ] && tar --compare -f "$1" -C / >/dev/null 2>&1
 }
