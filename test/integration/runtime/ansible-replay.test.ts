@@ -79,9 +79,10 @@ describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
       "rollout.yml",
     ]);
 
+    // The other lines show the progress of a drain.
     const tasks = stdout
-      .trimEnd()
       .split("\n")
+      .filter((line) => line.startsWith("["))
       .map((line) => JSON.parse(line) as Task);
     expect(inOrder(tasks), stderr).toEqual(inOrder(simulated.tasks));
     expect(status).toBe(simulated.status);
