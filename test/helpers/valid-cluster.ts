@@ -146,7 +146,9 @@ export function validCluster(...inits: readonly string[]): fc.Arbitrary<string> 
       const packaging = (name: string, inBlock: string): string => inBlock.replace("{", `{ packaging = ${name} `);
       const isOldTarball = tarball.frameworks && /^0|^1\.[1-4]\./.test(release.marathon);
       const marathon = isOldTarball ? "old marathon" : "marathon";
-      const zookeeper = tarball.zookeeper || where.family === "redhat" ? "tarball" : "debian";
+      // Mesos can't connect to the ZooKeeper 3.9.1 of Ubuntu 24.04.
+      const hasPackage = where.family !== "redhat" && where.os !== "ubuntu24.04";
+      const zookeeper = tarball.zookeeper || !hasPackage ? "tarball" : "debian";
       const frameworks = tarball.frameworks ? "tarball" : "mesosphere";
       return [
         `cluster generated { os = ${where.os}  init = ${where.init}`,

@@ -52,20 +52,20 @@ export function dropRolesWithErrors(
     const declaration = isValid ? undefined : declarationAt(span);
     if (declaration !== undefined) withErrors.add(declaration);
   }
-  // Skip references to ensembles: without the ensemble's servers, the role's ZooKeeper URL is already invalid.
-  const others = references.filter(({ kind }) => kind !== "ensemble");
-  const uses = groupBy(others, ({ target }) => declarationAt(target));
+  const uses = groupBy(references, ({ target }) => declarationAt(target));
   // The loop also visits the declarations that it adds.
   for (const declaration of withErrors) {
     if (declaration.kind === "cluster" || declaration.kind === "include") return undefined;
+    if (declaration.kind === "ensemble") {
+      // Drop all ensembles, or URLs of a dropped ensemble would be compared with the servers of a different one.
+      for (const { syntax } of cluster.ensembles) withErrors.add(syntax);
+      // Its users can still be checked, unless it may be an alias, whose servers differ from those of the masters.
+      if (declaration.selector !== undefined) continue;
+    }
     for (const { span } of uses.get(declaration) ?? []) {
       const user = declarationAt(span);
       if (user !== undefined) withErrors.add(user);
     }
-  }
-  // Drop all ensembles, or URLs of a dropped ensemble would be compared with the servers of a different one.
-  if (cluster.ensembles.some(({ syntax }) => withErrors.has(syntax))) {
-    for (const { syntax } of cluster.ensembles) withErrors.add(syntax);
   }
   const hasNoErrors = ({ syntax }: { readonly syntax: RoleSyntax }): boolean => !withErrors.has(syntax);
   const { masters } = cluster;

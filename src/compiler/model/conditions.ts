@@ -5,7 +5,7 @@ import { inVersionRange } from "../catalog/version.ts";
 import { ifKnown, matches } from "../../support/secret.ts";
 import type { FeatureLimit } from "../targets/target.ts";
 import { settingOf, type Member, type Setting } from "./cluster.ts";
-import { hasValue, isNameSet, isSet, wordOf } from "./option-values.ts";
+import { hasValue, isInvalid, isNameSet, isSet, wordOf } from "./option-values.ts";
 import { passedText } from "./secret-settings.ts";
 
 /** Whether a fact applies. False if it depends on an invalid value. `own` is the setting that the fact describes. */
@@ -68,7 +68,7 @@ function optionMeets(member: Member, option: string, condition: Condition): bool
   const { is, not, like, unlike, lacking, below, powerOfTwo } = condition;
   const facts = member.role.target.options.get(option);
   if (facts === undefined) return isNameSet(member, option);
-  if (member.invalidOptions.has(option)) return undefined;
+  if (isInvalid(member, facts)) return undefined;
   const setting = settingOf(member, option);
   if ([like, unlike, lacking, below, powerOfTwo].some((each) => each !== undefined)) {
     return setting !== undefined && settingMeets(setting, condition);

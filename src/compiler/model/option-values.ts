@@ -1,6 +1,6 @@
 // Tests a member's option values, whether they come from the cluster file, a variable or a default.
 import { listOf, type Condition } from "../catalog/condition.ts";
-import type { OptionFacts } from "../catalog/option.ts";
+import { familyOf, type OptionFacts } from "../catalog/option.ts";
 import { entryForVersion } from "../catalog/version.ts";
 import { settingOf, type Member, type Setting } from "./cluster.ts";
 import { layoutOf } from "./layout-of.ts";
@@ -31,9 +31,14 @@ export function hasValue(member: Member, name: string, wanted: string): boolean 
     .includes(wanted);
 }
 
+/** Whether the option has a value that was rejected. For `group.N`, that is any option such as `group.1`. */
+export function isInvalid({ invalidOptions }: Member, { name }: OptionFacts): boolean {
+  return invalidOptions.has(name) || [...invalidOptions].some((key) => familyOf(key) === name);
+}
+
 /** Whether the option is set in the cluster file, as a Java property, or by an environment variable. */
 export function isSet(member: Member, facts: OptionFacts): boolean {
-  if (member.invalidOptions.has(facts.name)) return true;
+  if (isInvalid(member, facts)) return true;
   const setting = facts.name.endsWith(".N")
     ? [...member.settings.values()].find(({ option }) => option.facts === facts)
     : settingOf(member, facts.name);

@@ -108,7 +108,7 @@ export abstract class Reader extends GrammarParser<Parts> {
     if (this.isNext(t.Comma) || this.startsDeclaration()) return false;
     const isSeparated = this.isNext(t.Separator, 0);
     if (this.isNext(t.Word) || this.isNext(t.Text)) {
-      if (this.isNext(t.Equals, 2)) return false;
+      if (this.isNext(t.Equals, 2) || (!isSeparated && this.isNext(t.LeftBrace, 2))) return false;
       // The value in `zk: zk1:2181` lacks quotes.
       if (this.isNext(t.Colon, 2)) return isSeparated && this.sameLine();
     }

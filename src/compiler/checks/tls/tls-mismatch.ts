@@ -60,7 +60,7 @@ agents on a[1..2]`,
       ] as const) {
         const [required] = tlsRequiredBy(strict);
         if (required?.at === undefined) continue;
-        const without = other.members.filter((member) => tlsOf(member, cluster).at === undefined);
+        const without = other.members.filter((member) => lacksTls(member, cluster));
         const [lacking] = without;
         if (lacking === undefined) continue;
         const nodes = without.length === other.members.length ? [] : nodeNames(without);
@@ -92,6 +92,11 @@ interface Tls {
   /** The variable with which a member also accepts and opens unencrypted connections. */
   readonly optional: string | undefined;
   readonly isOptional: boolean;
+}
+
+function lacksTls(member: Member, cluster: Cluster): boolean {
+  const { name, at } = tlsOf(member, cluster);
+  return at === undefined && !member.invalidOptions.has(name);
 }
 
 /** A member's TLS settings for connections to or from masters. Most frameworks use libmesos. */

@@ -63,10 +63,11 @@ export function makeNodes(files: readonly FileSyntax[], context: NodesContext): 
     const block = readBlock(syntax.block, nodeBlock, report);
     if (pattern === undefined) continue;
     const expansion = expandPattern(pattern.text);
-    if ("problem" in expansion) {
-      const { start, end } = expansion.problem;
-      if (pattern.hasError !== true)
+    if ("problem" in expansion || pattern.hasError === true) {
+      if ("problem" in expansion && pattern.hasError !== true) {
+        const { start, end } = expansion.problem;
         report(diagnosePattern(pattern.text, expansion.problem, partOf(pattern.span, start, end)));
+      }
       rejectedPrefixes.push(pattern.text.slice(0, Math.max(0, pattern.text.search(/[[\]{]|\d+\.\./))));
       continue;
     }

@@ -73,6 +73,20 @@ describe("an error does not hide problems elsewhere", () => {
   });
 });
 
+test.each([
+  ["a key without a value before a section", "ensemble other on x* { bogus  jvm { heap = 1GB } }", ["syntax-error"]],
+  ["a node pattern without its `[`", "node y1..3] at 10.0.2.[1..3]\nensemble other on y[1..3]", ["syntax-error"]],
+  ["an option of a family", "ensemble other on x* { group.1 = { a: [] }  weight.1 = 2 }", ["wrong-type"]],
+  [
+    "an alias",
+    'ensemble other { bogus\n servers = ["zk.example.com:2181"]  alias_of = main }\nagents on x* { master = other/mesos }',
+    ["syntax-error"],
+  ],
+])("an error in %s causes no others", (_, text, expected) => {
+  const base = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\nnode x[1..3] at 10.0.1.[1..3]\nensemble main on m*";
+  expect(codesIn(diagnosticsOf(`${base}\nmasters on m* { zk = main/mesos }\n${text}\n`))).toEqual(expected);
+});
+
 describe("an invalid value counts as set", () => {
   test.each([
     ["credentials-missing", "masters on m[1..3] { authenticate_agents = true  authenticators = x }", "authenticators"],
@@ -185,7 +199,8 @@ describe("an error causes no follow-on errors", () => {
     for (const option of someOf(options)) {
       const damaged = everyRole(name, `"${option}" = $nowhere`);
       expect(damaged).toContain("$nowhere");
-      expect(followOnErrors(damaged, everywhere), option).toEqual([]);
+      // Mesos can't authenticate, so it conflicts with any value of `users`.
+      expect(followOnErrors(damaged, everywhere), option).toEqual(option === "users" ? ["requirement-unmet"] : []);
     }
   });
 });
