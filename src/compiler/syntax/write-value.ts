@@ -1,4 +1,5 @@
 // Builds values and prints them as source code.
+import { invisible } from "../../../grammar/scan.ts";
 import type { EntrySyntax, StringSyntax, ValueSyntax, WordSyntax } from "./syntax.ts";
 
 /** A syntax node without a source location. */
@@ -57,15 +58,22 @@ function writeEntry({ key, value }: New<EntrySyntax>): string {
   return `${writeValue(key)}: ${value === undefined ? "" : writeValue(value)}`;
 }
 
+/** The parser removes invisible characters from strings, and rejects control characters. */
+const unwritable = new RegExp(String.raw`[${invisible}\0-\x08\x0b-\x1f\x7f\ufffd]`, "g");
+
+function escapeInvisible(text: string): string {
+  return text.replaceAll(unwritable, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`);
+}
+
 /** JSON is easier to read between `"""`, without a backslash before each quote. */
 function writeString({ parts }: New<StringSyntax>): string {
   const text = parts.map((part) => (part.kind === "text" ? part.text : "")).join("");
   const isLong = text.includes('"') && !/"""|\\|"$/.test(text);
   const written = parts.map((part) => {
     if (part.kind === "interpolation") return `\${${part.path}}`;
-    if (isLong) return part.text.replaceAll("$", "\\$");
+    if (isLong) return escapeInvisible(part.text.replaceAll("$", "\\$"));
     const escaped = part.text.replaceAll(/["\\$]/g, String.raw`\$&`);
-    return escaped.replaceAll("\n", "\\n").replaceAll("\t", "\\t");
+    return escapeInvisible(escaped.replaceAll("\n", "\\n").replaceAll("\t", "\\t"));
   });
   return isLong ? `"""${text.startsWith("\n") ? "\n" : ""}${written.join("")}"""` : `"${written.join("")}"`;
 }

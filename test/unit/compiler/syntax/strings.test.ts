@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { decodeString } from "../../../../src/compiler/syntax/strings.ts";
+import { valueOf, writeValue } from "../../../../src/compiler/syntax/write-value.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 
 /** Decodes a string inside a larger source. */
@@ -80,4 +81,8 @@ describe('between """ and """', () => {
       written: ["\n  a ", "${b}", "\n  c\n  "],
     });
   });
+});
+
+test.each(["\u200b", "a\ufeffb", 'say "\u00ad" twice', "a\rb", "\u001b[0m"])("%j is read as it was written", (text) => {
+  expect(decode(writeValue(valueOf(text)))).toMatchObject({ parts: [text], faults: [] });
 });

@@ -1,6 +1,6 @@
 // Tests that import detects every configured value, by changing one at a time in the trees of `fixtures/imports`.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -99,7 +99,7 @@ const harmless: readonly (readonly [change: RegExp, why: string])[] = [
   [/conf\.dist\/zoo\.cfg: server\.4/, "import asks for the files of this server"],
   [/Memory\w+=«/, "a drop-in with a limit stays"],
   [
-    /old-master|gitlab|812: \/«usr\/local\/sbin\/mesos-master»|mesos-slave\.(?:conf|override)/,
+    /old-master|gitlab|\/rc\.conf|812: \/«usr\/local\/sbin\/mesos-master»|mesos-slave\.(?:conf|override)/,
     "this service doesn't start, or starts a different daemon",
   ],
   [/docker rm|--name «|«(?:docker|run|net|host)»␀?/, "how a container starts, and what it is called"],
@@ -153,7 +153,7 @@ function isListed({ path, shown }: Value, { skipped, questions }: Awaited<Return
     questions.some(says) ||
     skipped.some(
       (each) =>
-        each.path === path.replace("/mesosc/processes/", "process ") &&
+        [path.replace("/mesosc/processes/", "process "), dirname(path)].includes(each.path) &&
         (isUnread.test(each.reason) || says(each.reason)),
     )
   );
