@@ -60,8 +60,8 @@ export async function compareOutput(
     shell.messages.write(
       `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets that Git ignores.\n`,
     );
-  const verdict =
-    differences === 0 ? "is up to date" : `is out of date: ${pluralize(differences, "file")} would change`;
+  const unchanged = skipped === 0 ? "is up to date" : "has no differences in the other files";
+  const verdict = differences === 0 ? unchanged : `is out of date: ${pluralize(differences, "file")} would change`;
   shell.messages.write(`${visible(directory)} ${verdict}\n`);
   return differences === 0 ? 0 : 1;
 }

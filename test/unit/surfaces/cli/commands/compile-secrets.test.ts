@@ -127,6 +127,7 @@ ensemble main on z* { users { app = secret("env:PW") } }`;
     const copy = clone(folder);
     const check = (PW: string) => mesosc(["compile", "--check"], { folder: copy, environment: { PW } });
     expect(await check("hunter2")).toMatchObject({ exitCode: 0, messages: expect.stringContaining("Not compared") });
+    expect((await check("hunter3")).messages).not.toContain("up to date");
     cpSync(join(folder, "out/.mesosc.key"), join(copy, "secrets/out.digest-key"));
     expect(await check("hunter2")).toMatchObject({
       exitCode: 0,
