@@ -65,12 +65,6 @@ export const regressions: readonly Regression[] = [
       "masters with agents / plan / leader 0 / files-prevent-registration at the start / controller-is-killed before the check after the restart of mesos-master / repeat",
     ],
   },
-  // The plan restarted the agents before it started the only master.
-  {
-    scenarios: [
-      "agents: between two restarts of the masters / restart / leader 2 / m1 is-reinstalled before the restart of mesos-slave on a1 / no-state",
-    ],
-  },
   // The only master came back with its previous files after its log was copied.
   {
     fix: "paused_master",

@@ -1,6 +1,6 @@
 // The order of the groups' stages, compared with an exhaustive search.
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { assert, describe, expect, test } from "vitest";
 import { sha256 } from "../../../../src/compiler/emit/digest.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
@@ -119,6 +119,24 @@ describe("the order of the steps", () => {
   test("starts a new framework only when the masters accept it", () => {
     const after = { masters: { ...tls.after.masters, ...downgrade }, chronos: tls.after.chronos ?? {} };
     expect(outline(planOf({ before: { chronos: null }, after }))).toBe("mesos-master, start chronos");
+  });
+
+  test("starts the only master before it restarts the agents", () => {
+    const files = 'LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c"';
+    const cluster = (agents: string, masters: string): string => `cluster c { }
+node m1 at 10.0.8.1
+node a[1..2] at 10.0.7.[1..2]
+ensemble main on m1
+masters on m1 { environment { ${masters} } }
+agents on a* { environment { ${agents} } }`;
+    const strict = `LIBPROCESS_SSL_ENABLED = true  ${files}`;
+    const deployed = deployedState(cluster("", ""));
+    assert(deployed !== undefined);
+    // The master's host was reinstalled.
+    const former = { ...deployed, nodes: deployed.nodes.filter(({ name }) => name !== "m1") };
+    const analysis = analysisOf(cluster(`${strict}  LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true`, strict));
+    assert(analysis.checked !== undefined);
+    expect(outline(planChange(former, analysis.checked, analysis))).toMatch(/start mesos-master.*, mesos-slave/);
   });
 
   test("doesn't rely on ACLs of which the state file has only a digest", () => {
