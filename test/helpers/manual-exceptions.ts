@@ -5,13 +5,10 @@ export const untestable: Readonly<Record<string, string>> = {
   "docs/pipelines.md#check-pull-requests: gh pr comment": "It needs a pull request on GitHub.",
   "docs/mesos/upgrade.md#upgrade-mesos-and-its-frameworks: install='yum":
     "It needs a Red Hat host, and a repository with Mesos.",
-};
-
-/** Commands that could run in a test, with what that test would need. */
-export const notYetTested: Readonly<Record<string, string>> = {
-  "docs/mesos/security.md#tls: mesosc apply": "the real Mesos, built with TLS",
-  "docs/reference/performance.md#run-the-benchmark": "20 minutes on an idle machine, and a clone with its history",
-  "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- zookeeper": "well over 6 minutes",
+  "docs/reference/performance.md#run-the-benchmark: npm run bench":
+    "Its results need an idle machine for 20 minutes. A test runs two of its parts.",
+  "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- zookeeper":
+    "It restarts ensembles for every option of three releases, for a person to judge. A test surveys two options.",
 };
 
 /** Commands that are the tests themselves. They can have variables and arguments. */

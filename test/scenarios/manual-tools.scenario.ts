@@ -100,6 +100,11 @@ output "password" {
 describe("the developers' tools", () => {
   const shell = shellIn({ folder: root });
 
+  test.skipIf(lacks("git"))("run two parts of the benchmark", async () => {
+    const output = await follow("docs/reference/performance.md#run-the-benchmark: npm run bench -- check", shell);
+    expect(output).toMatch(/10,000 lines[^]*1,000 nodes/);
+  });
+
   test.skipIf(lacks("java"))("survey the installed versions of Java", async () => {
     const output = await follow(
       "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- java",

@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { assert, describe } from "vitest";
 import type { StatusJson } from "../../src/operations/status/status-json.ts";
+import { follow } from "../helpers/manual.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
@@ -89,6 +90,13 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       await change(cluster, clusterFile());
     },
   );
+
+  mesosScenario("the manual's commands enable TLS", { isFinal: true }, async (cluster) => {
+    cluster.checkout.write("prod.mesos", withTls);
+    const values = { apply: `apply --yes --ssh-config "$SSH_CONFIG" ${patience} --set clients_updated=all` };
+    await follow("docs/mesos/security.md#tls", (script) => cluster.checkout.run(script, { deadline: 900 }), { values });
+    await assertEncrypted(cluster);
+  });
 
   // TLS makes this race likely. Resetting the masters' connections during the election makes it certain.
   mesosScenario("the elected master loses its first request", { isFinal: true }, async (cluster) => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { manualPages } from "../../helpers/doc-pages.ts";
-import { notYetTested, runByCi, testSuites, untestable } from "../../helpers/manual-exceptions.ts";
+import { runByCi, testSuites, untestable } from "../../helpers/manual-exceptions.ts";
 import { commandsIn, follow, select, shellIn, type Command } from "../../helpers/manual.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -21,7 +21,7 @@ function selectorsIn(source: string): string[] {
 
 const otherFiles = testFiles.filter((file) => join(root, file) !== import.meta.filename);
 const followed = otherFiles.flatMap((file) => selectorsIn(read(file)));
-const listed = [...Object.keys(untestable), ...Object.keys(notYetTested), ...runByCi];
+const listed = [...Object.keys(untestable), ...runByCi];
 
 const selectAll = (selectors: readonly string[]): Command[] => selectors.flatMap((each) => select(each, commands));
 const tested = new Set([...commands.filter(({ isExample }) => isExample), ...selectAll(followed)]);
