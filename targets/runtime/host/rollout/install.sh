@@ -172,9 +172,10 @@ start_cron() {
 }
 
 run_daemon_command() {
-  # As an argument, a secret in the command would appear in the process list.
+  [ -n "${daemon_command-}" ] || return 0
+  # As an argument, a secret in the command would appear in the process list. A daemon that it starts must not inherit it.
   # shellcheck disable=SC2016
-  [ -z "${daemon_command-}" ] || daemon_command=$daemon_command with_install_log bash -c 'eval "$daemon_command"'
+  daemon_command=$daemon_command with_install_log bash -c 'export -n daemon_command; eval "$daemon_command"'
 }
 
 # Prints the end of the output if the command fails. A daemon that it starts must not keep the file lock or the connection.

@@ -22,6 +22,12 @@ run daemon_services=a "daemon_command=$interrupt"; run; run daemon_services=a da
     expect((await printedBy(steps)).split("\n")).toEqual(["137", "2", "4", "2", "0", "0"]);
   });
 
+  test("doesn't pass its command, which can contain a secret, to the programs that it starts", async () => {
+    const steps = `${prepare}
+run daemon_services=a 'daemon_command=: hunter2; env >/environment'; grep -c hunter2 /environment`;
+    expect(await printedBy(`${steps} || true`)).toBe("0\n0");
+  });
+
   test.skipIf(lacks("insserv"))("keeps a package from enabling its SysV script", async () => {
     const steps = `${prepare}; rm -f /etc/init.d/* /etc/rc?.d/*
 printf '%s\\n' '### BEGIN INIT INFO' '# '{'Provides: a',Required-St{art,op}:,'Default-Start: 2','Default-Stop: 0'} '### END INIT INFO' >/a
