@@ -8,17 +8,16 @@ import { mask } from "../../support/secret.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
 import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } from "./snapshot-lines.ts";
-import { textDifference } from "./unified.ts";
 
 const title = "# mesosc snapshot of cluster ";
 
-/** A file, a service or the operating system of one node. */
-interface Entry {
+/** A node, or one of its files, one of its services or its operating system. */
+export interface Entry {
   readonly host: Host;
-  readonly kind: "os" | "service" | "file" | "link" | "library";
+  readonly kind: "node" | "os" | "service" | "file" | "link" | "library";
   /** A name or a path, escaped. */
   readonly name: string;
-  /** The version of a service, or the mode and owner of a file. */
+  /** The address of a node, the version of a service, or the mode and owner of a file. */
   readonly details: string;
   readonly content: string;
 }
@@ -32,7 +31,15 @@ interface Block {
 
 /** With `selected`, has only those nodes. */
 export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string>): string {
-  const { hosts, entries } = collectEntries(trees, selected);
+  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected));
+}
+
+/** The order of the nodes in `all` doesn't matter, and so neither does the order of their declarations. */
+export function printEntries(cluster: string, all: readonly Entry[]): string {
+  const byNode = groupBy(all, ({ host }) => host.name);
+  const sorted = [...byNode.keys()].sort(compareNames).flatMap((name) => byNode.get(name) ?? []);
+  const hosts = sorted.filter(({ kind }) => kind === "node").map(({ host }) => host);
+  const entries = sorted.filter(({ kind }) => kind !== "node");
   const shape = memoizeText(shapeOf);
   const variants = [...groupBy(withCommonPaths(entries), headingOf).values()].flatMap((same) => [
     ...groupBy(same, ({ content }) => shape(content)).values(),
@@ -46,7 +53,7 @@ export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string
   );
   const rows = hosts.map(({ name, address }) => (address === undefined ? [name] : [name, address]));
   const lines = [
-    `${title}${escapeText(trees.cluster)}`,
+    `${title}${cluster}`,
     "",
     ...[...groupBy(rows, (row) => row.length).values()]
       .flatMap(collapseRanges)
@@ -60,21 +67,15 @@ export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string
   return `${lines.join("\n")}\n`;
 }
 
-/** Both lists are sorted by node, so the order of the declarations doesn't matter. */
-function collectEntries(
-  trees: ClusterTrees,
-  selected: ReadonlySet<string> | undefined,
-): { readonly hosts: readonly Host[]; readonly entries: readonly Entry[] } {
+function collectEntries(trees: ClusterTrees, selected: ReadonlySet<string> | undefined): readonly Entry[] {
   // The cache also makes equal files share one string.
   const shown = memoizeText((content) => maskPlainPasswords(withoutCertificates(content)));
-  const nodes: { readonly host: Host; readonly entries: readonly Entry[] }[] = [];
+  const entries: Entry[] = [];
   for (const tree of trees.nodes()) {
     if (selected?.has(tree.node) === false) continue;
-    const host = { name: tree.node, address: tree.address };
-    nodes.push({ host, entries: entriesOf(tree, host, shown) });
+    entries.push(...entriesOf(tree, { name: tree.node, address: tree.address }, shown));
   }
-  nodes.sort((left, right) => compareNames(left.host.name, right.host.name));
-  return { hosts: nodes.map(({ host }) => host), entries: nodes.flatMap(({ entries }) => entries) };
+  return entries;
 }
 
 function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (content: string) => string): Entry[] {
@@ -90,7 +91,7 @@ function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (conten
     return isLibrary === true ? entry("library", path, details) : entry(kind, path, details, shown(mask(content)));
   };
   const services = Object.entries(releases).map(([name, version]) => entry("service", name, version));
-  return [entry("os", os), ...services, ...files.map(fileEntry)];
+  return [entry("node", "", host.address), entry("os", os), ...services, ...files.map(fileEntry)];
 }
 
 /** A renewal doesn't change the configuration. */
@@ -99,7 +100,7 @@ function withoutCertificates(content: string): string {
 }
 
 /** Gives `/data/zk1/myid` and `/data/zk2/myid` one name. A path that merely contains the name of one node stays as it is. */
-function withCommonPaths(entries: readonly Entry[]): readonly Entry[] {
+export function withCommonPaths(entries: readonly Entry[]): readonly Entry[] {
   const generalized = entries.map((entry) => generalize(entry.name, entry.host));
   const paths = groupBy(entries.keys(), (index) => generalized[index]);
   return entries.map((entry, index) => {
@@ -136,15 +137,4 @@ export function isSnapshot(text: string): boolean {
 /** Undefined if the text doesn't start like a snapshot. */
 export function clusterOfSnapshot(text: string): string | undefined {
   return text.startsWith(title) ? text.slice(title.length).split("\n", 1)[0] : undefined;
-}
-
-/** A unified diff whose hunks name their file and its nodes. */
-export function snapshotDifference(path: string, before: string, after: string): string {
-  let [section, heading] = ["", ""];
-  const headings = before.split("\n").map((line) => {
-    if (line.startsWith("on ")) [section, heading] = [line, ""];
-    else if (/^(?:file|link) /.test(line)) heading = line.split(" ")[1] ?? "";
-    return line.startsWith(" ") ? `${heading} ${section}`.trim() : section;
-  });
-  return textDifference(path, before, after, (index) => headings[index] ?? "");
 }

@@ -14,8 +14,6 @@ export interface Side {
 /** Whether the content may be shown. */
 export type Visibility = "shown" | "secret";
 
-type HeadingAt = (index: number) => string;
-
 /** A diff in git's extended format, ending in a newline. */
 export function unifiedDifference(
   path: string,
@@ -36,10 +34,10 @@ export function unifiedDifference(
   return lines.join("\n") + "\n";
 }
 
-/** A diff of two files with the same name, without git's first line. `headingAt` labels a hunk by the index of its first changed line in `before`. */
-export function textDifference(path: string, before: string, after: string, headingAt?: HeadingAt): string {
+/** A diff of two files with the same name, without git's first line. */
+export function textDifference(path: string, before: string, after: string): string {
   const name = (side: string): string => quoted(`${side}/${path}`);
-  return [`--- ${name("a")}`, `+++ ${name("b")}`, ...hunkLines(before, after, headingAt)].join("\n") + "\n";
+  return [`--- ${name("a")}`, `+++ ${name("b")}`, ...hunkLines(before, after)].join("\n") + "\n";
 }
 
 /** Decodes bytes; undefined if they are not UTF-8 text. */
@@ -75,14 +73,14 @@ function contentLines(
 // With more changed lines, the shortest diff takes long to find and is no easier to read.
 const MOST_EDITS = 4000;
 
-function hunkLines(before: string, after: string, headingAt?: HeadingAt): readonly string[] {
-  const options = { context: 3, maxEditLength: MOST_EDITS };
+export function hunkLines(before: string, after: string, context = 3): readonly string[] {
+  const options = { context, maxEditLength: MOST_EDITS };
   const patch = structuredPatch("", "", before, after, "", "", options);
   if (patch === undefined) return wholeHunk(before, after);
-  return patch.hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => {
-    const heading = headingAt?.(oldStart - 1 + lines.findIndex((line) => !line.startsWith(" "))) ?? "";
-    return [`@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@ ${heading}`.trimEnd(), ...lines];
-  });
+  return patch.hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [
+    `@@ -${range(oldStart, oldLines)} +${range(newStart, newLines)} @@`,
+    ...lines,
+  ]);
 }
 
 function wholeHunk(before: string, after: string): readonly string[] {

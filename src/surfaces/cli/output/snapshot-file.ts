@@ -2,7 +2,8 @@
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { clusterOfSnapshot, isSnapshot, printSnapshot, snapshotDifference } from "../../../compiler/emit/snapshot.ts";
+import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
+import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";

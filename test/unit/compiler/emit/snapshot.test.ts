@@ -1,7 +1,8 @@
 // The text of a snapshot.
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
+import { snapshotDifference } from "../../../../src/compiler/emit/snapshot-diff.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
 import { expandPattern } from "../../../../src/compiler/link/names/patterns.ts";
@@ -138,6 +139,11 @@ test("every file can be restored from a snapshot, whatever its content", () => {
     const text = printSnapshot(trees);
     expect(text).not.toMatch(/[\0\r\u2028\ufeff]|[\t ]$/m);
     expect(restore(text)).toEqual(filesOf(trees));
+    const [first, ...others] = [...trees.nodes()] as [NodeTree, ...NodeTree[]];
+    const extended = treesOf([{ ...first, files: [...first.files, { path: "/new", content: "" }] }, ...others]);
+    expect(snapshotDifference("s", text, printSnapshot(extended))).toBe(
+      `${first.node}: added file /new\n+ 0644 root:root\n`,
+    );
   });
   fc.assert(property, runs(600));
 });
@@ -155,6 +161,9 @@ test("without secrets, the golden cases have the same files, modes and owners as
     const text = await snapshot({ ...input, files: { ...files, ...given.otherFiles } });
     expect(withoutSecrets(restore(text)), name).toEqual(withoutSecrets(restore(printSnapshot(generate(checked)))));
     expect(Object.keys(restore(text)).sort(), name).toEqual(Object.keys(filesOf(generate(checked))).sort());
+    expect(snapshotDifference("s", text, `${text}\non zz\n`.replace("\n\n", "\n\nnode zz\n")), name).toBe(
+      "zz: added node\n",
+    );
     compared++;
   }
   expect(compared).toBeGreaterThan(20);
@@ -213,6 +222,68 @@ test("a new agent changes only the lists of nodes", async () => {
   const changed = changedLines(await agents(""), await agents("", 201));
   expect(changed.filter((line) => !/^[+-](?:node |on | +\{\{1\}\} = r2 on )/.test(line))).toEqual([]);
   expect(changed.length).toBeLessThanOrEqual(8);
+});
+
+describe("the difference between two snapshots", () => {
+  const zoo = "file /etc/zookeeper/conf/zoo.cfg";
+  const servers = (settings: string, nodes = "zk[1..3] at 10.0.0.[1..3]"): Promise<string> =>
+    snapshot({ source: { text: `cluster c { os = debian12 }\nnode ${nodes}\nensemble main on zk* { ${settings} }` } });
+  const linesBetween = (before: string, after: string): readonly string[] =>
+    snapshotDifference("c.snap", before, after).match(/^(?!@@).+/gm) ?? [];
+
+  test("has three lines for a setting on one node", async () => {
+    const [before, after] = [await servers(""), await servers("on zk3 { maxClientCnxns = 100 }")];
+    expect(changedLines(before, after).length).toBeGreaterThan(20);
+    expect(snapshotDifference("c.snap", before, after)).toMatch(
+      /^zk3: .*\n@@ -\d+,0 \+\d+ @@\n\+ maxClientCnxns=100\n$/,
+    );
+    expect(linesBetween(after, before)).toEqual([`zk3: changed ${zoo}`, "- maxClientCnxns=100"]);
+  });
+
+  test("lists an added or removed node without its files", async () => {
+    const [before, after] = [await agents(""), await agents("", 202)];
+    expect(linesBetween(before, after)).toEqual(["a[201..202]: added node", "+ {{address}}"]);
+    expect(linesBetween(await agents("", 201), before)).toEqual(["a201: removed node", "- 10.0.2.201"]);
+  });
+
+  test("lists a change to all nodes once, although their values differ", async () => {
+    const lines = linesBetween(await agents(""), await agents('hostname = "${node.name}.${node.rack}.example.com"'));
+    expect(lines.filter((line) => !line.startsWith(" "))).toEqual([
+      expect.stringMatching(/^a\[1\.\.200\]: changed file /),
+      "-   --hostname={{address}} \\",
+      expect.stringMatching(/^\+ +--hostname=\{\{1\}\}/),
+    ]);
+    expect(lines).toHaveLength(5);
+  });
+
+  test.each([
+    [{ mode: 0o600 }, ["a: changed file /f", "- 0644 root:root", "+ 0600 root:root"]],
+    [{ content: "1\r\n" }, ["a: changed file /f", "- 1", "+ 1{{U+000D}}"]],
+    [{ content: "1" }, ["a: changed file /f", "- 1", "+ 1", "\\ No newline at end of file"]],
+    [{ path: "/g" }, ["a: removed file /f", "- 0644 root:root", "a: added file /g", "+ 0644 root:root", "+ 1"]],
+  ])("shows %j", (change, lines) => {
+    const printed = (file: Partial<TreeFile>): string =>
+      printSnapshot(treesOf([{ node: "a", address: undefined, files: [{ content: "1\n", ...file }] }]));
+    expect(linesBetween(printed({}), printed(change))).toEqual(lines);
+  });
+
+  test("is a diff of the texts after a merge conflict", async () => {
+    const text = await servers("");
+    const conflict = text.replace(/.*tickTime.*\n/, "<<<<<<< HEAD\n$&=======\n>>>>>>> other\n");
+    expect(linesBetween(conflict, text)).toEqual(expect.arrayContaining(["--- a/c.snap", "-<<<<<<< HEAD"]));
+  });
+
+  test("shows every edit of a line", async () => {
+    const text = await servers("on zk3 { maxClientCnxns = 100 }");
+    const lines = text.split("\n");
+    for (const [index, line] of lines.entries()) {
+      for (const edited of [[], [line, line], [`${line} `], [line.replace(/\d/, "999999")], [`${line}{{U+FFFFFF}}`]]) {
+        const before = lines.toSpliced(index, 1, ...edited).join("\n");
+        if (before !== text)
+          expect(snapshotDifference("c.snap", before, text), line).toMatch(/^[+-](?![+-]{2} )|: added/m);
+      }
+    }
+  });
 });
 
 test.each(["debian", "tarball", "container"])(

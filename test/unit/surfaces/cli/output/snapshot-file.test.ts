@@ -45,8 +45,11 @@ test("--check reports a missing snapshot, accepts a current one, and prints the 
   writeFileSync(join(folder, "cluster.mesos"), cluster.replace("100", "200"));
   const { exitCode, results } = await check();
   expect(exitCode).toBe(1);
-  expect(results).toMatch(/^@@ .* @@ \/etc\/zookeeper\/conf\/zoo.cfg on zk\[1..3\]$/m);
-  expect(results.match(/^[+-] .*/gm)).toEqual(["-  | maxClientCnxns=100", "+  | maxClientCnxns=200"]);
+  expect(results.match(/^(?!@@).+/gm)).toEqual([
+    "zk[1..3]: changed file /etc/zookeeper/conf/zoo.cfg",
+    "- maxClientCnxns=100",
+    "+ maxClientCnxns=200",
+  ]);
   // An existing snapshot implies the format.
   expect((await mesosc(["compile", "-o", "test/c.snap"], { folder })).exitCode).toBe(0);
   expect((await check()).exitCode).toBe(0);
@@ -57,6 +60,8 @@ test.each(["utf8", "utf16le"] as const)("--check accepts CRLF and a byte order m
   const folder = project({ "cluster.mesos": windows(cluster) });
   writeFileSync(join(folder, "c.snap"), windows((await run(project())).results), encoding);
   expect((await run(folder, "-o", "c.snap", "--check")).exitCode).toBe(0);
+  writeFileSync(join(folder, "cluster.mesos"), cluster.replace("100", "100  on zk3 { maxClientCnxns = 5 }"));
+  expect((await run(folder, "-o", "c.snap", "--check")).results).toMatch(/^zk3: .*\n@@.*\n- .*=100\n\+ .*=5\n$/);
 });
 
 test.each([
