@@ -39,7 +39,14 @@ export function formatRange(source: Source, range: Range): { readonly edits: rea
 
 function replacements(source: Source): { readonly parts: readonly Replacement[] } | Unformatted {
   const { file, diagnostics } = parse(source);
-  return diagnostics.length > 0 ? { diagnostics } : { parts: withCutsKept(print(source, align(arrange(file))), file) };
+  if (diagnostics.length > 0) return { diagnostics };
+  return { parts: withCutsKept(withLineEndingsOf(source, print(source, align(arrange(file)))), file) };
+}
+
+/** Uses CRLF if most lines of the source do, as in a Git clone with `core.autocrlf`. */
+function withLineEndingsOf({ text }: Source, parts: readonly Replacement[]): readonly Replacement[] {
+  if (text.split("\r\n").length <= text.split(/(?<!\r)\n/).length) return parts;
+  return parts.map((part) => ({ ...part, text: part.text.replaceAll("\n", "\r\n") }));
 }
 
 /** A space or a comma before a comment that cuts a value would make the cut look intended, and end its warning. */

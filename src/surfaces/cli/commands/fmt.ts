@@ -1,4 +1,5 @@
 // `mesosc fmt`: formats cluster files.
+import { readFileSync } from "node:fs";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
@@ -6,6 +7,7 @@ import { readMain } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { textDifference } from "../../../compiler/emit/unified.ts";
 import { format } from "../../../compiler/syntax/format.ts";
+import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { inputFiles } from "../input-files.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
@@ -56,7 +58,7 @@ function outcomeOf(file: string, shell: Shell) {
   const { identity: path, source } = readMain(realDisk, file, shell.folder, () => shell.readStandardInput());
   const result = format(source);
   const [after, diagnostics] = "text" in result ? [result.text, []] : [undefined, result.diagnostics];
-  return { file, path, before: source.text, after, diagnostics };
+  return { file, path, before: withoutMark(source.text), after, diagnostics };
 }
 
 /** Writes a file and prints its name, or prints what would change. Standard input is always printed. */
@@ -67,7 +69,7 @@ function finish({ file, path, before, after }: Outcome, mode: Mode, { results }:
   else if (mode === "compare") {
     results.write(textDifference(file === "-" ? "<stdin>" : file.replace(/^\/+/, ""), before, after));
   } else {
-    replaceFile(path, after);
+    replaceFile(path, encodeLike(readFileSync(path), after));
     results.write(`${visible(file)}\n`);
   }
 }

@@ -71,7 +71,12 @@ function expectFaithful(text: string): void {
     if (tokens.length > 0) expect(now[index]).toEqual(tokens);
   });
   expect(formatted(result)).toBe(result);
-  expect(result).not.toMatch(/\r|\t(?![^]*""")|\n\n\n(?![^]*""")/);
+  // All lines end alike, and a clone with `core.autocrlf` is formatted too.
+  const unix = result.replaceAll("\r\n", "\n");
+  const windows = unix.replaceAll("\n", "\r\n");
+  expect([unix, windows]).toContain(result);
+  expect(formatted(windows)).toBe(windows);
+  expect(unix).not.toMatch(/\r|\t(?![^]*""")|\n\n\n(?![^]*""")/);
 }
 
 function isSound(text: string): boolean {

@@ -66,7 +66,7 @@ const rules: readonly (readonly [rule: string, pairs: readonly (readonly [writte
       ],
       ["", ""],
       [" \n\n", ""],
-      ["\uFEFFlet a = 1\r\nlet b = 2\r\n", "let a = 1\nlet b = 2"],
+      ["\uFEFFlet a = 1\r\nlet b = 2\r\n", "let a = 1\r\nlet b = 2\r"],
     ],
   ],
   [

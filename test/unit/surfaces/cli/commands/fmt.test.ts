@@ -40,6 +40,25 @@ test("--check writes nothing and prints a diff", async () => {
   expect(await mesosc(["fmt", "--check", "b.mesos"], { folder })).toMatchObject({ exitCode: 0, results: "" });
 });
 
+const windows = (text: string): string => text.replaceAll("\n", "\r\n");
+
+test.each([
+  ["CRLF", (text: string) => Buffer.from(windows(text))],
+  ["a byte order mark", (text: string) => Buffer.from(`\ufeff${text}`)],
+  ["UTF-16", (text: string) => Buffer.from(`\ufeff${windows(text)}`, "utf16le")],
+])("%s is accepted and kept", async (_, saved) => {
+  const folder = temporaryFolder({ "a.mesos": saved(unformatted), "b.mesos": saved(canonical) });
+  expect(await mesosc(["fmt", "--check", "b.mesos"], { folder })).toMatchObject({ exitCode: 0 });
+  expect(await mesosc(["fmt"], { folder })).toMatchObject({ results: "a.mesos\n" });
+  expect(readFileSync(join(folder, "a.mesos"))).toEqual(saved(canonical));
+});
+
+test("mixed line endings become the more frequent one", async () => {
+  const formatted = async (input: string): Promise<string> => (await mesosc(["fmt", "-"], { input })).results;
+  expect(await formatted(`# a\n${windows(canonical)}`)).toBe(windows(`# a\n${canonical}`));
+  expect(await formatted(`# a\r\n${canonical}`)).toBe(`# a\n${canonical}`);
+});
+
 test("- is formatted to standard output", async () => {
   expect(await mesosc(["fmt", "-"], { input: unformatted })).toEqual({ exitCode: 0, results: canonical, messages: "" });
   expect((await mesosc(["fmt", "-", "--check"], { input: unformatted })).results).toMatch(/^--- a\/<stdin>\n/);
