@@ -32,6 +32,13 @@ const followOnErrors: Readonly<Record<string, readonly string[]>> = {
 };
 const allFollowOnErrors = Object.values(followOnErrors).flat();
 
+/** An included file that wasn't read can declare anything. */
+const afterUnreadFile = [...allFollowOnErrors, "amend-invalid"];
+
+function errorsWithout(keyword: string): readonly string[] {
+  return keyword === "include" ? afterUnreadFile : [...(followOnErrors[keyword] ?? []), `amend-invalid ${keyword}`];
+}
+
 /** A misspelled name leaves the intended declaration unused. */
 const unusedAfterUnknown: Readonly<Record<string, readonly string[]>> = {
   variable: ["unused-declaration let"],
@@ -89,7 +96,7 @@ function subjectOf({ data }: Diagnostic): string {
 }
 
 const followOnErrorsIn = memoize(({ isIncomplete, hasError, declarations }: FileSyntax): readonly string[] => {
-  if (isIncomplete === true) return [...allFollowOnErrors, "amend-invalid"];
+  if (isIncomplete === true) return afterUnreadFile;
   // References to a declaration may not be typed yet, or may contain the syntax error.
   const unused = hasError === true ? ["unused-declaration"] : [];
   return [...unused, ...declarations.flatMap(followOnErrorsOf)];
@@ -100,10 +107,10 @@ function followOnErrorsOf(declaration: DeclarationSyntax): readonly string[] {
     const keywords = candidateKeywords(declaration.keyword.text);
     // The keyword may be a daemon's name, in a declaration that uses the otherwise unused names.
     if (keywords.length === 0) return ["unused-declaration"];
-    return keywords.flatMap((keyword) => followOnErrors[keyword] ?? []);
+    return keywords.flatMap(errorsWithout);
   }
   if (declaration.kind === "include") {
-    return declaration.path === undefined || declaration.path.hasError === true ? allFollowOnErrors : [];
+    return declaration.path === undefined || declaration.path.hasError === true ? afterUnreadFile : [];
   }
   // An ensemble without a selector or block may have a half-typed name.
   const isHalfTyped =
@@ -111,7 +118,7 @@ function followOnErrorsOf(declaration: DeclarationSyntax): readonly string[] {
     declaration.modifier === undefined &&
     declaration.selector === undefined &&
     declaration.block === undefined;
-  return declaration.hasError === true || isHalfTyped ? (followOnErrors[declaration.kind] ?? []) : [];
+  return declaration.hasError === true || isHalfTyped ? errorsWithout(declaration.kind) : [];
 }
 
 /** The keywords that a half-typed word could be completed to or, if there are none, the most similar keyword. */

@@ -175,7 +175,7 @@ function notFound(
   change: DeclarationSyntax,
   others: readonly History[],
   inherited: readonly DeclarationSyntax[],
-): Words {
+): Words & { readonly what?: string } {
   const title = change.kind === "cluster" ? "cluster" : titleOf(change);
   if (others.some(({ written }) => written.length > 1)) {
     const help =
@@ -194,8 +194,8 @@ function notFound(
     return { message, label: "declared under a different name", help };
   }
   const near = name === undefined || change.kind === "node" ? undefined : nearest(name, inherited.flatMap(namesOf));
-  const help = isDrop(change) ? undefined : "to add a declaration, remove `amend`";
-  return { message, label: didYouMean(near, "not inherited"), help, nearest: near };
+  const help = isDrop(change) ? undefined : "include the file that declares it; to add a declaration, remove `amend`";
+  return { message, label: didYouMean(near, "not inherited"), help, nearest: near, what: change.kind };
 }
 
 function mismatch(

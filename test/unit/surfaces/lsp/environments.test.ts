@@ -1,5 +1,6 @@
 // The editor treats production as a cluster of its own, and as the base of staging.
 import { expect, test } from "vitest";
+import { openDiagnostics } from "../../../../src/surfaces/lsp/diagnostics.ts";
 import { codeAction } from "../../../../src/surfaces/lsp/requests/code-action.ts";
 import { completion } from "../../../../src/surfaces/lsp/requests/completion.ts";
 import { definition } from "../../../../src/surfaces/lsp/requests/definition.ts";
@@ -101,4 +102,23 @@ test("fix-all repeats its fixes, and skips one that would break staging", async 
   );
   const edits = [{ newText: masters.replace("'9';", "9") }];
   expect(actions).toMatchObject([{ edit: { documentChanges: [{ edits }] } }]);
+});
+
+test.each([
+  'include "../pr',
+  'include "../pr"',
+  'include "x*.mesos"',
+  'include "',
+  "include",
+  "include prod.mesos",
+  'inclde "prod.mesos"',
+  "incl",
+])("`%s` has one error, and the amendments have none", (line) => {
+  const { session } = open(`${dev.replace(/.*/, line)}drop masters\n`);
+  expect([...openDiagnostics(session).values()].flat().map(({ range }) => range.start.line)).toEqual([0]);
+});
+
+test("a misspelled keyword in production hides only the errors of amendments that it may cause", () => {
+  const session = openTexts({ "dev.mesos": `${dev}drop masters\n`, "prod.mesos": prod.replace("ensemble", "ensembl") });
+  expect(openDiagnostics(session).get(session.uri("dev.mesos"))).toMatchObject([{ range: { start: { line: 4 } } }]);
 });
