@@ -4,6 +4,7 @@ import { JsonError, locateJson, maskValues, type JsonEntry, type JsonNode } from
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hasPlainPassword } from "../../../support/plain-passwords.ts";
+import { tryTo } from "../../../support/try-to.ts";
 import { partSpan, plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
 import { diagnose, replaceText, reword, type Diagnostic, type Fix, type Words } from "../../diagnostics/code.ts";
@@ -198,14 +199,36 @@ function select(file: JsonFile, source: Source, request: JsonRequest, report: Re
   let node = unwrap(file.root, keys[0]);
   for (const [index, written] of keys.entries()) {
     if (node === undefined) return undefined;
-    // The escapes of JSON Pointer (RFC 6901).
-    const key = written.replaceAll("~1", "/").replaceAll("~0", "~");
+    const key = unescapeKey(written);
     const same = entriesOf(node).get(key);
     if (same === undefined) return report(missingKey(key, node, headOf(node), request));
     const entry = only(same);
     node = entry && unwrap(entry.value, keys[index + 1]);
   }
   return node && convert(node);
+}
+
+/** The escapes of JSON Pointer (RFC 6901). */
+function unescapeKey(written: string): string {
+  return written.replaceAll("~1", "/").replaceAll("~0", "~");
+}
+
+/** The escaped keys that can follow a pointer, in which a key with `${…}` matches every key. Secrets have none. */
+export function keysAfter(pointer: string, text: string): readonly string[] {
+  const root = text.length > maxValueSize ? undefined : tryTo(() => locateJson(withoutMark(text), maxJsonDepth));
+  const entriesIn = (node: JsonNode, next?: string): readonly JsonEntry[] => {
+    const value = next === "value" ? node : (outputOf(node) ?? node);
+    return value.kind === "map" && !isSensitive(node) ? value.entries : [];
+  };
+  let nodes = root === undefined ? [] : [root];
+  for (const written of pointer.split("/").filter((key) => key !== "")) {
+    nodes = nodes
+      .flatMap((node) => entriesIn(node, written))
+      .filter(({ key }) => !secretKey.test(key) && (written.includes("${") || key === unescapeKey(written)))
+      .map(({ value }) => value);
+  }
+  const readable = nodes.flatMap((node) => entriesIn(node)).filter(({ value }) => !isSensitive(value));
+  return [...new Set(readable.map(({ key }) => key.replaceAll("~", "~0").replaceAll("/", "~1")))];
 }
 
 /** As in Terraform, an entry whose value is `null` is omitted. */

@@ -1,5 +1,6 @@
 // `textDocument/completion`, and `completionItem/resolve`: documentation of the selected option.
 import { CompletionRequest, CompletionResolveRequest, type CompletionItem } from "vscode-languageserver";
+import { Clause, isOf, LeftBrace, Word } from "../../../../grammar/tokens.ts";
 import { declarationDocs, wordDoc } from "../../../compiler/link/values/language-settings.ts";
 import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
 import { changedBy, counterparts, itemsIn } from "../amended-items.ts";
@@ -10,7 +11,7 @@ import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestProducts } from "../suggest/clients.ts";
 import { suggestKinds, suggestTerms } from "../suggest/declared-names.ts";
-import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys } from "../suggest/fit.ts";
+import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, withSpace } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
@@ -161,14 +162,14 @@ async function suggestCodes(following: string): Promise<Suggestions> {
  * Suggests the declarations and settings of included files after `amend` and `drop`.
  * Undefined unless the cursor is at the keyword or the name after `amend` or `drop`.
  */
-function suggestInheritedDeclarations(
-  { analysis, source }: FilePosition,
-  { declaration: current, word, following }: Cursor,
-): Suggestions | undefined {
+function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor: Cursor): Suggestions | undefined {
+  const { declaration: current, word, following } = cursor;
   const typed = source.text.slice(current?.span.start ?? word.start, word.start);
-  const [, modifier, keyword = ""] = /^(amend|drop) +((?!masters|agents|cluster)[a-z]+ )?$/.exec(typed) ?? [];
+  const [, modifier, keyword = ""] = /^(amend|drop) +((?!masters|cluster)[a-z]+ +)?$/.exec(typed) ?? [];
   if (modifier === undefined) return undefined;
-  if (following.length > 0) return [];
+  const [next] = following;
+  // Before a name, only its keyword is missing.
+  const end = isOf(next, Word) && !isOf(next, Clause) ? ` ${next?.image}` : "";
   const included = includedBy(analysis.includes)(source);
   const declarations = analysis.files.flatMap((file) => (included.has(file.span.source) ? file.declarations : []));
   const labels = declarations.flatMap((declaration) => {
@@ -176,12 +177,17 @@ function suggestInheritedDeclarations(
     const last = analysis.amendments.get(declaration)?.written.at(-1) ?? declaration;
     if (last !== declaration || last.modifier?.text === "drop" || kind === "include" || kind === "unknown-declaration")
       return [];
+    if ((kind === "let" || kind === "group") && (isOf(next, LeftBrace) || isOf(next, Clause))) return [];
     if (kind === "cluster") return modifier === "amend" ? kind : [];
     return titleOf(declaration);
   });
-  return [...new Set(labels)]
-    .filter((label) => label.startsWith(keyword))
-    .map((label) => ({ kind: "value", label: label.slice(keyword.length) }));
+  const start = keyword.replace(/ +/, " ");
+  const parts = [...new Set(labels)]
+    .filter((label) => label.startsWith(start) && label.endsWith(end))
+    .flatMap((label) => label.slice(start.length, label.length - end.length) || []);
+  // The name of agents is optional.
+  const clauses = start === "agents " ? fitClauses([suggestClause("on", clauseDetails["on"])], cursor) : [];
+  return [...parts.map((label) => withSpace({ kind: "value", label }, word, next)), ...clauses];
 }
 
 function suggestInheritedKeys({ analysis }: FilePosition, { declaration, narrowing, section }: Cursor): Suggestions {

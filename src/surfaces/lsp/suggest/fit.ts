@@ -23,11 +23,12 @@ import { literal, type Completions, type Suggestion, type Suggestions } from "..
 import type { Cursor } from "../cursor.ts";
 
 /** Before another declaration a new line is added. After a partial keyword only the keyword is replaced. */
-export function fitDeclarations(suggestions: Suggestions, { word, following }: Cursor): Suggestions {
+export function fitDeclarations(suggestions: Suggestions, { word, following, declaration }: Cursor): Suggestions {
   const [next] = following;
   if (next === undefined) return suggestions;
   if (declarationKeywords.includes(next.tokenType)) return suggestions.map((each) => withSuffix(each, "\n"));
-  return isEmpty(word) ? [] : suggestions.map(labelOnly);
+  const lacksHeader = isOf(next, LeftBrace) && (declaration?.span.end ?? 0) <= next.startOffset;
+  return isEmpty(word) && !lacksHeader ? [] : suggestions.map(labelOnly);
 }
 
 /** Skips `on`, `at`, `as` and `except` if they already follow. */
@@ -84,6 +85,8 @@ export function fitInPlace(suggestions: Suggestions, { expected, word, following
   if (next !== undefined && (isOf(next, Name) || isOf(next, LetReference))) {
     return isOf(second, LeftParenthesis) ? nothing : { suggestions, span: { ...word, end: endOf(next) } };
   }
+  // After an address, a brace opens the declaration's block. A value can be a map.
+  if (!isValue && isOf(next, LeftBrace)) return { suggestions, span: word };
   const isOther = [Text, LeftBracket, LeftBrace, LeftParenthesis].some((type) => isOf(next, type));
   return (isValue || expected === "address") && isOther ? nothing : { suggestions, span: word };
 }
@@ -107,6 +110,6 @@ function withSuffix(suggestion: Suggestion, more: string): Suggestion {
 }
 
 /** Adds a space if the next word would touch the suggestion. */
-function withSpace(suggestion: Suggestion, word: Span, next: Token | undefined): Suggestion {
+export function withSpace(suggestion: Suggestion, word: Span, next: Token | undefined): Suggestion {
   return isEmpty(word) && next?.startOffset === word.end && isOf(next, Word) ? withSuffix(suggestion, " ") : suggestion;
 }

@@ -1,5 +1,6 @@
 // Completions inside strings: interpolations, file paths and quoted values.
 import { dirname, resolve } from "node:path";
+import { keysAfter } from "../../../compiler/link/values/json-file.ts";
 import { literal, type Completions, type Suggestion, type Suggestions } from "../completion-items.ts";
 import type { Cursor, StringCursor } from "../cursor.ts";
 import type { FilePosition } from "../session.ts";
@@ -28,8 +29,13 @@ export function suggestInString(
     const paths = suggestPaths(position, cursor).map((path) => ({ ...path, snippet: literal(path.label + closer) }));
     return { suggestions: paths, span: span(offset - typed.length, tail) };
   }
+  const [, jsonPath, pointer = "", key = ""] = /^([^#]+)#(.*\/)?(.*)$/s.exec(text) ?? [];
+  if (cursor.callee === "json" && jsonPath !== undefined) {
+    const keys = keysAfter(pointer, position.analysis.host.file(jsonPath, source) ?? "").filter(isPlain);
+    return { suggestions: keys.map((label) => ({ kind: "option", label })), span: span(offset - key.length, /^[^/]*/) };
+  }
   const isInclude = cursor.declaration?.kind === "include";
-  const isPath = isInclude || cursor.callee === "file" || (cursor.callee === "json" && !text.includes("#"));
+  const isPath = isInclude || cursor.callee === "file" || cursor.callee === "json";
   const prefix = cursor.callee === "secret" ? /^file:/.exec(text)?.[0] : isPath ? "" : undefined;
   if (prefix !== undefined) {
     const typed = text.slice(prefix.length);
@@ -105,9 +111,13 @@ function suggestFiles({ clusterFile, source }: FilePosition, typed: string, exte
   const own = pathOf(source.uri);
   const folder = resolve(dirname(own), typed.slice(0, typed.lastIndexOf("/") + 1));
   return clusterFile.disk.entries(folder).flatMap(({ name, kind }): Suggestions => {
-    // Skips the rare names that would need escaping.
-    if (name.startsWith(".") || /["\\]|\$\{/.test(name) || resolve(folder, name) === own) return [];
+    if (name.startsWith(".") || !isPlain(name) || resolve(folder, name) === own) return [];
     if (kind === "folder") return [{ kind: "folder", label: `${name}/`, rank: 2 }];
     return name.endsWith(extension) ? [{ kind: "file", label: name }] : [];
   });
+}
+
+/** False for the rare names that would need escaping in a string. */
+function isPlain(name: string): boolean {
+  return name !== "" && !/["\\\p{Cc}]|\$\{/u.test(name);
 }

@@ -72,3 +72,67 @@ async function shownAt(session: Opened, text: string, offset: number): Promise<r
     return filterText.toLowerCase().startsWith(typed.toLowerCase());
   });
 }
+
+const base = `cluster prod
+let hosts = 10.0.0.8
+node m[1..3] at 10.0.0.[1..3]
+group g = m1
+ensemble main on m*
+masters on m*
+agents big on m*
+framework marathon as web on m1
+client kafka as events at 10.0.1.1
+`;
+
+// Each word can be completed, except for the new names in parentheses.
+test.each([
+  "node (a[1..2]) at (10.0.0.9,) $hosts",
+  "ensemble (two) on g except m3",
+  "(masters) on g",
+  "agents (small) on (m1,) m2",
+  "framework chronos as (jobs) on m1",
+  "client solr as (search) at (10.0.0.7,) m1",
+  "client solr at g",
+  "amend cluster (dev)",
+  "amend node m[1..3] at $hosts",
+  "amend ensemble main on m1",
+  "amend masters on m1",
+  "amend agents big on m1",
+  "amend agents on m1",
+  "amend framework web on m1",
+  "amend client events at m1",
+  "amend ensemble main ({) on g except m2",
+])("each word of `%s` is offered, whether or not a block follows", async (header) => {
+  const words = header.split(" ");
+  const session = openTexts({ "cluster.mesos": "", "prod.mesos": base });
+  for (const [index, word] of words.entries()) {
+    if (word.startsWith("(")) continue;
+    const before = `include "prod.mesos"\n${[...words.slice(0, index), ""].join(" ").replaceAll(/[()]/g, "")}`;
+    for (const typed of ["", word.slice(0, 1)]) {
+      for (const block of ["", " {}", "{\n}", " { a = 1 }", "\n{\n}"]) {
+        const text = `${before}${typed}${block}${before.includes("{") ? "\n}" : ""}\n`;
+        session.type(text);
+        const items = await offeredAt(session, text, before.length + typed.length);
+        expect(
+          items.map(({ label }) => label.split(" ")[0]),
+          text,
+        ).toContain(word);
+      }
+    }
+  }
+});
+
+test.each([
+  ["amend | {}", "ensemble main", "amend ensemble main {}"],
+  ["amend | main {}", "ensemble", "amend ensemble main {}"],
+  ["amend ens|e main {}", "ensemble", "amend ensemble main {}"],
+  ["amend ensemble |on m1 {}", "main", "amend ensemble main on m1 {}"],
+  ["amend let | = 10.0.0.9", "hosts", "amend let hosts = 10.0.0.9"],
+  ["client solr at | {}", "g", "client solr at g {}"],
+])("%s, %s", async (marked, label, expected) => {
+  const line = `include "prod.mesos"\n${marked}`;
+  const text = line.replace("|", "");
+  const items = await offeredAt(openTexts({ "cluster.mesos": text, "prod.mesos": base }), text, line.indexOf("|"));
+  const item = items.find((each) => each.label === label);
+  expect(item && accepted(text, item).split("\n")[1]).toBe(expected);
+});
