@@ -6,14 +6,15 @@
   entry: mesosc check .
   pass_filenames: false
   language: system
-  files: (\.mesos|(^|/)mesosc\.json)$
+  # A cluster can read any file, and pre-commit doesn't match deleted files.
+  always_run: true
 - id: mesosc-fix
   name: mesosc check --fix
   description: Applies the safe fixes to cluster files, and reports the remaining errors.
   entry: mesosc check --fix .
   pass_filenames: false
   language: system
-  files: (\.mesos|(^|/)mesosc\.json)$
+  always_run: true
 - id: mesosc-fmt
   name: mesosc fmt
   description: Formats cluster files in the canonical style.

@@ -44,11 +44,17 @@ interface InputFiles {
  * not expand, are expanded to cluster files in name order. Skips files that a mesosc.json excludes, with a message if
  * the file was named explicitly.
  */
-export async function inputFiles(operands: readonly string[], { folder, messages }: Shell): Promise<InputFiles> {
+export async function inputFiles(
+  operands: readonly string[],
+  { folder, messages, environment }: Shell,
+): Promise<InputFiles> {
   const files = new Set<string>();
   const settingsErrors: Diagnostic[] = [];
   for (const operand of operands.length === 0 ? ["."] : operands) {
     const expanded = expandOperand(operand, folder);
+    // The pre-commit hooks run for every commit, also in a repository without cluster files.
+    if (expanded?.length === 0 && environment["PRE_COMMIT"] === undefined)
+      throw new UsageError(`no *.mesos files in ${operand === "." ? "the current directory" : visible(operand)}`);
     for (const file of expanded ?? [inputFile(operand, folder)]) {
       const path = resolve(folder, file);
       const settings = file === "-" ? noSettings : await settingsOf(realDisk, dirname(path), folder);
@@ -64,12 +70,7 @@ export async function inputFiles(operands: readonly string[], { folder, messages
 function expandOperand(operand: string, folder: string): readonly string[] | undefined {
   const path = resolve(folder, operand);
   const found = operand === "-" ? undefined : statOf(path);
-  if (found?.isDirectory() === true) {
-    const files = filesBelow(path, ".mesos").map((name) => join(operand, name));
-    if (files.length === 0)
-      throw new UsageError(`no *.mesos files in ${operand === "." ? "the current directory" : visible(operand)}`);
-    return files;
-  }
+  if (found?.isDirectory() === true) return filesBelow(path, ".mesos").map((name) => join(operand, name));
   if (found !== undefined || !/[*?[{]/.test(operand)) return undefined;
   const files = globFiles(operand, folder);
   if (files.length === 0) throw new UsageError(`no files match ${visible(operand)}`);

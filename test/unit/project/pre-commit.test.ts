@@ -27,7 +27,7 @@ async function run(hook: Readonly<Record<string, string>>, files: Readonly<Recor
   expect(program).toBe("mesosc");
   const wanted = Object.keys(files).filter((name) => new RegExp(hook["files"] ?? "").test(name));
   const passed = hook["pass_filenames"] === "false" ? [] : wanted;
-  return mesosc([...words, ...passed], { folder: temporaryFolder(files) });
+  return mesosc([...words, ...passed], { folder: temporaryFolder(files), environment: { PRE_COMMIT: "1" } });
 }
 
 test("there is one hook each for `check`, `check --fix` and `fmt`", () => {
@@ -47,8 +47,8 @@ test.each(hooks.map((hook) => [hook["id"] ?? "", hook] as const))("%s fails for 
   expect((await run(hook, files)).exitCode).toBe(1);
 });
 
-test("changes to cluster files and settings trigger the check", () => {
-  const pattern = new RegExp(hooks[0]?.["files"] ?? "");
-  expect(["a.mesos", "x/a.mesos", "mesosc.json", "x/mesosc.json"].every((name) => pattern.test(name))).toBe(true);
-  expect(["a.txt", "notmesosc.json", "a.mesos.bak"].some((name) => pattern.test(name))).toBe(false);
+// With `files`, pre-commit would skip a commit that changes `hosts.json`, or only deletes a file.
+test.each(hooks.slice(0, 2))("$id runs for every commit, and passes without cluster files", async (hook) => {
+  expect(hook["always_run"]).toBe("true");
+  expect((await run(hook, { "README.md": "" })).exitCode).toBe(0);
 });
