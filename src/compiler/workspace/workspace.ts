@@ -113,14 +113,16 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
   const { disk, original, withholdsSecrets = false } = request;
   const filesRead = new Map<string, FileRead>();
   const read = (path: string, from: Source, isSecret = false): string | undefined => {
-    const own = (file: string): string | undefined => readReference(disk, file, from.name, main);
+    const own = (file: string, identity = main.identity): string | undefined => {
+      const text = readReference(disk, file, from.name, { ...main, identity });
+      const absolute = resolveReference(file, from.name, { identity });
+      if (text !== undefined && filesRead.get(absolute)?.isSecret !== true)
+        filesRead.set(absolute, { isSecret, hasText: (other) => other === text });
+      return text;
+    };
     const text = own(path);
-    const absolute = resolveReference(path, from.name, main);
-    if (text !== undefined && filesRead.get(absolute)?.isSecret !== true)
-      filesRead.set(absolute, { isSecret, hasText: (other) => other === text });
     if (text !== undefined || original === undefined) return text;
-    const current = (file: string): string | undefined =>
-      readReference(disk, file, from.name, { ...main, identity: original });
+    const current = (file: string): string | undefined => own(file, original);
     // Git has a node's certificate but not its key. If the certificate was replaced since, it stands in for both.
     const chain = path.replace(/(\/nodes\/[^/]+)\.pem$/, "$1.crt");
     const committed = own(chain);

@@ -32,6 +32,16 @@ export function printPlan(plan: Plan, format: (typeof planFormats)[number]): str
   );
 }
 
+/** Markdown for a change that starts to read the file `path`, whose contents can be in any part of the plan. */
+export function printPlanWithoutValues(plan: Plan, path: string): string {
+  const reason = `The details are omitted, because this change reads ${codeSpan(path)}, which is not in the repository.`;
+  const blocked = blockingDecisions(plan).length > 0 ? "**Blocked**: " : "";
+  return paragraphs([
+    [blocked + summarizeChanges(plan)],
+    [reason, "To see them, run `mesosc plan` without `--format`."],
+  ]);
+}
+
 /** Omits the blockers, which are printed before the plan as diagnostics. */
 function printText(plan: Plan): string {
   const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);

@@ -14,14 +14,21 @@ import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
 import { planChange, type Plan } from "../../../../operations/plan/plan.ts";
 import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
 import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
-import { countChanges, planFormats, printPlan } from "../../../../operations/plan/output/print-plan.ts";
+import {
+  countChanges,
+  planFormats,
+  printPlan,
+  printPlanWithoutValues,
+} from "../../../../operations/plan/output/print-plan.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { printUnknownVersions, readInstalled, saveInstalled, withInstalled } from "../../output/installed-versions.ts";
 import { locationOf } from "../../output/deployed-state.ts";
+import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
 import { analyzeFile, analyzeFiles, diskWithoutPem, printDiagnostics } from "../../analyze-files.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
+import { without } from "../../../../support/group-by.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { compare } from "../../../../compiler/record/compare.ts";
@@ -44,6 +51,8 @@ interface Baseline {
   readonly description: string;
   /** The state file, if the record comes from one. */
   readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
+  /** The files outside the repository that a git revision already reads. */
+  readonly outside?: readonly string[];
 }
 
 export const plan: CliCommand = {
@@ -91,7 +100,9 @@ export const plan: CliCommand = {
     if (state !== undefined && countChanges(change) === 0) await warnAboutStalePlaybook(shell, state.output, analysis);
     shell.messages.write(printUnreached(change.unreached, shell.messages.palette));
     const format = planFormats.find((each) => each === flags["format"]) ?? "text";
-    shell.results.write(printPlan(change, format));
+    const isComment = since !== undefined && format === "markdown";
+    const [exposed] = isComment ? without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []) : [];
+    shell.results.write(exposed === undefined ? printPlan(change, format) : printPlanWithoutValues(change, exposed));
     return flags["check"] === true && failsCheck(change) ? 1 : 0;
   },
 };
@@ -210,7 +221,8 @@ async function fromRevision(shell: Shell, file: string, revision: string, flags:
       );
     }
     const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
-    return { record, description: `${formerName ?? file} at git revision ${revision}` };
+    const outside = outsideFiles(analysis, file, shell.folder);
+    return { record, outside, description: `${formerName ?? file} at git revision ${revision}` };
   });
   const description = `an empty cluster, because ${file} doesn't exist at git revision ${revision}`;
   return baseline ?? { record: { cluster: undefined, nodes: [] }, description };

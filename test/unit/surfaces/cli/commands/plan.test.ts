@@ -1,6 +1,6 @@
 // `mesosc plan` shows how a change affects the hosts, and a safe order for it.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
@@ -358,6 +358,33 @@ describe.skipIf(lacks("git"))("--since", () => {
     expect(messages).not.toContain("error");
     expect(messages).toContain("comparing with c.mesos at git revision HEAD\n");
     expect(results).toMatch(/^m\[1\.\.2\] +marathon +new +start$/m);
+  });
+
+  test.each([
+    'environment { A = file("../token") } }',
+    'environment { A = file("link") } }',
+    'environment { A = file(".git/token") } }',
+    'environment { A = json("../token.json#/a") } }',
+    'environment { A = $a } }\ninclude "../token.mesos"',
+  ])("a comment omits the details while a change starts to read outside the repository: %s", async (rest) => {
+    const start = "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
+    const outside = { token: "hunter2", "token.json": '{ "a": "hunter2" }', "token.mesos": 'let a = "hunter2"' };
+    const folder = join(temporaryFolder({ ...outside, "repo/c.mesos": `${start}}` }), "repo");
+    const comment = async (): Promise<string> =>
+      (await mesosc(["plan", "--since", "HEAD", "--format", "markdown"], { folder })).results;
+    git(folder, "init", "--quiet");
+    git(folder, "add", ".");
+    git(folder, "commit", "--quiet", "--message", "before");
+    symlinkSync("../token", join(folder, "link"));
+    writeFileSync(join(folder, ".git/token"), "hunter2");
+    writeFileSync(join(folder, "c.mesos"), start + rest);
+    expect(await comment()).toMatch(/^1 restart\n\nThe details are omitted, because this change reads `\S+token/);
+    expect(await comment()).not.toContain("hunter2");
+    // The copy of a revision has no files outside the repository to include.
+    if (rest.includes("include")) return;
+    git(folder, "commit", "--quiet", "--all", "--message", "reviewed");
+    writeFileSync(join(folder, "c.mesos"), `${start}tickTime = 3000  ${rest}`);
+    expect(await comment()).toContain("3000");
   });
 
   test("plans the first rollout of a new cluster file", async () => {
