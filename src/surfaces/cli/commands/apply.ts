@@ -30,7 +30,7 @@ export const apply: CliCommand = {
     withBriefSshFlags(command);
     withClusterFlags(command);
     withExamples(command, {
-      "mesosc apply --yes --allow downtime": "deploy from CI, even with downtime",
+      "mesosc apply cluster.mesos": "show the plan, and ask before rolling it out",
     });
   },
   run,
