@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import esbuild from "esbuild";
 import { forBrowsers } from "./browser.mjs";
-import { licensesOf } from "./licenses.mjs";
+import { billOfMaterials, bundledPackages, licensesOf } from "./bundled-packages.mjs";
 import { compiledTargets, compileTargets } from "./targets.mjs";
 import { precompiledTemplates } from "./templates.mjs";
 
@@ -78,19 +78,21 @@ async function bundleCommands(name, ...plugins) {
 }
 
 async function buildProgram() {
-  const [metafile] = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
+  const metafiles = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
   writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
   copy(".config/launcher.cjs", "mesosc.js", 0o755);
-  await Promise.all([writeCodeCache("program", "compile", "-o", "dist/out"), writeCodeCache("check", "check")]);
-  rmSync(join(dist, "out"), { recursive: true });
-  return metafile;
+  // Without the walkthrough's settings, the cluster has diagnostics, so the caches include the code that prints them.
+  copy("fixtures/walkthrough/cluster.mesos", "cluster.mesos");
+  await Promise.all([writeCodeCache("program", "compile"), writeCodeCache("check", "check")]);
+  for (const name of ["cluster.mesos", "out"]) rmSync(join(dist, name), { recursive: true });
+  return metafiles;
 }
 
 /** Runs a command once, so that the bundle's cache has the functions that it calls. */
-function writeCodeCache(name, ...command) {
+function writeCodeCache(name, command) {
   const code = `const script = require("./dist/mesosc.js");
     process.once("exit", () => require("fs").writeFileSync("dist/${name}.cache", script.createCachedData()));`;
-  return node("-e", code, "mesosc", ...command, "fixtures/walkthrough/cluster.mesos");
+  return node("-e", code, "mesosc", command, "dist/cluster.mesos");
 }
 
 async function buildLibrary() {
@@ -155,5 +157,8 @@ rmSync(dist, { recursive: true, force: true });
 mkdirSync(dist);
 compileTargets();
 const [, ...metafiles] = await Promise.all([buildTypes(), buildProgram(), buildLibrary(), buildBrowserLibrary()]);
-writeFileSync(join(dist, "LICENSES.txt"), licensesOf(root, ...metafiles));
+const packages = metafiles.flat().flatMap((metafile) => bundledPackages(root, metafile));
+const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+writeFileSync(join(dist, "LICENSES.txt"), licensesOf(packages));
+writeFileSync(join(dist, "bom.cdx.json"), billOfMaterials(manifest, packages));
 copySchemas();

@@ -1,6 +1,6 @@
 // Benchmarks mesosc against peers, lower bounds and its previous release. docs/reference/performance.md describes the method.
 import { spawnSync } from "node:child_process";
-import { lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { join } from "node:path";
 import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.mjs";
@@ -122,7 +122,11 @@ function printMegabytes(name, megabytes, limit) {
 }
 
 async function measureCheck() {
-  const walkthrough = join(project, "fixtures/walkthrough/cluster.mesos");
+  // A copy, because the walkthrough's settings turn off its diagnostics, and can name codes that older builds lack.
+  const walkthrough = writeInput(
+    "walkthrough.mesos",
+    readFileSync(join(project, "fixtures/walkthrough/cluster.mesos")),
+  );
   await compare("check of the walkthrough", 41, (build) => mesosc(build, "check", walkthrough), {
     name: "node -e 0",
     limit: 3,

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import esbuild from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { licensesOf } from "../../.config/licenses.mjs";
+import { billOfMaterials, bundledPackages, licensesOf, packagesIn } from "../../.config/bundled-packages.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = join(here, "../..");
@@ -41,20 +41,24 @@ export async function packageExtension() {
     ...serverFiles.map((name) => [`server/${name}`, read(`dist/${name}`)]),
     ...targets.map((path) => [path, read(path)]),
   ];
-  const { code, licenses } = await bundle();
+  const { code, packages } = await bundle();
+  const serverPackages = packagesIn(read("dist/bom.cdx.json"))
+    .filter(({ location }) => location === "dist/program.cjs")
+    .map((each) => ({ ...each, location: "server/program.cjs" }));
   const entries = [
     ["[Content_Types].xml", strToU8(contentTypes)],
     ["extension.vsixmanifest", strToU8(packageManifest(manifest))],
     ["extension/package.json", strToU8(`${JSON.stringify(manifest, null, 2)}\n`)],
     ["extension/extension.cjs", code],
-    ["extension/LICENSES.txt", strToU8(licenses)],
+    ["extension/LICENSES.txt", strToU8(licensesOf(packages))],
+    ["extension/bom.cdx.json", strToU8(billOfMaterials(manifest, [...packages, ...serverPackages]))],
     ...files.map(([name, bytes]) => [`extension/${name}`, new Uint8Array(bytes)]),
   ];
   // The earliest date in a zip file, in local time, so that the output doesn't depend on the clock.
   return zipSync(Object.fromEntries(entries), { level: 9, mtime: new Date(1980, 0, 1) });
 }
 
-/** Bundles the extension with the language client. Returns the licenses of its packages as well. */
+/** Bundles the extension with the language client. Returns its packages as well. */
 async function bundle() {
   const { outputFiles, metafile } = await esbuild.build({
     absWorkingDir: root,
@@ -68,9 +72,10 @@ async function bundle() {
     legalComments: "none",
     logLevel: "warning",
     metafile: true,
+    outfile: "extension.cjs",
     write: false,
   });
-  return { code: outputFiles[0].contents, licenses: licensesOf(root, metafile) };
+  return { code: outputFiles[0].contents, packages: bundledPackages(root, metafile) };
 }
 
 const contentTypes = `<?xml version="1.0" encoding="utf-8"?>

@@ -2,6 +2,7 @@
 import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { validComponents } from "../../helpers/bill-of-materials.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { runAsync } from "../../helpers/installed.ts";
 
@@ -32,6 +33,16 @@ test("the package runs offline, has its licenses, and supports code written for 
   const licenses = readFileSync(join(installed, "dist/LICENSES.txt"), "utf8");
   expect(licenses).toMatch(/^chevrotain \d.*\n\n[^]+Apache License/m);
   expect(licenses).toMatch(/^ajv \d.*\n\n[^]+MIT/m);
+  const libraries = validComponents(readFileSync(join(installed, "dist/bom.cdx.json"), "utf8"));
+  for (const name of ["chevrotain", "ajv", "handlebars", "fast-glob"])
+    expect(libraries.get(name)).toContain("dist/program.cjs");
+  // This bundle isn't minified, so a comment names the source of each module.
+  const modules = readFileSync(join(installed, "dist/api.mjs"), "utf8").match(
+    /(?<=^\/\/ (?:\S*\/)?node_modules\/)(?!\S*node_modules)(?:@[^/]+\/)?[^/]+/gm,
+  );
+  const listed = [...libraries].filter(([, bundles]) => bundles.includes("dist/api.mjs")).map(([name]) => name);
+  expect(new Set(listed)).toEqual(new Set(modules));
+  if (existsSync(join(root, ".git"))) await ran("git", "-C", root, "check-ignore", archive);
 
   for (const page of ["README.md", "grammar/language.md", "docs/reference/grammar.md"]) {
     const links = [...readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)];

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import { packageExtension } from "../../../editors/vscode/package.mjs";
 import { commandNames } from "../../../src/surfaces/lsp/commands.ts";
 import { tokenTypes } from "../../../src/surfaces/lsp/tokens.ts";
+import { validComponents } from "../../helpers/bill-of-materials.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -81,6 +82,15 @@ describe("the package", () => {
     expect(text("extension/server/LICENSES.txt")).toMatch(/^chevrotain \d/m);
   });
 
+  test("has a bill of materials for exactly its two bundles", () => {
+    const libraries = validComponents(text("extension/bom.cdx.json"));
+    expect(libraries.get("vscode-languageclient")).toEqual(["extension.cjs"]);
+    expect(libraries.get("chevrotain")).toEqual(["server/program.cjs"]);
+    expect(libraries.get("vscode-jsonrpc")).toEqual(["extension.cjs", "server/program.cjs"]);
+    // Only the library for browsers has this package.
+    expect(libraries.has("path-browserify")).toBe(false);
+  });
+
   test("includes the grammar and a working mesosc", () => {
     expect(text("extension/mesos.tmLanguage.json")).toBe(
       readFileSync(join(root, "grammar/mesos.tmLanguage.json"), "utf8"),
@@ -91,9 +101,7 @@ describe("the package", () => {
       return [status, stdout.trim()];
     };
     expect(bundled("--version")).toEqual([0, manifest.version]);
-    expect(bundled("check", join(root, "fixtures/walkthrough/cluster.mesos")).join("\n")).toMatch(
-      /^0\n[^]*\n4 informational$/,
-    );
+    expect(bundled("check", join(root, "docs/examples/broken.mesos")).join("\n")).toMatch(/^1\nerror\[quorum-wrong\]/);
     expect(bundled("explain", "mesos-master", "quorum").join("\n")).toContain("quorum: option of Mesos master");
     // Previews and plans require the same files as those of the command line.
     const compile = ["compile", join(root, "docs/examples/kafka.mesos"), "-o", join(folder, "out")];

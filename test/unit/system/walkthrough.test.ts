@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { check, compile, snapshot } from "../../../src/surfaces/library/api.ts";
 import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
 import { expectGolden } from "../../helpers/golden.ts";
+import { shellIn } from "../../helpers/manual.ts";
 
 const folder = fileURLToPath(new URL("../../../fixtures/walkthrough", import.meta.url));
 const text = readFileSync(`${folder}/cluster.mesos`, "utf8");
@@ -112,8 +113,20 @@ test("services follow the operating system and the init system", async () => {
   expect(sysv["slave1/etc/rc.d/rc3.d/S80mesos-slave"]).toBe("-> ../init.d/mesos-slave");
 });
 
-test("apart from the age of its versions, there is one diagnostic", async () => {
-  const { ok, diagnostics } = await check({ source: { file: "cluster.mesos" }, folder });
-  const problems = diagnostics.filter(({ code }) => !code.startsWith("version-"));
-  expect({ ok, codes: problems.map(({ code }) => code) }).toEqual({ ok: true, codes: ["framework-single"] });
+test("the settings turn off exactly the cluster's diagnostics, which are only information", async () => {
+  const { diagnostics } = await check({ source: { text }, folder: temporaryFolder() });
+  const { severities } = JSON.parse(readFileSync(`${folder}/mesosc.json`, "utf8")) as { severities: object };
+  expect(Object.fromEntries(diagnostics.map(({ code }) => [code, "off"]))).toEqual(severities);
+  expect(diagnostics.filter(({ severity }) => severity !== "information")).toEqual([]);
+});
+
+test("the walkthrough prints the derived values and no diagnostics, and its suggestions work", async () => {
+  const out = `${temporaryFolder()}/out`;
+  const shell = shellIn({ folder: `${folder}/../..` });
+  const { exit, output } = await shell(`node .config/walkthrough.mjs ${out}`);
+  expect(exit).toBe(0);
+  expectGolden("walkthrough/output.txt", output.replaceAll(out, "out"));
+  const [, file = "", command = ""] = /^Open: (.*)\nTry: (.*)/m.exec(output) ?? [];
+  expect(readFileSync(file, "utf8")).toContain("server.3=");
+  expect(await shell(command)).toMatchObject({ exit: 0, output: expect.stringContaining("the address of master3") });
 });
