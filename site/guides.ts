@@ -1,25 +1,25 @@
-// The guides: one page for each text of the documentation, in the groups of the README.
+// The guides: one page for each text of the documentation, in the groups of its index.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { renderMarkdown } from "./markdown.ts";
 import type { Page, Section } from "./page.ts";
 
 const root = join(import.meta.dirname, "..");
 const read = (file: string): string => readFileSync(join(root, file), "utf8");
+const indexFile = "docs/README.md";
 
 interface Group {
   readonly title: string;
   readonly texts: readonly { readonly title: string; readonly file: string }[];
 }
 
-/** The tables under "Documentation" in the README. The README itself leads the first one. */
+/** The tables in the index. The README and the index itself lead the first one. */
 export function groups(): readonly Group[] {
-  const [, documentation = ""] = read("README.md").split(/^## Documentation$/m);
-  const [, ...parts] = documentation.split(/^### /m);
+  const [, ...parts] = read(indexFile).split(/^## /m);
   return parts.map((part, index) => {
     const links = [...part.matchAll(/(?<=^\|.*)\[(.+?)\]\((.+?)\)/gm)];
-    const texts = links.map(([, title = "", file = ""]) => ({ title, file }));
-    if (index === 0) texts.unshift({ title: "Overview", file: "README.md" });
+    const texts = links.map(([, title = "", file = ""]) => ({ title, file: posix.join("docs", file) }));
+    if (index === 0) texts.unshift({ title: "Overview", file: "README.md" }, { title: "Index", file: indexFile });
     return { title: part.slice(0, part.indexOf("\n")), texts };
   });
 }
@@ -40,6 +40,7 @@ export function guides(): { readonly pages: readonly Page[]; readonly sections: 
 
 function pathOf(file: string): string {
   if (file === "README.md") return "guides/start.html";
+  if (file === indexFile) return "guides/index.html";
   if (file.startsWith("editors/")) return "guides/vscode.html";
   // A guide and a reference page can have the same file name.
   const name = file.replace(/^(docs|grammar)\//, "").replaceAll("/", "-");

@@ -16,7 +16,7 @@ const editorPages = fastGlob.sync("editors/*/*.md", { cwd: root });
 /** Every page that can show a command. */
 export const manualPages = ["README.md", "ARCHITECTURE.md", "grammar/language.md", ...editorPages, ...pages];
 
-export const guides = pages.filter((page) => !/^docs\/(reference|internals)\//.test(page));
+export const guides = pages.filter((page) => !/^docs\/(reference\/|internals\/|README)/.test(page));
 
 /** The complete cluster files that the pages show. */
 export function shownClusters(): readonly { readonly name: string; readonly text: string }[] {

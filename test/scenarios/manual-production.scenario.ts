@@ -26,10 +26,10 @@ manualScenario("the manual: a production ensemble", {}, async (reader) => {
   await serveTarballs(reader, [version]);
   await Promise.all(servers.map(removeSoftware));
   const values = { ...nodes, "10.30.0.0/24": controllerAddress };
-  await follow("README.md#quick-start: mesosc init", terminal, { values });
+  await follow("README.md#deploy: mesosc init", terminal, { values });
   adaptToLab(reader, version);
-  await follow("README.md#quick-start: mesosc certs", terminal);
-  expect(await follow("README.md#quick-start: mesosc apply", terminal)).toContain("3 of 3 healthy");
+  await follow("README.md#deploy: mesosc certs", terminal);
+  expect(await follow("README.md#deploy: mesosc apply", terminal)).toContain("3 of 3 healthy");
 
   // The guide has the same three commands, so they must arrive at the same cluster.
   await run("rm cluster.mesos");

@@ -10,6 +10,7 @@ import { guides, manualPages, pages, withCurrentOutput } from "../../helpers/doc
 import { mesosc } from "../../helpers/cli.ts";
 import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts";
 import { anchorOf } from "../../helpers/manual.ts";
+import { settingsTable } from "../../helpers/settings-table.ts";
 import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
@@ -19,6 +20,7 @@ const read = (page: string): string => readFileSync(join(root, page), "utf8");
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];
 const tables = {
+  settings: settingsTable(),
   contracts: contractsTable(daemons),
   uniform: uniformOptions(daemons),
   transitions: transitionsTable(daemons),
@@ -123,7 +125,7 @@ test("docs/reference/platforms.md has the control groups of each operating syste
   expect(wrong.map(({ name }) => name)).toEqual([]);
 });
 
-test("the README, and so the website, lists each page exactly once", () => {
+test("the index, and so the website, lists each page exactly once", () => {
   expect(groups().map(({ title }) => title)).toEqual([
     "ZooKeeper guides",
     "Mesos guides",
