@@ -7,7 +7,24 @@ export { escape } from "./client/escape.ts";
 
 /** Converts text with backticks to HTML with inline code. */
 export function prose(text: string): string {
-  return escape(text).replaceAll(/`([^`]+)`/g, "<code>$1</code>");
+  return text
+    .split(/`([^`]+)`/)
+    .map((part, index) => (index % 2 === 0 ? escape(part) : `<code>${words(part)}</code>`))
+    .join("");
+}
+
+/** Escapes code, and marks the words in which a browser would break the line, such as `--dry-run`. */
+export function words(code: string): string {
+  return code.replaceAll(/\S+/g, (word) =>
+    /^[\w./=]+$/.test(word) ? word : `<span class="word">${escape(word)}</span>`,
+  );
+}
+
+/** On a phone, a block wraps, unless it is output with columns or markers, which scrolls. */
+export function codeBlock(code: string, language = "text"): string {
+  const isAligned = ["", "text", "console"].includes(language) && /\S {2,}\S|│/.test(code);
+  const print = { mesos: highlight, console: highlightConsole }[language] ?? words;
+  return `<pre tabindex="0"${isAligned ? ' class="aligned"' : ""}><code>${print(code)}</code></pre>`;
 }
 
 /** Highlights a cluster file with the editor's colors. */
@@ -24,14 +41,14 @@ export function highlight(code: string): string {
 }
 
 /** Shows commands in bold, and highlights the cluster files that they print. */
-export function highlightConsole(code: string): string {
+function highlightConsole(code: string): string {
   let isCluster = false;
   return code
     .split(/^(\$ (?:.*\\\n)*.*\n?)/m)
     .map((part) => {
       if (!part.startsWith("$ ")) return isCluster ? highlight(part) : escape(part);
       isCluster = /^\$ cat \S+\.mesos$/.test(part.trim());
-      return `<b>${escape(part)}</b>`;
+      return `<b>${words(part)}</b>`;
     })
     .join("");
 }

@@ -1,7 +1,7 @@
 // Turns a page of the documentation into HTML.
 import { posix } from "node:path";
 import { Marked, type Token, type Tokens } from "marked";
-import { escape, highlight, highlightConsole } from "./html.ts";
+import { codeBlock, escape, words } from "./html.ts";
 import { linkFrom, type Entry, type Heading } from "./page.ts";
 
 export interface Document {
@@ -43,8 +43,8 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
       },
       image: ({ href, text: alt }) =>
         `<img src="${escape(linkFrom(pages.get(file) ?? "", pictureOf(posix.join(posix.dirname(file), href))))}" alt="${escape(alt)}">`,
-      code: ({ text: code, lang }) =>
-        `<pre tabindex="0"><code>${lang === "mesos" ? highlight(code) : lang === "console" ? highlightConsole(code) : escape(code)}</code></pre>\n`,
+      code: ({ text: code, lang }) => `${codeBlock(code, lang)}\n`,
+      codespan: ({ text: code }) => `<code>${words(code)}</code>`,
       table(table) {
         const row = (cells: readonly Tokens.TableCell[], tag: string): string =>
           `<tr>${cells.map(({ tokens }) => `<${tag}>${this.parser.parseInline(tokens)}</${tag}>`).join("")}</tr>`;

@@ -11,7 +11,7 @@ import type { Citation } from "../src/compiler/targets/citation.ts";
 import { optionDetails } from "../src/compiler/targets/option-details.ts";
 import type { DaemonTarget } from "../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../src/compiler/workspace/workspace.ts";
-import { escape, highlight, prose } from "./html.ts";
+import { codeBlock, escape, highlight, prose, words } from "./html.ts";
 import { linkFrom, type Entry, type Page, type Section, playgroundLink } from "./page.ts";
 
 export const daemons = [...linkedBuiltinTargets().daemons.values()];
@@ -126,7 +126,7 @@ function example(title: string, { lines, whole }: Example, others: ExampleFiles 
       .trimEnd()
       .split(/^(\s*\^.*)$/m)
       .map((part, index) => (index % 2 === 0 ? highlight(part) : `<em>${escape(part)}</em>`));
-    return `${all.length > 1 ? `<p class="file">${escape(name)}</p>` : ""}<pre tabindex="0"><code>${parts.join("")}</code></pre>`;
+    return `${all.length > 1 ? `<p class="file">${escape(name)}</p>` : ""}<pre tabindex="0" class="aligned"><code>${parts.join("")}</code></pre>`;
   });
   const { before, ...files } = Object.fromEntries(
     Object.entries(whole).map(([name, text]) => [name, withoutCarets(text)]),
@@ -142,7 +142,7 @@ function listPage(pages: readonly Page[]): Page {
   const path = "diagnostics/index.html";
   const items = pages.map(
     (page) =>
-      `<tr><td><a href="${linkFrom(path, page.path)}">${page.title}</a></td><td>${prose(capitalize(page.summary))}</td></tr>`,
+      `<tr><td><a href="${linkFrom(path, page.path)}">${words(page.title)}</a></td><td>${prose(capitalize(page.summary))}</td></tr>`,
   );
   const summary = `The ${pages.length} problems that mesosc reports, with examples.`;
   return {
@@ -197,6 +197,6 @@ function messageItem(message: LogMessage, page: string, id?: string): string {
 
 function blockHtml(block: Block): string {
   if (block.kind === "list") return `<ul>${block.items.map((item) => `<li>${prose(item)}</li>`).join("")}</ul>`;
-  if (block.kind === "command") return `<pre tabindex="0"><code>${escape(block.text)}</code></pre>`;
+  if (block.kind === "command") return codeBlock(block.text, "sh");
   return `<p>${prose(block.text)}</p>`;
 }

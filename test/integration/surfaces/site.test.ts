@@ -7,6 +7,7 @@ import type { Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { visit, type Visit } from "../../helpers/browser.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
+import { layoutFaults, layoutFaultsOfPages } from "../../helpers/layout.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
 import { lacks } from "../../helpers/needs.ts";
 
@@ -50,7 +51,7 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     const page = await openPlayground();
     await page.locator(".cm-line", { hasText: "masters on" }).click();
     await page.keyboard.press("End");
-    await page.keyboard.type(" { quorum = 1 }");
+    await page.keyboard.type(" quorum = 1");
     const problem = page.locator(".problems li.error", { hasText: "quorum-wrong" });
     await problem.waitFor();
     await page.locator("[data-picture]", { hasText: "1 finding" }).waitFor();
@@ -173,8 +174,19 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await expect.poll(() => option.isVisible(), { timeout: waitTimeout }).toBe(true);
   });
 
+  it.each([1280, 390])("clips no example, and breaks no word in a table, at %i pixels", async (width) => {
+    const page = await open("index.html", (blank) => blank.setViewportSize({ width, height: 800 }));
+    await page.locator(".hint", { hasText: "quorum" }).waitFor();
+    expect(await page.evaluate(`(${layoutFaults})()`)).toEqual([]);
+    const lineHeights = await page.evaluate<number[]>(
+      `Array.from(document.querySelectorAll(".cm-line"), (line) => Math.round(line.offsetHeight / 20))`,
+    );
+    expect(new Set(lineHeights), "the first example has no wrapped line").toEqual(new Set([1]));
+    expect(await page.evaluate(`(${layoutFaultsOfPages})(${JSON.stringify(builtPages())})`)).toEqual([]);
+  });
+
   it("has no broken links, and none that depends on the site's location", () => {
-    const pages = readdirSync(built, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html"));
+    const pages = builtPages();
     const anchors = new Map(pages.map((path) => [join(built, path), anchorsIn(join(built, path))]));
     const broken = pages.flatMap((page) => {
       const text = readFileSync(join(built, page), "utf8");
@@ -200,6 +212,10 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(200_000);
   });
 });
+
+function builtPages(): readonly string[] {
+  return readdirSync(built, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html"));
+}
 
 function anchorsIn(path: string): ReadonlySet<string> {
   return new Set([...readFileSync(path, "utf8").matchAll(/ id="([^"]*)"/g)].map(([, id = ""]) => id));
