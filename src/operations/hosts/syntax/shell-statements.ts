@@ -1,4 +1,5 @@
 // Splits a shell script into simple commands and function definitions.
+// It continues after a syntax error, where a parser such as unbash can drop the rest of the file.
 import { isAtEnd, peek, readWord, take, type Cursor, type Values } from "./shell-words.ts";
 
 export type Statement = SimpleCommand | FunctionDefinition;
