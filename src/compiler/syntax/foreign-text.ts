@@ -123,7 +123,8 @@ export function withoutPassword(diagnostic: Diagnostic): Diagnostic {
   }));
   if (passwords.length === 0) return diagnostic;
   const isAffected = passwords.some((password) => start <= password.end && password.start <= end + 1);
-  if (!isAffected) return { ...diagnostic, redact: passwords };
+  // An error in an interpolation is inside quotes already.
+  if (!isAffected || source.text.startsWith("${", start)) return { ...diagnostic, redact: passwords };
   return diagnose(syntaxError, diagnostic.span, problems.unquotedCredentials, { redact: passwords });
 }
 

@@ -1,56 +1,40 @@
-// Recognizes notations of HCL, YAML and the shell. Each is reported once, and replaced with the tokens that were meant.
+// Recognizes notations of HCL, YAML, INI files and the shell. Each is reported once, and replaced with the tokens that were meant.
 import { scanWord } from "../../../grammar/scan.ts";
 import * as t from "../../../grammar/tokens.ts";
-import { endOf, isOf, startsLine, type Token, type TokenType } from "../../../grammar/tokens.ts";
-import { diagnose, type Diagnostic, type Edit } from "../diagnostics/code.ts";
-import { spanText, type Source, type Span } from "../text/source.ts";
+import { endOf, isOf, startsLine, type Token } from "../../../grammar/tokens.ts";
+import { diagnose, type Edit } from "../diagnostics/code.ts";
+import { partOf, spanText, type Source } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
+import {
+  accept,
+  columnOf,
+  insert,
+  peek,
+  report,
+  reportWithoutFix,
+  retyped,
+  separatorEdit,
+  spanOf,
+  textAt,
+  type Habit,
+  type Scan,
+} from "./habit-scan.ts";
 import * as problems from "./problem.ts";
 import { sectionWords } from "./syntax.ts";
-
-/** The `payload` of a word that stands for a reported mistake, and has no meaning of its own. */
-export const placeholder = "placeholder";
-
-interface Bracket {
-  readonly kind: "block" | "values";
-  /** The first token on the line of the opening bracket. */
-  readonly owner?: Token | undefined;
-  /** The index of the opening bracket. */
-  readonly start?: number;
-  /** Set if the entries have the separators of another language: the edits of the fix that converts all of them. */
-  readonly edits?: Edit[];
-  /** For a YAML section, which ends where its indentation does: the column of its key. */
-  readonly column?: number;
-}
-
-interface Scan {
-  readonly source: Source;
-  readonly tokens: readonly Token[];
-  /** Without matching braces, it is unknown which block or map an entry belongs to. */
-  readonly isBalanced: boolean;
-  /** If a `}` is missing: the `}` that each `{` is paired with by counting, by the index of the `{`. */
-  readonly closers: ReadonlyMap<number, Token> | undefined;
-  readonly output: Token[];
-  readonly open: Bracket[];
-  readonly diagnostics: Diagnostic[];
-  /** The index of the next token. */
-  index: number;
-  /** The first token of the current line. */
-  leader: Token | undefined;
-  /** Searching for the end of each of many unterminated heredocs would take quadratic time. */
-  hasOpenHeredoc: boolean;
-  /** While the closing brace of a cluster block with declarations is still ahead: the edits that move it. */
-  nested?: Edit[] | undefined;
-}
-
-/** Consumes tokens and returns true if the habit starts at the next token. No habit matches valid syntax. */
-type Habit = (scan: Scan, token: Token) => boolean;
+import { braceExpansion, callInString, dashedList, heredoc, unquotedTemplate, unquotedText } from "./value-habits.ts";
 
 const habits: readonly Habit[] = [
+  semicolonComment,
+  semicolonInList,
+  unitHeading,
+  compoundAssignment,
+  nameAfterAs,
   unclosedSection,
   dashedList,
   variablePrefix,
   unquotedTemplate,
+  callInString,
+  unquotedText,
   heredoc,
   braceExpansion,
   bracketedNames,
@@ -99,63 +83,73 @@ function pairBraces(tokens: readonly Token[]): ReadonlyMap<number, Token> {
   return closers;
 }
 
-function columnOf(token: Token | undefined): number {
-  return token?.startColumn ?? 0;
-}
-
 function startsBlock({ open, output }: Scan, opener: Token): boolean {
   return opener.image === "{" && open.at(-1)?.kind !== "values" && !isOf(output.at(-1), t.Separator);
 }
 
-function peek({ tokens, index }: Scan, distance: number): Token | undefined {
-  return tokens[index + distance];
-}
-
-/** Replaces the next `count` tokens. */
-function accept(scan: Scan, count: number, ...tokens: readonly Token[]): true {
-  scan.output.push(...tokens);
-  scan.index += count;
-  return true;
-}
-
-function spanOf({ source }: Scan, first: Token, last = first): Span {
-  return { source, start: first.startOffset, end: endOf(last) };
-}
-
-function retyped(token: Token, tokenType: TokenType, image: string): Token {
-  return { ...token, image, tokenType, tokenTypeIdx: tokenType.tokenTypeIdx ?? 0 };
-}
-
-/** Adds a missing comma or brace after the last token, and to the fix. */
-function insert(scan: Scan, type: TokenType, text: string, edits: Edit[]): void {
-  const last = scan.output.at(-1);
-  if (last === undefined) return;
-  const end = endOf(last);
-  edits.push({ span: { source: scan.source, start: end, end }, text });
-  scan.output.push({ ...retyped(last, type, text.trim()), startOffset: end - 1 });
-}
-
-function report(scan: Scan, span: Span, problem: problems.Problem, title: string, edits: Edit[], safe: boolean): void {
-  const cause: problems.Problem = { ...problem, isCause: true };
-  scan.diagnostics.push(diagnose(syntaxError, span, cause, { fix: { title, edits, safe } }));
-}
-
-/** The longest unquoted text that is examined at one token, which keeps the time linear. */
-const maxLength = 300;
-
-function textAt({ source }: Scan, { startOffset }: Token): string {
-  return source.text.slice(startOffset, startOffset + maxLength);
-}
-
-/** Replaces the tokens in `written` with a word of the same length, or with a placeholder. */
-function acceptWord(scan: Scan, first: Token, written: string, word: string | undefined): Span {
-  const span = { source: scan.source, start: first.startOffset, end: first.startOffset + written.length };
+/** `; text` as in an INI file. After a value, a `;` before another setting or a `}` is a separator instead. */
+function semicolonComment(scan: Scan, token: Token): boolean {
+  if (!token.image.startsWith(";")) return false;
+  const [line = ""] = textAt(scan, token).split(/[\n\r]/, 1);
+  const isAfterSpace = /\s/.test(scan.source.text.charAt(token.startOffset - 1));
+  const isComment = token === scan.leader ? /\w/.test(line) : isAfterSpace && /^;+ *\w[^={}]*$/.test(line);
+  const isInside = [t.Separator, t.Clause, t.Keyword].some((type) => isOf(scan.output.at(-1), type));
+  if (!isComment || (token !== scan.leader && (isInside || isOf(peek(scan, 1), t.Keyword)))) return false;
+  const span = partOf(spanOf(scan, token), 0, 1);
+  report(scan, span, problems.semicolonComment, "Write `#`", [{ span, text: "#" }], false);
   let count = 1;
-  while ((peek(scan, count)?.startOffset ?? Infinity) < span.end) count += 1;
-  const endLine = peek(scan, count - 1)?.endLine ?? 0;
-  const payload = word === undefined ? placeholder : undefined;
-  accept(scan, count, { ...retyped(first, t.Bare, word ?? "_".repeat(written.length)), endLine, payload });
-  return span;
+  while (peek(scan, count)?.startLine === token.startLine) count += 1;
+  return accept(scan, count);
+}
+
+/** `[a; b]`. */
+function semicolonInList(scan: Scan, token: Token): boolean {
+  const [before, next] = [scan.output.at(-1), peek(scan, 1)];
+  if (token.image !== ";" || scan.open.at(-1)?.kind !== "values" || scan.open.at(-1)?.edits !== undefined) return false;
+  if (
+    !(isOf(before, t.Word) || isOf(before, t.Text)) ||
+    !/\s/.test(scan.source.text.charAt(endOf(token))) ||
+    isOf(next, t.Closer)
+  )
+    return false;
+  const span = spanOf(scan, token);
+  report(scan, span, problems.misplaced(";", "list"), "Write `,`", [{ span, text: "," }], false);
+  return accept(scan, 1, retyped(token, t.Comma, ","));
+}
+
+/** `[Service]`, pasted from a unit. */
+function unitHeading(scan: Scan, token: Token): boolean {
+  if (token.image !== "[" || scan.open.at(-1)?.kind !== "block" || isOf(scan.output.at(-1), t.Separator)) return false;
+  const [heading, rest = ""] =
+    /^\[(?:Unit|Service|Install)\](?=([\t ]*(?:\r?\n[\t ]*)?))/.exec(textAt(scan, token)) ?? [];
+  if (heading === undefined) return false;
+  const span = spanOf(scan, token, peek(scan, 2));
+  const edits = [{ span: { ...span, end: span.end + rest.length }, text: "" }];
+  report(scan, span, problems.unitHeading(heading), `Remove \`${heading}\``, edits, false);
+  return accept(scan, 3);
+}
+
+/** `options += […]`. It has no fix, because `=` would replace the inherited value. */
+function compoundAssignment(scan: Scan, token: Token): boolean {
+  const equals = peek(scan, 1);
+  if (equals?.image !== "=" || equals.startOffset !== endOf(token) || !/[+-]$/.test(token.image)) return false;
+  const key = token.image.slice(0, -1);
+  const span = { ...spanOf(scan, equals), start: equals.startOffset - 1 };
+  reportWithoutFix(scan, span, problems.compoundAssignment(spanText(span), key || (scan.output.at(-1)?.image ?? "")));
+  return key === "" ? accept(scan, 2, equals) : accept(scan, 2, retyped(token, t.Bare, key), equals);
+}
+
+/** `agents as big`. Only frameworks and clients have a product before their name. */
+function nameAfterAs(scan: Scan, token: Token): boolean {
+  const [keyword, name] = [peek(scan, -1), peek(scan, 1)];
+  if (!isOf(token, t.As) || scan.open.length > 0 || keyword === undefined || name === undefined) return false;
+  const startsDeclaration = keyword === scan.leader || isOf(peek(scan, -2), t.Modifier);
+  if (!startsDeclaration || !(isOf(keyword, t.Agents) || isOf(keyword, t.Ensemble)) || !isOf(name, t.Bare))
+    return false;
+  const span = spanOf(scan, token);
+  const edits = [{ span: { ...span, end: name.startOffset }, text: "" }];
+  report(scan, span, problems.nameAfterAs(keyword.image, name.image), "Remove `as`", edits, !startsLine(name, token));
+  return accept(scan, 1);
 }
 
 /** An inner block without its `}`, followed by a key that is aligned with the block's own key. */
@@ -181,60 +175,6 @@ function unclosedSection(scan: Scan, token: Token): boolean {
   return true;
 }
 
-/** The tokens of each item of a YAML list, starting with its dash. */
-function dashedItems(scan: Scan, first: Token): readonly (readonly [Token, ...Token[]])[] {
-  const items: [Token, ...Token[]][] = [];
-  for (let distance = 0, depth = 0; ; distance++) {
-    const [before, token] = [peek(scan, distance - 1), peek(scan, distance)];
-    if (token === undefined || (depth === 0 && isOf(token, t.Closer))) return items;
-    const item = items.at(-1) ?? [first];
-    if (!startsLine(token, before) || columnOf(token) > columnOf(first) || isOf(token, t.Closer)) item.push(token);
-    else if (token.image !== "-" || columnOf(token) < columnOf(first)) return items;
-    else if (items.length > 0 && isOf(before, t.Separator)) return [];
-    else items.push([token]);
-    // Items can contain lists, which would otherwise be examined once for each level.
-    if (item.length > maxLength) return [];
-    depth += Number(isOf(token, t.Opener)) - Number(isOf(token, t.Closer));
-  }
-}
-
-/** YAML's `- item` lines as a value. */
-function dashedList(scan: Scan, token: Token): boolean {
-  const separator = scan.output.at(-1);
-  if (token.image !== "-" || token !== scan.leader || separator === undefined || !isOf(separator, t.Separator))
-    return false;
-  const [next, afterNext] = [peek(scan, 1), peek(scan, 2)];
-  if (next === undefined || startsLine(next, token) || isOf(next, t.Closer) || isOf(next, t.Comma)) return false;
-  const items = dashedItems(scan, token);
-  const last = items.at(-1)?.at(-1);
-  // A single dash is also a valid value, which a key or a declaration can follow.
-  const isKey = ["=", "{", "("].includes(afterNext?.image ?? "") && !["secret", "file", "json"].includes(next.image);
-  const mayBeValid = isKey || [t.Keyword, t.Modifier, t.On].some((type) => isOf(next, type));
-  if (last === undefined || (items.length === 1 && mayBeValid)) return false;
-  const edits: Edit[] = [];
-  if (separator.image === ":" && scan.open.at(-1)?.kind !== "values") {
-    scan.output.pop();
-    edits.push(separatorEdit(scan, separator, " ="));
-    scan.output.push(retyped(separator, t.Equals, "="));
-  }
-  for (const [index, [dash, ...tokens]] of items.entries()) {
-    const text = `${index === 0 ? "[" : " "}${listItem(scan, tokens)}${index === items.length - 1 ? "]" : ","}`;
-    edits.push({ span: spanOf(scan, dash, tokens.at(-1)), text });
-  }
-  report(scan, spanOf(scan, token), problems.dashedList, "Use brackets and commas", edits, false);
-  acceptWord(scan, token, spanText(spanOf(scan, token, last)), undefined);
-  return true;
-}
-
-/** Converts an item of a YAML list: `a: 1` becomes a map, and unquoted text becomes a string. */
-function listItem(scan: Scan, tokens: readonly Token[]): string {
-  const [first, second] = tokens;
-  if (first === undefined) return '""';
-  const text = spanText(spanOf(scan, first, tokens.at(-1)));
-  if (second === undefined || second.image === "(" || isOf(first, t.Opener)) return text;
-  return /^[\w.-]+:\s/.test(text) ? `{ ${text.replaceAll(/\r?\n/g, ",$&")} }` : JSON.stringify(text);
-}
-
 /** `export NAME=value` in `environment`, and its equivalents in Windows, Docker and systemd. */
 function variablePrefix(scan: Scan, token: Token): boolean {
   const isDirective = token.image === "Environment" && peek(scan, 1)?.image === "=";
@@ -250,66 +190,6 @@ function variablePrefix(scan: Scan, token: Token): boolean {
   // Not safe, because the value may use the other tool's expansions.
   report(scan, span, problems.variablePrefix(spanText(span), name.image), `Remove \`${spanText(span)}\``, edits, false);
   return accept(scan, count);
-}
-
-const reference = /\$\{ *([\w.-]+) *\}|\{\{ *([\w.-]+) *\}\}|\$([A-Za-z_]\w*)/g;
-const template = new RegExp(String.raw`^(?:[\w./-]|${reference.source})+`);
-
-/** `${dir}`, `$dir/zk` or `{{ dir }}` as a value. */
-function unquotedTemplate(scan: Scan, token: Token): boolean {
-  const before = peek(scan, -1)?.image;
-  if (before !== "=" && before !== "at") return false;
-  const next = peek(scan, 1);
-  if (next?.startOffset !== endOf(token) || !/^[${/]/.test(next.image) || isOf(token, t.Url)) return false;
-  const [written = ""] = template.exec(textAt(scan, token)) ?? [];
-  if (written.length <= token.image.length || !/[${]/.test(written)) return false;
-  const text = written.replaceAll(reference, (_, ...[shell, jinja, bare]: readonly (string | undefined)[]) => {
-    return `\${${(shell ?? jinja ?? bare ?? "").replace(/^(?:var|local)\./, "")}}`;
-  });
-  const span = acceptWord(scan, token, written, undefined);
-  const edits = [{ span, text: `"${text}"` }];
-  report(scan, span, problems.unquotedTemplate(written, text), `Write \`"${text}"\``, edits, text === written);
-  return true;
-}
-
-/** `<<EOT … EOT`. */
-function heredoc(scan: Scan, token: Token): boolean {
-  if (token.image !== "<<" || scan.hasOpenHeredoc) return false;
-  const [opener, name] = /^<<[-~]?["']?(\w+)["']?(?=[ \t]*[\r\n])/.exec(textAt(scan, token)) ?? [];
-  if (opener === undefined) return false;
-  const closer = new RegExp(`^[ \\t]*${name}(?=[ \\t]*$)`, "gm");
-  closer.lastIndex = token.startOffset;
-  scan.hasOpenHeredoc = !closer.test(scan.source.text);
-  if (scan.hasOpenHeredoc) return false;
-  const span = acceptWord(scan, token, scan.source.text.slice(token.startOffset, closer.lastIndex), undefined);
-  const head = { ...span, end: span.start + opener.length };
-  const edits = [head, { ...span, start: span.end - (name?.length ?? 0) }].map((each) => ({ span: each, text: '"""' }));
-  report(scan, head, problems.heredoc, 'Use `"""`', edits, false);
-  return true;
-}
-
-const braces = /\{(\d+\.\.\d+|[a-z]\.\.[a-z]|[\w.-]+(?:,[\w.-]+)+)\}/g;
-const expansion = new RegExp(String.raw`^(?:[\w.:*-]|\[[\w., ]+\]|${braces.source})+`);
-
-/** `m{1..3}` or `m{a,b}`. */
-function braceExpansion(scan: Scan, token: Token): boolean {
-  if (scan.source.text[endOf(token)] !== "{" || !isOf(token, t.Name)) return false;
-  const [written = ""] = expansion.exec(textAt(scan, token)) ?? [];
-  if (written.length <= token.image.length) return false;
-  const text = written.replaceAll(braces, (_, inner: string) => `[${listOfLetters(inner) ?? inner}]`);
-  // Values aren't expanded in either notation.
-  const isPattern = peek(scan, -1)?.image !== "=" || scan.open.length === 0 || peek(scan, -2)?.image === "observers";
-  const span = acceptWord(scan, token, written, isPattern && text.length === written.length ? text : undefined);
-  report(scan, span, problems.braceExpansion(written, text), `Write \`${text}\``, [{ span, text }], isPattern);
-  return true;
-}
-
-/** `a,b,c` for `a..c`, `a-c` or `a:c`. */
-export function listOfLetters(range: string): string | undefined {
-  if (!/^(?:[a-z] *(?:\.\.|-|:) *[a-z]|[A-Z] *(?:\.\.|-|:) *[A-Z])$/.test(range)) return undefined;
-  const [first, last] = [range.charCodeAt(0), range.charCodeAt(range.length - 1)];
-  if (first > last) return undefined;
-  return Array.from({ length: last - first + 1 }, (_, index) => String.fromCharCode(first + index)).join(",");
 }
 
 /** `on [m1, m2]`, `at [10.0.0.1]` or `group g = ["m1"]`. */
@@ -395,17 +275,6 @@ function assignedBlock(scan: Scan, token: Token): boolean {
 
 function hasBlock(keyword: Token | undefined): boolean {
   return isOf(keyword, t.Keyword) && ![t.Let, t.Group, t.Include].some((type) => isOf(keyword, type));
-}
-
-/** Replaces a separator and the spaces around it, and leaves one space after it. */
-function separatorEdit(scan: Scan, separator: Token, text: string): Edit {
-  const { source, start, end } = spanOf(scan, separator);
-  const keyEnd = endOf(scan.output.at(-1) ?? separator);
-  const isAfterKey = /^[ \t]*$/.test(source.text.slice(keyEnd, start));
-  return {
-    span: { source, start: isAfterKey ? keyEnd : start, end },
-    text: /\s/.test(source.text.charAt(end)) ? text : `${text} `,
-  };
 }
 
 /** Converts the separators in a block or map that `assignedBlock` has reported. */

@@ -231,6 +231,51 @@ export function listWithoutBrackets(key: string): Problem {
   return { message, label: "must be in `[` and `]`", help: `write \`${excerpt(key)} = [a, b]\`` };
 }
 
+/** `60,000` or `0,5`. */
+export function commaInNumber(text: string, number: string, mayBeList: boolean): Problem {
+  const help = `write \`${number}\`${mayBeList ? ` for one number, or \`[${text.replaceAll(",", ", ")}]\` for a list` : ""}`;
+  return { message: `unexpected \`,\` in the number ${quote(text)}`, label: "contains a comma", help };
+}
+
+/** `a.service b.service`, or `1m 30s` with its sum. The message omits the text, which can be a password. */
+export function severalWords(amount: string | undefined): Problem {
+  const help =
+    amount === undefined ? 'put text with spaces in quotes, "a b", or write a list, `[a, b]`' : `write \`${amount}\``;
+  return { message: "an unquoted value can't contain spaces", label: "several words", help };
+}
+
+/** The message omits the value, which can be a password. */
+export function unquotedSign(sign: string): Problem {
+  const help = `put the whole value in double quotes${sign === "\\" ? ", and write each `\\` as `\\\\`" : ""}`;
+  return { message: `a value that contains \`${sign}\` must be in quotes`, label: "must be in quotes", help };
+}
+
+export function callInString(call: string): Problem {
+  const help = `write \`let NAME = ${excerpt(call)}\` on a line of its own, and \`\${NAME}\` in the string`;
+  return { message: "a string can't call a function", label: "only variables are interpolated", help };
+}
+
+export function compoundAssignment(operator: string, key: string): Problem {
+  const help = `\`=\` replaces the whole value, so repeat the items that you keep, or share them: \`let common = […]\`, and \`${excerpt(key)} = [$common, …]\``;
+  return { message: `\`${operator}\` is not supported`, label: "expected `=`", help };
+}
+
+export function unitHeading(heading: string): Problem {
+  const help = "write the directives in `service { … }` without headings; mesosc puts each one in its section";
+  return { message: `unexpected heading \`${heading}\` of a systemd unit`, label: "remove this", help };
+}
+
+export function nameAfterAs(keyword: string, name: string): Problem {
+  const help = `write \`${keyword} ${excerpt(name)} on …\`; only frameworks and clients are named with \`as\``;
+  return { message: `unexpected \`as\` after \`${keyword}\``, label: "remove this", help };
+}
+
+export const semicolonComment: Problem = {
+  message: "`;` doesn't start a comment",
+  label: "write `#`",
+  help: "comments start with `#` or `//`",
+};
+
 export const semicolon: Problem = {
   message: "unexpected `;`",
   help: "remove it: settings and declarations are separated by whitespace",

@@ -3,7 +3,8 @@ import { scanWord } from "../../../grammar/scan.ts";
 import * as t from "../../../grammar/tokens.ts";
 import { endOf, isOf, type Token, type TokenType } from "../../../grammar/tokens.ts";
 import { partOf, spanText, type Span } from "../text/source.ts";
-import { placeholder } from "./habits.ts";
+import { joinAmount, sumOfDurations, withoutDigitGroups } from "./amounts.ts";
+import { placeholder } from "./habit-scan.ts";
 import { demoteKeyword } from "./keywords.ts";
 import * as problems from "./problem.ts";
 import { replace, type Reader } from "./reader.ts";
@@ -72,7 +73,8 @@ export function readAddress(reader: Reader, token: Token): WordSyntax {
 
 /** A word as a value, together with the tokens that were meant to be part of it: `zk1:2181`, `30 secs`. */
 export function readWordValue(reader: Reader, token: Token): WordSyntax {
-  const separators = reader.isNext(t.Equals, -1) ? [t.Colon, t.Comma] : [t.Colon];
+  const isAssigned = reader.isNext(t.Equals, -1);
+  const separators = isAssigned ? [t.Colon, t.Comma] : [t.Colon];
   const word = readWord(reader, token);
   if (skipJoined(reader, separators)) {
     const span = reader.since(token);
@@ -82,8 +84,8 @@ export function readWordValue(reader: Reader, token: Token): WordSyntax {
     return invalidWord(span);
   }
   const unit = reader.peek(1);
-  const amount = isOf(unit, t.Bare) && reader.sameLine() ? joinAmount(token.image, unit.image) : undefined;
-  if (amount === undefined || reader.isNext(t.Separator, 2) || reader.isNext(t.LeftBrace, 2)) return word;
+  const amount = isLooseWord(reader) ? joinAmount(token.image, unit.image) : undefined;
+  if (amount === undefined) return isAssigned ? withFurtherWords(reader, token, word) : word;
   reader.read();
   const span = reader.since(token);
   reader.report(
@@ -91,6 +93,23 @@ export function readWordValue(reader: Reader, token: Token): WordSyntax {
     problems.splitAmount(`${token.image} ${unit.image}`, amount),
     replace(span, amount, { safe: true }),
   );
+  return invalidWord(span);
+}
+
+/** Whether the next token is a word on the same line that starts no setting or section. */
+function isLooseWord(reader: Reader): boolean {
+  const isKey = [t.Separator, t.LeftBrace, t.LeftParenthesis].some((type) => reader.isNext(type, 2));
+  return reader.isNext(t.Bare) && reader.sameLine() && !isKey;
+}
+
+/** `1m 30s` or `a.service b.service`. After two spaces, a word is more likely a key that lacks its value. */
+function withFurtherWords(reader: Reader, first: Token, word: WordSyntax): WordSyntax {
+  const continues = (): boolean => isLooseWord(reader) && reader.peek(1).startOffset === endOf(reader.peek(0)) + 1;
+  if (!continues() || word.hasError === true) return word;
+  while (continues()) reader.read();
+  const span = reader.since(first);
+  const joined = sumOfDurations(spanText(span)) ?? withoutDigitGroups(spanText(span));
+  reader.report(span, problems.severalWords(joined), replace(span, joined));
   return invalidWord(span);
 }
 
@@ -138,23 +157,4 @@ export function readString(reader: Reader, token: Token): StringSyntax {
   const { syntax, diagnostics } = decodeString(span, unterminatedStrings.includes(token.tokenType) ? "open" : "closed");
   reader.problems.push(...diagnostics);
   return syntax;
-}
-
-/** Maps common unit names that the language doesn't support to supported ones. */
-const unitAliases: Readonly<Record<string, string>> = {
-  second: "s",
-  seconds: "secs",
-  minute: "min",
-  minutes: "mins",
-  hour: "h",
-  hours: "hrs",
-};
-
-const unitPattern = /^(?:ns|us|ms|s|secs?|m|mins?|h|hrs?|d|days?|weeks?|[KMGT]?B)$/;
-
-/** Joins a duration or size that was written as two words: `30 secs`, `4 GB`. Returns undefined for other words. */
-export function joinAmount(number: string, word: string): string | undefined {
-  if (!/^\d+(?:\.\d+)?$/.test(number) || word.length > "seconds".length) return undefined;
-  const unit = unitAliases[word.toLowerCase()] ?? word;
-  return unitPattern.test(unit) ? number + unit : undefined;
 }

@@ -4,6 +4,7 @@ import type { ListHooks, PartHooks, RuleHooks } from "../../../grammar/parser.ts
 import * as t from "../../../grammar/tokens.ts";
 import { isOf, type Token } from "../../../grammar/tokens.ts";
 import { cover, isWithin, spanText, type Span } from "../text/source.ts";
+import { withoutDigitGroups } from "./amounts.ts";
 import * as problems from "./problem.ts";
 import { readAddress, readName, readSelectorTerm, readWordValue, reportUnquoted } from "./read-token.ts";
 import { replace, type Reader } from "./reader.ts";
@@ -277,8 +278,17 @@ function assignment(reader: Reader, expected: "=" | ":", andThen?: () => void): 
 
 function listWithoutBrackets(reader: Reader, key: string, items: readonly ValueSyntax[], span: Span): ValueSyntax {
   if (selectorSettings.includes(key)) return { kind: "list", items, span };
-  const fix = { title: "Put it in brackets", edits: [{ span, text: `[${spanText(span)}]` }] };
-  reader.report(span, problems.listWithoutBrackets(key), fix);
+  const text = spanText(span);
+  const hasCommaForDot = /^\d+,\d\d?[A-Za-z]*$|^\d+(?:[.,]\d+){2,3}$/.test(text) && items.length === 2;
+  const number = withoutDigitGroups(text) ?? (hasCommaForDot ? text.replace(",", ".") : undefined);
+  if (number === undefined) {
+    const fix = { title: "Put it in brackets", edits: [{ span, text: `[${text}]` }] };
+    reader.report(span, problems.listWithoutBrackets(key), fix);
+  } else {
+    // `100,200` and `0,1` can also be lists, unlike `60,000`, `1,5GB` and `10.0.0,1`.
+    const mayBeList = !/,0\d|[A-Za-z.]/.test(text);
+    reader.report(span, problems.commaInNumber(text, number, mayBeList), replace(span, mayBeList ? undefined : number));
+  }
   return { kind: "list", items, span, hasError: true };
 }
 

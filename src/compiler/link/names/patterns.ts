@@ -1,7 +1,7 @@
 // Expands patterns such as `slave[01..40]` or `10.0.[1..2].[1..20]`.
 import { maxNodes } from "../../../support/limits.ts";
 import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
-import { listOfLetters } from "../../syntax/habits.ts";
+import { listOfLetters } from "../../syntax/value-habits.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { patternMalformed, type PatternFault } from "../codes.ts";
 

@@ -1,6 +1,6 @@
 // Detects two words that are an amount with a space before its unit.
 import { expect, test } from "vitest";
-import { joinAmount } from "../../../../src/compiler/syntax/read-token.ts";
+import { joinAmount } from "../../../../src/compiler/syntax/amounts.ts";
 
 test.each([
   ["30", "secs", "30secs"],
