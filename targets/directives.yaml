@@ -40,7 +40,7 @@ kinds:
     expects: unit names with their suffix, such as kafka.target
     items: line
   slice: { pattern: '^[\w:.-]+\.slice$', expects: the name of a slice such as zookeeper.slice }
-  paths: { pattern: '^[-+]*"?[/%]', expects: absolute paths, items: line }
+  paths: { pattern: '^[-+]*"?[/%]', expects: absolute paths, items: line, isPathList: true }
   condition: { pattern: '^\|?!?[/%]', expects: an absolute path, items: lines }
   # systemd refuses to load a unit with an unknown specifier, or with an unpaired quote.
   commands:

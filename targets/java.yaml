@@ -70,6 +70,45 @@ collectors:
   - [UseShenandoahGC]
   - [UseZGC]
 
+# Regular expressions for the options that some version accepts.
+forms:
+  - -D.+
+  - -XX:(?:[+-]\w+|\w+=.*)
+  - -X[a-z].*
+  - -(?:agentlib|agentpath|javaagent|splash):.+
+  - -(?:verbose|ea|da|enableassertions|disableassertions|verify|ms|mx|ss|oss).*
+  - -(?:server|client|d32|d64|esa|dsa|enablesystemassertions|disablesystemassertions|showversion|noverify|noclassgc|debug|cp|classpath|p)
+  - --[a-z][a-z-]*(?:=.*)?
+
+# Flags whose misspellings are reported, in addition to those above. A test checks that Java's other flags aren't mistaken for them.
+common:
+  - AlwaysPreTouch
+  - CrashOnOutOfMemoryError
+  - DisableExplicitGC
+  - ErrorFile
+  - ExitOnOutOfMemoryError
+  - ExplicitGCInvokesConcurrent
+  - G1HeapRegionSize
+  - HeapDumpOnOutOfMemoryError
+  - HeapDumpPath
+  - InitialRAMPercentage
+  - InitiatingHeapOccupancyPercent
+  - MaxDirectMemorySize
+  - MaxGCPauseMillis
+  - MaxMetaspaceSize
+  - MaxRAMPercentage
+  - MetaspaceSize
+  - OnOutOfMemoryError
+  - ParallelGCThreads
+  - ParallelRefProcEnabled
+  - PerfDisableSharedMem
+  - PrintGCDetails
+  - UnlockDiagnosticVMOptions
+  - UnlockExperimentalVMOptions
+  - UseCompressedOops
+  - UseContainerSupport
+  - UseStringDeduplication
+
 valueFollows:
   - --add-exports
   - --add-modules

@@ -486,8 +486,8 @@ backup:
 software:
   - name: packages
     type: list
-    pattern: ^[A-Za-z0-9][\w.+:~=*-]*[\w+*]$
-    expects: package names such as aventer-mesos, or with a version, NAME=VERSION for apt and NAME-VERSION for dnf and yum
+    pattern: ^[A-Za-z0-9][\w.+:~=*-]*[\w+*](?:/[a-z][a-z-]*)?$
+    expects: package names (NAME, NAME=VERSION or NAME/SUITE for apt, NAME-VERSION for dnf and yum)
     summary: Packages from the hosts' own repositories. An upgrade installs them only if one is pinned to the new version.
   - name: command
     type: string

@@ -4,7 +4,7 @@ import { dropRolesWithErrors } from "./checks/drop-roles-with-errors.ts";
 import { checks } from "./checks/checks.ts";
 import { portShared } from "./checks/codes.ts";
 import { codes } from "./codes.generated.ts";
-import { isBackground, type Diagnostic } from "./diagnostics/code.ts";
+import type { Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { fileClashes } from "./generate/file-clashes.ts";
 import { includeCycle, secretMissing } from "./link/codes.ts";
@@ -118,7 +118,10 @@ export function analyze(input: AnalysisInput): Analysis {
   // Errors from parsing and linking prevent compiling even if a comment or mesosc.json suppresses their code.
   const blocking = active.some(isError) ? [] : earlier.filter(isError);
   const all = [...settings.diagnostics, ...blocking, ...active];
-  const diagnostics = sortDiagnostics(all.some(isError) ? all.filter((each) => !isBackground(each)) : all);
+  // Information would hide the errors.
+  const diagnostics = sortDiagnostics(
+    all.some(isError) ? all.filter(({ code }) => code.severity !== "information") : all,
+  );
   const allowed = [...inherited.allowed, ...remaining.allowed].filter(
     ({ data }) => !blocking.some((error) => error.data === data),
   );

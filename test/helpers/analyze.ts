@@ -29,6 +29,8 @@ export interface Given extends ExampleContext {
 export const offByDefault = [
   "logs-unpruned",
   "runs-as-root",
+  "state-path-differs",
+  "tasks-unrestricted",
   "version-end-of-life",
   "version-unpinned",
   "version-vulnerable",

@@ -65,6 +65,8 @@ export { default as requirementUnmet } from "./mesos/requirement-unmet.ts";
 export { default as resourcesPortClash } from "./mesos/resources-port-clash.ts";
 export { default as resourcesShared } from "./mesos/resources-shared.ts";
 export { default as roleInvalid } from "./mesos/role-invalid.ts";
+export { default as statePathDiffers } from "./mesos/state-path-differs.ts";
+export { default as tasksUnrestricted } from "./mesos/tasks-unrestricted.ts";
 export { default as valueRefused } from "./mesos/value-refused.ts";
 export { default as addressDuplicate } from "./network/address-duplicate.ts";
 export { default as addressLoopback } from "./network/address-loopback.ts";
@@ -94,6 +96,7 @@ export { default as settingIneffective } from "./options/setting-ineffective.ts"
 export { default as settingRisky } from "./options/setting-risky.ts";
 export { default as unitImplausible } from "./options/unit-implausible.ts";
 export { default as valueAltered } from "./options/value-altered.ts";
+export { default as valueDoubtful } from "./options/value-doubtful.ts";
 export { default as valueTooLong } from "./options/value-too-long.ts";
 export { default as certificateAddress } from "./tls/certificate-address.ts";
 export { default as certificateOutdated } from "./tls/certificate-outdated.ts";

@@ -28,9 +28,11 @@ export interface Code<Data = never> {
   readonly affects?: "options";
   /**
    * Set for information about the installed software rather than the cluster file. Unless mesosc.json raises its severity,
-   * it is omitted while there are errors, and by commands other than `check` and `compile`.
+   * it is omitted by commands other than `check` and `compile`.
    */
   readonly isBackground?: true;
+  /** Set for information about a default. Unless mesosc.json raises its severity, only `check` and editors show it. */
+  readonly isSuggestion?: true;
   /** A short noun phrase for lists of codes, without a period. */
   readonly title: string;
   /** Why it matters to an operator: one or more paragraphs of plain text. */
@@ -115,6 +117,10 @@ export interface Diagnostic {
 
 export function isBackground({ code }: Diagnostic): boolean {
   return code.isBackground === true && code.severity === "information";
+}
+
+export function isSuggestion({ code }: Diagnostic): boolean {
+  return code.isSuggestion === true && code.severity === "information";
 }
 
 /** The only way to create a diagnostic, so that its data always matches its code. */

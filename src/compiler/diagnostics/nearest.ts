@@ -27,6 +27,29 @@ export function nearest(name: string, known: Iterable<string>): string | undefin
   return best;
 }
 
+/** Like `nearest`, but a name with a different number is a different host: `zk4` isn't a misspelled `zk1`. */
+export function nearestNode(name: string, known: Iterable<string>): string | undefined {
+  const numbersIn = (text: string): string => (text.match(/\d+/g) ?? []).map(Number).join(" ");
+  const numbers = numbersIn(name);
+  return nearest(
+    name,
+    [...known].filter((each) => numbers === "" || [numbers, ""].includes(numbersIn(each))),
+  );
+}
+
+/**
+ * The known name that differs only by case, separators and one typo. For names that can be anything, where `nearest`
+ * would suspect too many. In a short name, a different letter makes a different name: `tpus` isn't `cpus`.
+ */
+export function mistyped(name: string, known: readonly string[]): string | undefined {
+  if (known.includes(name) || name.length > maxLength) return undefined;
+  const plain = (text: string): string => text.toLowerCase().replaceAll(/[^a-z\d]/g, "");
+  const written = plain(name);
+  const isTypo = (meant: string): boolean =>
+    (written.length > 5 || written.length !== meant.length) && distance(written, meant, edit) <= edit;
+  return known.find((each) => plain(each) === written) ?? known.find((each) => isTypo(plain(each)));
+}
+
 /**
  * The known name that shares the most words with a name, which may be abbreviated: `dataDir` for `dataDirectory`. More
  * than half of the words of each name must be shared.

@@ -11,6 +11,8 @@ export const addressCount = declareError<{
   readonly range?: string | undefined;
   /** The range of addresses, resized to the number of nodes. */
   readonly resized?: string | undefined;
+  /** Whether the addresses are a list in a JSON file. */
+  readonly isFromJson?: boolean;
 }>({
   code: "address-count",
   title: "mismatch between address count and node count",
@@ -22,7 +24,11 @@ node m[1..3] at 10.0.0.[1..4]
   message: ({ pattern, nodes, addresses }) =>
     `\`${pattern}\` declares ${pluralize(nodes, "node")}, but there ${addresses === 1 ? "is" : "are"} ${countAddresses(addresses)}`,
   label: ({ nodes, addresses }) => `${countAddresses(addresses)} for ${pluralize(nodes, "node")}`,
-  help: ({ range, resized, nodes }) => {
+  help: ({ range, resized, nodes, addresses, isFromJson }) => {
+    if (isFromJson === true && addresses < nodes)
+      return "restore the missing address; to remove its node, leave that name out of the pattern, as in `zk[1,3]`, because nodes take the addresses in order";
+    if (isFromJson === true)
+      return "extend the pattern, and check that the existing nodes keep their positions in the list";
     if (range !== undefined) return `write ranges in brackets: \`${range}\``;
     return resized && `a range includes both ends: \`${resized}\` has ${countAddresses(nodes)}`;
   },
@@ -313,6 +319,20 @@ agents on a* { attributes { host = node.name } }
                                    ^^^^^^^^^ did you mean \`"\${node.name}"\`?`,
   good: ["node.name", '"${node.name}"'],
   ...fromWords,
+});
+
+export const nullLiteral = declare<string>({
+  code: "null-literal",
+  severity: "warning",
+  title: "null that is read as a string",
+  why: `The language has no null value, so \`null\`, \`nil\` and \`None\` are ordinary words. A template or a script that prints one for a missing value gives the node that host name, or the service that user.`,
+  bad: `
+masters on m[1..3] { cluster = null }
+                               ^^^^ the string "null"`,
+  good: ["null", "prod"],
+  message: (word) => `\`${word}\` is a literal string, because there is no null value`,
+  label: (word) => `the string "${word}"`,
+  help: (word) => `remove the setting to use its default; if you mean the literal string, write \`"${word}"\``,
 });
 
 export const invisibleCharacter = declare<{

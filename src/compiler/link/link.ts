@@ -80,7 +80,7 @@ export function link(
   recordUses(uses, declarations, findings);
 
   const resolver = createResolver(clusterName, declarations, host, findings);
-  const clusterBlock = readClusterBlock(declarations.cluster?.block, targets, report);
+  const clusterBlock = readClusterBlock(declarations.cluster?.block, targets, resolver, report);
   const hasClients = declarations.clients.length > 0;
   const nodes = makeNodes(merged, {
     resolver,
@@ -125,7 +125,7 @@ export function link(
     checkVersions(block, targets, resolver, report);
     checkUnusedDeploymentSettings(block, diagnostics, context);
   }
-  checkLabels(nodes, roles.roles, uses, report);
+  checkLabels(nodes, roles.roles, uses, context);
   checkGroups(declarations, nodes, context);
   checkLets(declarations, resolver);
   for (const file of files) checkStrings(file, report);

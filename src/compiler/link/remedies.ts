@@ -14,6 +14,7 @@ import { visit } from "../syntax/walk.ts";
 import { plainText } from "../syntax/write-value.ts";
 import { reservedDirectives } from "../targets/directives.ts";
 import { spanText } from "../text/source.ts";
+import { isNullWord } from "./values/ambiguous.ts";
 import type { SectionArea } from "./values/blocks.ts";
 import {
   isBuiltInSection,
@@ -146,51 +147,26 @@ function dottedKeys(
   return reword(diagnostic, isError ? { message, label: `belongs in \`${section} { … }\``, help } : { help }, fix);
 }
 
-/** `jvm = { heap: 2GB }` or `jvm = "-Xmx2g"`. */
+/** `jvm = "-Xmx2g"`. */
 function assignedSection(diagnostic: Diagnostic, item: Item): Diagnostic | undefined {
-  const [value, { key, span }] = [valueOf(item), item.syntax];
-  const section = value && allowedSection(key.text, item);
-  if (value === undefined || section === undefined) return undefined;
-  if (value.kind !== "map" && describe(diagnostic).help !== undefined && diagnostic.code.severity === "error")
-    return undefined;
+  const section = valueOf(item) && allowedSection(item.syntax.key.text, item);
+  if (section === undefined) return undefined;
+  const isError = diagnostic.code.severity === "error";
+  if (isError && describe(diagnostic).help !== undefined) return undefined;
   const keys = isBuiltInSection(section) ? `; its keys are ${[...sectionOptions[section].keys()].join(", ")}` : "";
-  const words = {
-    message: `\`${section}\` is a section, not a setting`,
-    label: "takes a block",
-    help: `write \`${section} { KEY = VALUE }\`${keys}`,
-  };
-  if (diagnostic.code.severity !== "error") return reword(diagnostic, { help: words.help });
-  if (value.kind !== "map") return reword(diagnostic, words);
-  const entries = value.entries.map((entry) => {
-    const name = plainText(entry.key) ?? "";
-    return entry.value === undefined || !/^[\w.()-]+$/.test(name)
-      ? undefined
-      : `${name} = ${spanText(entry.value.span)}`;
-  });
-  const fix = replaceText(span, `${section} { ${entries.join("  ")} }`);
-  // The new text would lose a comment.
-  const safe = !/#|\/[/*]/.test(spanText(span));
-  return reword(
-    diagnostic,
-    words,
-    entries.includes(undefined) ? undefined : { ...fix, title: `Write \`${section} { … }\``, safe },
-  );
+  const help = `write \`${section} { KEY = VALUE }\`${keys}`;
+  const message = `\`${section}\` is a section, so its value must be a block or a map`;
+  return reword(diagnostic, isError ? { message, label: "takes a block", help } : { help });
 }
 
-/** `tls { enabled = true }` or `ids { m1 = 1 }`. */
+/** `tls { enabled = true }`. */
 function settingAsSection(diagnostic: Diagnostic, { syntax, section, declaration }: Item): Diagnostic | undefined {
   if (syntax.kind !== "section" || section !== undefined || declaration === "cluster" || declaration === "node")
     return undefined;
-  const key = syntax.key.text;
-  const items = syntax.block?.items ?? [];
-  const pairs = items.flatMap((item) =>
-    item.kind === "setting" && item.value !== undefined ? [[item.key.text, spanText(item.value.span)] as const] : [],
-  );
-  const [only] = pairs;
-  if (only === undefined || pairs.length < items.length) return undefined;
-  const isSwitch = isFeature(key) && pairs.length === 1 && /^enabled?$/.test(only[0]);
-  if (!isSwitch && key !== "ids") return undefined;
-  const text = `${key} = ${isSwitch ? only[1] : `{ ${pairs.map((pair) => pair.join(": ")).join(", ")} }`}`;
+  const [only, other] = syntax.block?.items ?? [];
+  if (only?.kind !== "setting" || only.value === undefined || other !== undefined) return undefined;
+  if (!isFeature(syntax.key.text) || !/^enabled?$/.test(only.key.text)) return undefined;
+  const text = `${syntax.key.text} = ${spanText(only.value.span)}`;
   return reword(diagnostic, { help: `write \`${excerpt(text)}\`` }, replaceText(syntax.span, text));
 }
 
@@ -321,7 +297,7 @@ function foreignValue(diagnostic: Diagnostic, item: Item): Diagnostic | undefine
       `\`to\` is a directory on each server; to copy the archives elsewhere, write \`to = "/backup/zookeeper"  after = "${copy} $1 ${target}"\``,
     );
   }
-  if (value.kind !== "word" || !/^(?:null|nil|None)$/.test(text)) return undefined;
+  if (value.kind !== "word" || !isNullWord(text)) return undefined;
   const fix = { title: `Remove \`${item.syntax.key.text}\``, edits: [removeItem(item.syntax)] };
   return advise("there is no null value: remove the setting to use its default", fix);
 }

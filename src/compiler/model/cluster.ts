@@ -53,6 +53,8 @@ export interface CertificateSettings {
   readonly validitySeconds: number;
   readonly renewBeforeSeconds: number;
   readonly issuer: "mesosc" | "external";
+  /** The settings of the section, except `directory` and `names`. */
+  readonly written: ReadonlyMap<string, Setting>;
   /** Additional DNS names and IP addresses, by node name. */
   readonly names: ReadonlyMap<string, readonly string[]>;
   /** The subjects of the clients' certificates, by client name. Omits those that are unknown. */

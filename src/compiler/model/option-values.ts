@@ -55,12 +55,21 @@ export function isNameSet(member: Member, name: string): boolean {
   return member.environment.some((each) => each.name === name && !["false", "0"].includes(String(each.text)));
 }
 
-/** Whether `jvm { options = ["-Dzookeeper.ssl.keyStore.location=…"] }` sets the option. */
-function hasProperty({ role, jvm }: Member, { name, systemProperty }: OptionFacts): boolean {
-  const { propertyPrefix } = role.target;
+/** Whether `-Dzookeeper.ssl.keyStore.location=…` in `jvm { options }`, or in a variable that Java gets, sets the option. */
+function hasProperty(member: Member, { name, systemProperty }: OptionFacts): boolean {
+  const { propertyPrefix } = member.role.target;
   const property = systemProperty ?? (propertyPrefix === undefined ? undefined : propertyPrefix + name);
-  const options = jvm.get("options");
-  if (property === undefined || options === undefined) return false;
+  const options = member.jvm.get("options");
+  if (property === undefined || (options === undefined && member.environment.length === 0)) return false;
+  const readByJava = jvmVariables(member);
+  const variables = member.environment.filter((each) => readByJava.includes(each.name));
+  const texts = [options?.secret ?? options?.text ?? "", ...variables.map(({ text }) => text)];
   // Options that contain a secret can't be read here, so they may set it.
-  return options.secret !== undefined || options.text.includes(`-D${property}=`.replace(/\.N=$/, "."));
+  return texts.some((text) => typeof text !== "string" || text.includes(`-D${property}=`.replace(/\.N=$/, ".")));
+}
+
+/** The variables from which Java or the start script takes JVM options. */
+export function jvmVariables(member: Member): readonly string[] {
+  const ofScript = (layoutOf(member)?.scriptJvmOptions ?? []).flatMap(({ variable }) => variable ?? []);
+  return ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", ...ofScript];
 }

@@ -4,6 +4,7 @@ import { settingOf, type Member, type Setting } from "./cluster.ts";
 import { applies } from "./conditions.ts";
 import { effectiveText } from "./member-settings.ts";
 import { layoutOf } from "./layout-of.ts";
+import { directivesOf, hasUnit } from "./unit-directives.ts";
 
 export interface StateDirectory {
   readonly option: string;
@@ -33,6 +34,21 @@ export const stateDirectoriesOf = memoize((member: Member): readonly StateDirect
     return [{ option, fallback, setting: settingOf(member, option), base, below: normalize(directory), files }];
   });
 });
+
+/** The command of the unit that deletes the file with which the service recovers its identity, and so its tasks. */
+export function identityDeletedBy(member: Member): Setting | undefined {
+  const { identity } = member.role.target.rollout;
+  if (identity === undefined || member.service.size === 0 || !hasUnit(member)) return undefined;
+  const file = normalizePath(`${effectiveText(member, identity.in) ?? ""}/${identity.file}`);
+  // `/*` deletes as much as its directory.
+  const contains = (path: string): boolean => `${file}/`.startsWith(`${normalizePath(path.replace(/\*$/, ""))}/`);
+  const deletes = (command: string): boolean =>
+    /(?:^|[\s/"'])(?:rm|unlink|mv|-delete)(?:[\s"']|$)/.test(command) &&
+    (command.match(/\/[^\s"']+/g) ?? []).some(contains);
+  return directivesOf(member).find(
+    ({ option, text }) => option.name.startsWith("Exec") && text.split(/[\n;&|]/).some(deletes),
+  );
+}
 
 /** Maps `/data`, `/data/` and `//data/.` to the same string. */
 export function normalizePath(path: string): string {

@@ -1,7 +1,7 @@
 // Determines how option values are passed to a daemon.
 import { entryForVersion } from "../catalog/version.ts";
 import { memoize } from "../../support/memoize.ts";
-import type { Member, Role, Setting } from "./cluster.ts";
+import type { Cluster, Member, Role, Setting } from "./cluster.ts";
 import { layoutOf } from "./layout-of.ts";
 import { isOnCommandLine, isPassedInFile } from "./secret-settings.ts";
 import type { Transport } from "../targets/target.ts";
@@ -35,6 +35,18 @@ export const distinctSettings = memoize(({ members }: Role): readonly MemberSett
     }
   }
   return distinct;
+});
+
+/** The distinct settings of all roles, of their sections, and of the cluster's `certificates`. */
+export const settingsIn = memoize(({ roles, certificates }: Cluster): ReadonlySet<Setting> => {
+  const settings = new Set(roles.flatMap((role) => distinctSettings(role).map(({ setting }) => setting)));
+  const sections = new Set([certificates.written]);
+  for (const { members } of roles) {
+    for (const { service, jvm, kerberos, backup } of members)
+      for (const section of [service, jvm, kerberos, backup?.written]) if (section !== undefined) sections.add(section);
+  }
+  for (const section of sections) for (const setting of section.values()) settings.add(setting);
+  return settings;
 });
 
 /** Undefined if the value is passed unchanged in a file, or if the daemon receives only a file path. */

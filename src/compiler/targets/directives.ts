@@ -25,6 +25,7 @@ interface ValueKind {
   readonly items?: "line" | "lines";
   readonly isSize?: true;
   readonly isNetwork?: true;
+  readonly isPathList?: true;
   readonly values?: readonly string[];
   /** What each word of a value names. */
   readonly names?: NameKind;

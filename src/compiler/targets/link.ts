@@ -101,6 +101,7 @@ const manifestDefaults = {
   freeVariables: [],
   notProperties: [],
   otherProperties: {},
+  extraProperties: [],
   inLogs: [],
   fileUrls: {},
 } as const satisfies Partial<DaemonTarget>;

@@ -247,6 +247,11 @@ export interface DaemonManifest {
   readonly notProperties?: Distinct<OptionName>;
   /** System properties that the daemon reads in addition to a key in its configuration file, each with that option. */
   readonly otherProperties?: Readonly<Record<string, OptionName>>;
+  /**
+   * All names after `propertyPrefix` that are read although they aren't options. A final `.` stands for any ending. If
+   * the list isn't empty, other properties with the prefix are reported.
+   */
+  readonly extraProperties?: Distinct<NonEmptyString>;
   /** Strings, such as Java package names, that identify a log line as this daemon's. */
   readonly inLogs?: Distinct<NonEmptyString>;
   /**

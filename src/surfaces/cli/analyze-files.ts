@@ -1,10 +1,7 @@
 // Analyzes the cluster files given on the command line.
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
-import logsUnpruned from "../../compiler/checks/hosts/logs-unpruned.ts";
-import defaultRecommended from "../../compiler/checks/options/default-recommended.ts";
-import runsAsRoot from "../../compiler/checks/zookeeper/runs-as-root.ts";
-import { isBackground, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { isBackground, isSuggestion, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
@@ -85,8 +82,6 @@ export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Fl
   return analyzeFile(shell, file, flags, { disk: diskWithoutPem() });
 }
 
-const suggestions = new Set([defaultRecommended.code, logsUnpruned.code, runsAsRoot.code]);
-
 /**
  * Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults,
  * unless mesosc.json raises their severity.
@@ -98,7 +93,7 @@ export function printDiagnostics(
   { withBackground = false }: { readonly withBackground?: boolean } = {},
 ): void {
   const shown = [...diagnostics, ...more, ...allowed]
-    .filter(({ code }) => code.severity !== "information" || !suggestions.has(code.code))
+    .filter((each) => !isSuggestion(each))
     .filter((each) => withBackground || !isBackground(each));
   messages.write(printText(shown, messages.palette));
 }

@@ -1,6 +1,6 @@
 // Maps diagnostics to the roles and nodes where the picture marks them.
 import type { Analysis } from "../../compiler/analysis.ts";
-import { isBackground, type Diagnostic, type Severity } from "../../compiler/diagnostics/code.ts";
+import { isBackground, isSuggestion, type Diagnostic, type Severity } from "../../compiler/diagnostics/code.ts";
 import { describe, type Description } from "../../compiler/diagnostics/describe.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Member, Node, Role } from "../../compiler/model/cluster.ts";
@@ -20,11 +20,15 @@ export interface Finding extends Description {
 const severities: readonly Severity[] = ["error", "warning", "information"];
 const maxFindings = 20;
 
+export function isDrawn(diagnostic: Diagnostic): boolean {
+  return !isBackground(diagnostic) && !isSuggestion(diagnostic);
+}
+
 /** Sorted by severity, and limited to `maxFindings`. */
 export function findingsOf({ diagnostics, files }: Analysis, cluster: Cluster): readonly Finding[] {
   const declarations = files.flatMap((file) => file.declarations.map(({ span }) => span));
   return severities
-    .flatMap((severity) => diagnostics.filter((each) => each.code.severity === severity && !isBackground(each)))
+    .flatMap((severity) => diagnostics.filter((each) => each.code.severity === severity && isDrawn(each)))
     .slice(0, maxFindings)
     .map((diagnostic, index) => ({
       ...describe(diagnostic),

@@ -1,5 +1,4 @@
 // The content of a cluster's picture, independent of layout: roles, clients, connections, hosts and findings.
-import { isBackground } from "../../compiler/diagnostics/code.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Node, Role } from "../../compiler/model/cluster.ts";
@@ -7,7 +6,7 @@ import type { Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { arrowsOf, type Arrow } from "./arrows.ts";
 import { faultToleranceOf, verdictsOf, type FaultTolerance, type Verdict } from "./fault-tolerance.ts";
-import { findingsOf, type Finding } from "./findings.ts";
+import { findingsOf, isDrawn, type Finding } from "./findings.ts";
 import { hostsOf, type Hosts } from "./hosts.ts";
 
 export interface Picture {
@@ -64,7 +63,7 @@ export function pictureOf(analysis: Analysis): Picture | undefined {
     arrows,
     hosts: hostsOf(cluster, findings),
     findings,
-    more: analysis.diagnostics.filter((each) => !isBackground(each)).length - findings.length,
+    more: analysis.diagnostics.filter(isDrawn).length - findings.length,
   };
 }
 

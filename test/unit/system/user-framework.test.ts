@@ -99,13 +99,13 @@ hostname: "10.0.0.1"
       cluster.replace("port = 7100", "prot = 7100").replace('zkNamespace = "', 'hostname = "a b'),
     );
     const found = (await analysisIn(folder)).diagnostics.map(({ code }) => code.code);
-    expect(found).toEqual(["service-not-enabled", "logs-unpruned", "option-unknown", "wrong-type"]);
+    expect(found).toEqual(["option-unknown", "wrong-type"]);
   });
 
   test("is checked for port conflicts", async () => {
     const folder = folderWith(cluster.replace("port = 7100", "port = 5050"));
     const found = (await analysisIn(folder)).diagnostics.map(({ code }) => code.code);
-    expect(new Set(found)).toEqual(new Set(["port-clash", "service-not-enabled", "logs-unpruned"]));
+    expect(new Set(found)).toEqual(new Set(["port-clash"]));
   });
 
   test("traces each value to its origin", async () => {

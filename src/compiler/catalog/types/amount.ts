@@ -1,5 +1,8 @@
 // Values with units: duration, size and rate, converted to the unit that each daemon expects.
-import { plainText, type Datum } from "../datum.ts";
+import { diagnose } from "../../diagnostics/code.ts";
+import { sumOfDurations } from "../../syntax/amounts.ts";
+import { wrongType } from "../codes.ts";
+import { plainText, showDatum, type Datum } from "../datum.ts";
 import { maxMesosDuration } from "../number-range.ts";
 import type { Option } from "../option.ts";
 import type { Value } from "../value.ts";
@@ -103,7 +106,11 @@ export const duration: ValueType = {
     const unit = optionUnit(option);
     const milliseconds = plain !== undefined && unit !== undefined ? plain * unit : parseDuration(text);
     if (datum.kind !== "word" || milliseconds === undefined) {
-      return rejectValue(datum, option, this.expects(option), report, suggestDuration(text, option));
+      const hint = doubtfulDuration(text, option);
+      if (hint === undefined)
+        return rejectValue(datum, option, this.expects(option), report, suggestDuration(text, option));
+      const data = { key: option.name, expected: this.expects(option), found: showDatum(datum), hint };
+      return report(diagnose(wrongType, datum.span, data));
     }
     const scale = { unit: unit ?? 1, name: unit === undefined ? "ms" : (option.unit ?? ""), parse: parseDuration };
     // Limits in ticks cannot be checked here: the length of a tick is another setting, `tickTime`.
@@ -128,7 +135,18 @@ export function printDuration(milliseconds: number, option: Option, tick: number
   return unit === undefined ? printMilliseconds(milliseconds) : String(Math.round(milliseconds / unit));
 }
 
-/** `"30s"` needs no quotes, `5M` should be lower case, and `30` probably means seconds if the option has no unit. */
+/** The advice for a duration whose unit isn't evident, so that no fix may guess it. */
+function doubtfulDuration(text: string, option: Option): string | undefined {
+  const [, amount, unit] = /^(\d{1,6}) ?(M|mo|months?|y|years?)?$/.exec(text) ?? [];
+  if (amount === undefined) return undefined;
+  const days = Number(amount) * (unit?.startsWith("y") === true ? 365 : 30);
+  if (unit === "M") return `write \`${amount}min\` for minutes, or \`${days}d\` for months`;
+  if (unit !== undefined) return `the largest unit is a week; write \`${days}d\``;
+  const isLong = (parseDuration(String(option.default)) ?? 0) >= 3_600_000 && optionUnit(option) === undefined;
+  return isLong ? `add a unit: \`${amount}s\`, \`${amount}min\`, \`${amount}h\` or \`${amount}d\`` : undefined;
+}
+
+/** `"30s"` needs no quotes, `5S` should be lower case, and `30` probably means seconds if the option has no unit. */
 function suggestDuration(text: string, option: Option): string | undefined {
   if (isMinusOne(text, option)) return text;
   if (/^\d+$/.test(text)) {
@@ -137,7 +155,7 @@ function suggestDuration(text: string, option: Option): string | undefined {
     return option.expects === undefined ? `${text}s` : undefined;
   }
   const lower = text.toLowerCase().replace(/\s/g, "");
-  return parseDuration(lower) === undefined ? undefined : lower;
+  return parseDuration(lower) === undefined ? sumOfDurations(text) : lower;
 }
 
 export const size: ValueType = {

@@ -1,5 +1,6 @@
 // Agent resources: named numbers, ranges and sets, optionally reserved for roles.
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
+import { mistyped } from "../../diagnostics/nearest.ts";
 import { spanText } from "../../text/source.ts";
 import { resourcesMalformed, resourceUnusual, unitMissing } from "../codes.ts";
 import { plainText, showDatum, splitDatum, type Datum, type DatumEntry } from "../datum.ts";
@@ -142,7 +143,9 @@ function readPairs({ key, keySpan, value }: DatumEntry, fault: Fault, report: Re
   const [, name, role] = named ?? [];
   if (name === undefined) return fault({ span: keySpan }, "unbalanced parentheses", "use name or name(role)");
   const shape = shapes.get(name) ?? "any";
-  const meant = likelyMistakes.get(name);
+  // Mesos's documentation has `disks` as a custom resource.
+  const isCustom = name === "disks" || /\d/.test(name);
+  const meant = likelyMistakes.get(name.toLowerCase()) ?? (isCustom ? undefined : mistyped(name, [...shapes.keys()]));
   if (meant !== undefined) report(diagnose(resourceUnusual, keySpan, { name, meant }));
 
   const checkedRole = (text: string, at: { readonly span: DatumEntry["keySpan"] }): boolean => {

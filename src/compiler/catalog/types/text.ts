@@ -34,8 +34,7 @@ export function rejectValue(
 function isSameValue(written: string, replacement: string): boolean {
   const text = written.toLowerCase().replace(/(?<=\d) (?=[a-z])/, "");
   if (/^[\d.]+[KMGT]B$/.test(replacement)) return text.replace(/i?b?$/, "b") === replacement.toLowerCase();
-  // In a duration, `M` could also mean months.
-  return written === replacement || (text === replacement && !/\d ?M$/.test(written));
+  return written === replacement || text === replacement;
 }
 
 /** Accepts words, strings, secrets and files. An empty string is an error unless the option's pattern allows it. */

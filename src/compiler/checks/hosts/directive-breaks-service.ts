@@ -1,6 +1,6 @@
 // directive-breaks-service: a systemd sandbox that denies the daemon something that it requires.
 import type { Member, Setting } from "../../model/cluster.ts";
-import { normalizePath } from "../../model/state-directories.ts";
+import { identityDeletedBy, normalizePath } from "../../model/state-directories.ts";
 import { effectiveDirective, hardeningOf } from "../../model/unit-directives.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
 import { isWithin, serviceDirectoriesOf } from "./directories.ts";
@@ -19,7 +19,7 @@ ensemble main on m[1..3] { service { MemoryDenyWriteExecute = true } }
   *checkRole({ members, span, target }) {
     for (const member of members) {
       if (member.service.size === 0) continue;
-      for (const find of [executableMemory, sockets, addresses, systemCalls, dataDirectory]) {
+      for (const find of [executableMemory, sockets, addresses, systemCalls, dataDirectory, identity]) {
         const denial = find(member);
         if (denial === undefined) continue;
         const { setting, denied, ...rest } = denial;
@@ -30,7 +30,7 @@ ensemble main on m[1..3] { service { MemoryDenyWriteExecute = true } }
   },
 });
 
-interface Denial extends Pick<Finding, "help" | "severity"> {
+interface Denial extends Pick<Finding, "label" | "help" | "severity"> {
   readonly setting: Setting;
   readonly denied: string;
 }
@@ -47,6 +47,13 @@ function executableMemory(member: Member): Denial | undefined {
   const setting = effectiveDirective(member, "MemoryDenyWriteExecute");
   if (setting === undefined || !isOn(setting) || member.role.target.java.length === 0) return undefined;
   return { setting, denied: "executable memory, without which the JVM can't start", help: "remove it" };
+}
+
+function identity(member: Member): Denial | undefined {
+  const setting = identityDeletedBy(member);
+  const help = "remove it: `mesosc apply` drains an agent and resets its ID when a change requires that";
+  const denied = "the recovery of its tasks: it deletes the agent's ID, so every restart loses them";
+  return setting && { setting, denied, label: "deletes the ID", help, severity: "warning" };
 }
 
 function sockets(member: Member): Denial | undefined {

@@ -1,5 +1,13 @@
 // jvm-refused: JVM arguments that make Java exit before the daemon starts.
-import { bytesIn, collectorOf, findStrayArgument, findRejectedArgument } from "../../model/java/java-options.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
+import { jvmVariables } from "../../model/option-values.ts";
+import {
+  bytesIn,
+  collectorOf,
+  findMistypedArgument,
+  findStrayArgument,
+  findRejectedArgument,
+} from "../../model/java/java-options.ts";
 import {
   effectiveAssignments,
   jvmCommandLine,
@@ -33,11 +41,18 @@ ensemble main on m[1..3] { jvm { heap = 512MB  options = ["-Xms1g"] } }
   *checkRole(role) {
     for (const member of membersWithJvmOptions(role)) {
       yield* conflicts(member);
+      for (const { name, text, keySpan } of member.environment) {
+        // Java and start scripts differ in how they treat quotes.
+        if (!jvmVariables(member).includes(name) || typeof text !== "string" || /["']/.test(text)) continue;
+        for (const problem of problemsIn(text.match(/\S+/g) ?? [], member))
+          yield { ...problem, span: keySpan, severity: "warning" };
+      }
       const options = member.jvm.get("options");
       if (options === undefined) continue;
       yield* splitOptions(member, options);
-      for (const problem of [strayArgument(member), removedOption(member)])
-        if (problem !== undefined) yield { span: settingSpan(options, role), ...problem };
+      // Secrets must not appear in messages.
+      const words = jvmArguments(member).filter((word) => typeof word === "string");
+      for (const problem of problemsIn(words, member)) yield { ...problem, span: settingSpan(options, role) };
     }
   },
 });
@@ -139,8 +154,24 @@ function* splitOptions(member: Member, options: Setting): Generator<Finding> {
   }
 }
 
-function strayArgument(member: Member): Problem | undefined {
-  const word = findStrayArgument(plainArguments(member));
+function problemsIn(words: readonly string[], member: Member): readonly Problem[] {
+  return [strayArgument, removedOption, mistypedOption].flatMap((find) => find(words, member) ?? []);
+}
+
+function mistypedOption(words: readonly string[], member: Member): Problem | undefined {
+  const found = findMistypedArgument(words);
+  if (found === undefined) return undefined;
+  return {
+    severity: "warning",
+    // The value of a system property may be confidential.
+    message: `${daemonTitle(member)} doesn't start with ${found.word.replace(/=.*/s, "=…")}, which Java doesn't recognize`,
+    label: didYouMean(found.meant, "unknown option"),
+    help: "check its spelling and case; JVM options look like `-Dname=value`, `-Xss1m`, `-XX:+Flag` or `-XX:Name=value`",
+  };
+}
+
+function strayArgument(words: readonly string[], member: Member): Problem | undefined {
+  const word = findStrayArgument(words);
   if (word === undefined) return undefined;
   return {
     message: `${daemonTitle(member)} doesn't start with ${word}, which Java treats as the main class`,
@@ -149,14 +180,14 @@ function strayArgument(member: Member): Problem | undefined {
   };
 }
 
-function removedOption(member: Member): Problem | undefined {
+function removedOption(words: readonly string[], member: Member): Problem | undefined {
   const runtime = javaRuntimeOf(member);
   if (runtime === undefined) return undefined;
   const { version, source } = runtime;
   // If the daemon doesn't support this Java version at all, the host must have a different one.
   const supported = supportedJava(member.role.target, member.version);
   if (supported !== undefined && !isInJavaRange(supported, version)) return undefined;
-  const refused = findRejectedArgument(plainArguments(member), String(version));
+  const refused = findRejectedArgument(words, String(version));
   if (refused === undefined) return undefined;
   const isDefault = source === "platform";
   return {
@@ -166,9 +197,4 @@ function removedOption(member: Member): Problem | undefined {
     label: isDefault ? `${member.node.platform.title} has Java ${version}` : `not supported by Java ${version}`,
     help: isDefault ? `${refused.help}; to use a different Java, set \`jvm { home = … }\`` : refused.help,
   };
-}
-
-/** Omits secrets, which must not appear in messages. */
-function plainArguments(member: Member): readonly string[] {
-  return jvmArguments(member).filter((word) => typeof word === "string");
 }

@@ -1,5 +1,7 @@
 // masters-even: an even number of masters, which tolerates no more failures than one fewer.
 import { evenCountAdvice } from "../../model/voters.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { nodeNames } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
 import { selectorSpan } from "../../model/spans.ts";
 
@@ -20,7 +22,7 @@ masters on m[1..4]
     if (masters === undefined || count === 0 || count % 2 === 1) return;
     yield {
       span: selectorSpan(masters),
-      message: `the cluster has an even number of masters: ${count}`,
+      message: `the cluster has an even number of masters: ${formatList(nodeNames(masters.members))}`,
       ...evenCountAdvice(count, "masters", "remove one"),
     };
   },

@@ -1,4 +1,4 @@
-// environment-unknown: an environment variable that libprocess does not read, or cannot parse.
+// environment-unknown: an environment variable that the daemon does not read, or cannot parse.
 import { wrongType } from "../../catalog/codes.ts";
 import { describeRange } from "../../catalog/number-range.ts";
 import { type OptionFacts, optionIn } from "../../catalog/option.ts";
@@ -6,8 +6,11 @@ import { inVersions, versionIntervals } from "../../catalog/availability.ts";
 import { type Version, inVersionRange } from "../../catalog/version.ts";
 import { expectedOf, readText } from "../../catalog/types.ts";
 import { replaceText, type Diagnostic, diagnose } from "../../diagnostics/code.ts";
-import { nearest } from "../../diagnostics/nearest.ts";
+import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
+import { layoutOf } from "../../model/layout-of.ts";
+import { jvmVariables } from "../../model/option-values.ts";
+import { daemonTitle } from "../../model/role-title.ts";
 import { libraryOf } from "../../model/libraries.ts";
 import { isKnown, matches } from "../../../support/secret.ts";
 import type { Cluster, EnvironmentVariable, Member, Role } from "../../model/cluster.ts";
@@ -22,6 +25,8 @@ export default declareCheck({
   why: `Masters, agents and frameworks communicate through libprocess, a library that reads its address and TLS settings from environment variables. It silently ignores a variable that is misspelled or that its version doesn't support. As a result, an address isn't advertised, or connections that should be encrypted are not.
 
   Before Mesos 1.0, the names of the TLS variables started with SSL_. Versions 1.0.0 and 1.0.1 ignore those names.
+
+  A misspelled variable of Java or of a start script, such as \`JMX_PORT\` for \`JMXPORT\`, is ignored too.
 
   systemd's \`Environment="NAME=value"\` is reported for every role, because it sets a variable named \`Environment\`.`,
   bad: `
@@ -59,6 +64,7 @@ function* checkVariable(
     const message = `this sets a variable named \`Environment\`, not \`${assigned}\``;
     yield { span: keySpan, message, label: "systemd's notation", help: `write \`${assigned} = …\`` };
   }
+  yield* checkScriptVariable(variable, member);
   for (const { known, prefix } of member.role.target.variables) {
     if (!name.startsWith(prefix) && !known.has(name)) continue;
     const version = library?.version;
@@ -76,6 +82,21 @@ function* checkVariable(
       fix: meant === undefined ? undefined : replaceText(keySpan, meant),
     };
   }
+}
+
+/** Compares a variable with those that Java and the daemon's start script read. */
+function* checkScriptVariable({ name, text, keySpan: span }: EnvironmentVariable, member: Member): Generator<Finding> {
+  if (member.role.target.java.length === 0) return;
+  const { scriptJvmOptions = [], startWords = [] } = layoutOf(member) ?? {};
+  const words = [...scriptJvmOptions.flatMap(({ options = [] }) => options), ...startWords].join(" ");
+  const meant = mistyped(name, ["JAVA_HOME", ...jvmVariables(member), ...(words.match(/(?<=\$\{)\w+/g) ?? [])]);
+  if (meant !== undefined) {
+    const message = `${daemonTitle(member)} ignores \`${name}\``;
+    yield { span, message, label: didYouMean(meant, undefined), fix: replaceText(span, meant) };
+  }
+  const isSwitch = words.includes(`\${${name}:-true}`) || words.includes(`\${${name}:-false}`);
+  if (isSwitch && typeof text === "string" && !/^(?:true|false|)$/i.test(text))
+    yield { span, message: `Java reads \`${name} = ${text}\` as false`, label: "expected true or false" };
 }
 
 /** The problem with the name, if any. `meant` is the suggested replacement. */

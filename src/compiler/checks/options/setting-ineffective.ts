@@ -6,15 +6,13 @@ import {
   membersWithJvmOptions,
   type JvmAssignment,
 } from "../../model/java/jvm-command-line.ts";
-import { mistakenOption, optionOfProperty, writtenProperties } from "../../model/java/system-properties.ts";
-import { isPassed } from "../../model/secret-settings.ts";
-import { familyOf, optionIn } from "../../catalog/option.ts";
 import { serviceUser } from "../../model/service-settings.ts";
-import { daemonTitle, memberTitle } from "../../model/role-title.ts";
+import { memberTitle } from "../../model/role-title.ts";
 import type { Member, Role } from "../../model/cluster.ts";
 import { defaultLaunch, launchNames, launchOf, launchPackaging, launchSetting } from "../../model/launch.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { cautionsOf } from "./cautions.ts";
+import { unreadProperties } from "./unread-properties.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { wordsOf } from "../../model/member-settings.ts";
@@ -29,7 +27,7 @@ export default declareRoleCheck({
 
 Java uses the last occurrence of an option, which may come from the start script or from one of the daemon's own options. It also ignores \`-XX:MaxRAMPercentage\` if any of them sets \`-Xmx\`.
 
-A system property has no effect if the daemon reads the option only from its configuration, or under a different name. With \`-Dquorum.auth.enableSasl=true\`, ZooKeeper still admits servers without credentials.`,
+A system property has no effect if the daemon reads the option only from its configuration, or under a different name, or if the daemon can't parse its value. With \`-Dquorum.auth.enableSasl=true\`, ZooKeeper still admits servers without credentials.`,
   bad: `
 cluster c { os = centos7 }
 framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
@@ -116,37 +114,6 @@ function* overriddenJvmOptions(member: Member): Generator<Finding> {
       label: "no effect",
       help: adviceFor(winner),
     };
-  }
-}
-
-/** System properties that are named after an option, but don't set it. */
-function* unreadProperties(member: Member): Generator<Finding> {
-  const { target } = member.role;
-  for (const { name, property, span } of writtenProperties(member)) {
-    const read = optionOfProperty(target, property);
-    const key = read ?? mistakenOption(target, property);
-    const facts = key === undefined ? undefined : (target.options.get(key) ?? target.options.get(familyOf(key)));
-    if (key === undefined || facts === undefined) continue;
-    const noEffect = (reason: string, help: string): Finding => ({
-      span,
-      message: `${name} has no effect on ${memberTitle(member)}: ${reason}`,
-      label: "no effect",
-      help,
-    });
-    if (optionIn(facts, member.version) === undefined) {
-      const help = `remove it, or use one of the versions that \`mesosc explain ${target.name} ${facts.name}\` lists`;
-      yield noEffect(`${daemonTitle(member)} doesn't have this option`, help);
-    } else if (read === undefined) {
-      const help = facts.managed === undefined ? `set \`${key} = …\` instead` : "remove it";
-      yield noEffect(`${target.title} doesn't read this system property`, help);
-    } else {
-      // `overriddenJvmOptions` doesn't see settings whose value is a secret or a generated file.
-      const other = [...member.settings.values()].find(
-        ({ option }) => option.name === key || option.facts.systemProperty === property,
-      );
-      if (other !== undefined && isPassed(other))
-        yield noEffect(`mesosc passes its own value for \`${other.option.name}\`, which takes precedence`, "remove it");
-    }
   }
 }
 

@@ -1,50 +1,79 @@
-// unit-implausible: a number without a unit that was probably meant in a different unit than the daemon's.
+// unit-implausible: an amount that was probably meant in a different unit.
 import type { Option } from "../../catalog/option.ts";
 import { parseDuration, parseSize } from "../../catalog/types/amount.ts";
 import { replaceText } from "../../diagnostics/code.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
-import type { Role, Setting } from "../../model/cluster.ts";
+import type { Setting } from "../../model/cluster.ts";
 import { writtenKey } from "../../model/spans.ts";
-import { distinctSettings } from "../../model/transport.ts";
+import { settingsIn } from "../../model/transport.ts";
 import { spanText } from "../../text/source.ts";
-import { declareRoleCheck } from "../check.ts";
+import { declareCheck } from "../check.ts";
 
-export default declareRoleCheck({
+export default declareCheck({
   code: "unit-implausible",
   severity: "warning",
-  title: "implausible number without a unit",
+  title: "implausible unit",
   why: `A duration or size without a unit is in the unit that the daemon uses for that option, which differs from option to option. \`tickTime = 2\` is two milliseconds, \`preAllocSize = 67108864\` is 64 GB, and \`heap = 4\` is four megabytes. The daemon accepts such values, and then times out or runs out of space.
 
-mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. A value with a unit is never reported.`,
+mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. It also warns about \`m\` where months are more likely than minutes, and about \`ms\` and \`B\` where a letter seems to be wrong.`,
   bad: `
 ensemble main on m[1..3] { cnxTimeout = 5 }
                                         ^ did you mean \`5s\`?`,
   good: ["= 5", "= 5s"],
-  *checkRole(role) {
-    for (const setting of amountsOf(role)) {
-      const { origin, option } = setting;
-      if (origin.kind !== "written") continue;
-      const number = spanText(origin.span);
-      const meant = /^[1-9]\d*$/.test(number) ? likelyUnit(Number(number), option) : undefined;
-      if (meant === undefined) continue;
-      const literal = `${number}${option.unit ?? ""}`;
-      yield {
-        span: origin.span,
-        message: `\`${writtenKey(setting)} = ${number}\` means ${literal}, but a usual value is ${String(typicalOf(option))}${option.unit ?? ""}`,
-        label: didYouMean(number + meant, undefined),
-        help: `if the value is intended, write \`${literal}\``,
-        fix: replaceText(origin.span, number + meant),
-      };
+  *run(cluster) {
+    for (const setting of settingsIn(cluster)) {
+      const { origin, value } = setting;
+      if (origin.kind !== "written" || (value.kind !== "duration" && value.kind !== "size")) continue;
+      const [, number, unit] = /^([1-9]\d*)(m|ms|B|)$/.exec(spanText(origin.span)) ?? [];
+      const doubt = unit === "" ? missingUnit(Number(number), setting) : wrongUnit(Number(number), unit, setting);
+      if (doubt === undefined) continue;
+      const { meant, ...words } = doubt;
+      yield { span: origin.span, ...words, label: didYouMean(meant, undefined), fix: replaceText(origin.span, meant) };
     }
   },
 });
 
-/** The role's distinct durations and sizes, including those of the `service` and `jvm` sections. */
-function amountsOf(role: Role): readonly Setting[] {
-  const settings = new Set(Array.from(distinctSettings(role), ({ setting }) => setting));
-  for (const { service, jvm } of role.members)
-    for (const section of [service, jvm]) for (const setting of section.values()) settings.add(setting);
-  return [...settings].filter(({ value }) => value.kind === "duration" || value.kind === "size");
+interface Doubt {
+  readonly meant: string;
+  readonly message: string;
+  readonly help: string;
+}
+
+function missingUnit(number: number, setting: Setting): Doubt | undefined {
+  const { option } = setting;
+  const unit = likelyUnit(number, option);
+  if (unit === undefined) return undefined;
+  const literal = `${number}${option.unit ?? ""}`;
+  return {
+    meant: `${number}${unit}`,
+    message: `\`${writtenKey(setting)} = ${number}\` means ${literal}, but a usual value is ${String(typicalOf(option))}${option.unit ?? ""}`,
+    help: `if the value is intended, write \`${literal}\``,
+  };
+}
+
+/** `6m` for six months, `5ms` for `5m`, or `4B` for `4GB`. The daemon's own unit is how to confirm a small number. */
+function wrongUnit(number: number, unit: string | undefined, setting: Setting): Doubt | undefined {
+  const { option } = setting;
+  if (unit === undefined || unit === option.unit) return undefined;
+  const parse = unit === "B" ? parseSize : parseDuration;
+  const usual =
+    typeof option.default === "string" ? option.default : `${String(typicalOf(option))}${option.unit ?? ""}`;
+  const factor = (text: string): number => factorBetween(parse(text) ?? Number.NaN, parse(usual) ?? Number.NaN);
+  const candidates = { m: [`${30 * number}d`], ms: [`${number}s`, `${number}min`], B: [`${number}MB`, `${number}GB`] }[
+    unit
+  ];
+  const [meant] = (candidates ?? []).sort((left, right) => factor(left) - factor(right));
+  if (meant === undefined || !(factor(`${number}${unit}`) > Math.max(1000, 20 * factor(meant)))) return undefined;
+  const words = { m: "minutes, not months", ms: "milliseconds", B: "bytes" }[unit] ?? "";
+  return {
+    meant,
+    message: `\`${writtenKey(setting)} = ${number}${unit}\` is in ${words}, and a usual value is ${usual}`,
+    help: `if the value is intended, ${unit === "m" ? `write \`${number}min\`` : "allow this warning"}`,
+  };
+}
+
+function factorBetween(left: number, right: number): number {
+  return Math.max(left / right, right / left);
 }
 
 /** The units that people confuse with each unit. */
@@ -72,7 +101,7 @@ function likelyUnit(number: number, option: Option): string | undefined {
   // 500 or 2000 milliseconds are deliberate, however long the default is.
   if (unit === "ms" && number % 500 === 0) return undefined;
 
-  const factor = (amount: number): number => Math.max(amount / typical, typical / amount);
+  const factor = (amount: number): number => factorBetween(amount, typical);
   if (factor(number) < implausibleFactor[type === "size" ? "size" : "duration"]) return undefined;
   const [best] = (confusedUnits[unit] ?? [])
     .map((name) => ({ name, amount: (number * (parse(`1${name}`) ?? Number.NaN)) / own }))

@@ -1,8 +1,9 @@
 // ensemble-even: an even number of voters, which tolerates no more failures than one fewer.
 // Observed on four hosts with ZooKeeper 3.8.0: the ensemble survives one failure but not two, even with an observer.
+import { formatList } from "../../diagnostics/wording.ts";
 import { declareCheck } from "../check.ts";
 import { selectorSpan } from "../../model/spans.ts";
-import { hasWeights, votersOf, evenCountAdvice } from "../../model/voters.ts";
+import { hasWeights, nameOf, votersOf, evenCountAdvice } from "../../model/voters.ts";
 
 export default declareCheck({
   code: "ensemble-even",
@@ -22,7 +23,7 @@ ensemble main on m[1..4]
       if (voters === 0 || voters % 2 === 1 || hasWeights(ensemble)) continue;
       yield {
         span: selectorSpan(ensemble),
-        message: `ensemble ${ensemble.name} has an even number of voters: ${voters}`,
+        message: `ensemble ${ensemble.name} has an even number of voters: ${formatList(votersOf(ensemble).map(nameOf))}`,
         ...evenCountAdvice(voters, "voters", "remove one, make one an observer with `observers = NODE`"),
       };
     }

@@ -8,6 +8,7 @@ import { declareCheck } from "../check.ts";
 export default declareCheck({
   code: "runs-as-root",
   severity: "information",
+  isSuggestion: true,
   title: "ensemble running as root",
   why: `A tarball creates no user, so its service runs as root unless you set \`user\`. ZooKeeper needs no privileges, and as root, a vulnerability in it exposes the whole host. Hosts with a Mesos master or agent are exempt, because those daemons normally run as root too.
 

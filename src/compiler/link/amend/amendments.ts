@@ -9,7 +9,7 @@ import { partOf, type Source, type Span } from "../../text/source.ts";
 import { amendInvalid, duplicateName } from "../codes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
-import { expandPattern } from "../names/patterns.ts";
+import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import { declarationAround, headOf, subjectOf, titleOf } from "./heads.ts";
 import { mergeDeclarations, selectorText } from "./merge.ts";
 import { messageOf } from "../../diagnostics/describe.ts";
@@ -112,6 +112,14 @@ function findTargets(
   included: ReadonlySet<Source>,
   report: Report,
 ): readonly History[] {
+  if (change.kind === "node" && change.pattern !== undefined && change.hasError !== true) {
+    const { text, span } = change.pattern;
+    const expansion = expandPattern(text);
+    if ("problem" in expansion) {
+      report(diagnosePattern(text, expansion.problem, partOf(span, expansion.problem.start, expansion.problem.end)));
+      return [];
+    }
+  }
   const byName = index.get(change.kind) ?? new Map<string, Set<History>>();
   const names = new Set(
     namesOf(change).flatMap((name) => (isGlob(name) ? [...byName.keys()].filter(compileGlob(name)) : name)),

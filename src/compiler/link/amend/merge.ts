@@ -14,7 +14,6 @@ import type {
 import { plainText } from "../../syntax/write-value.ts";
 import type { Span } from "../../text/source.ts";
 import { amendInvalid } from "../codes.ts";
-import { optionAreas } from "../values/blocks.ts";
 import { namesInText, reportReplaced, type Entries } from "../values/replaced-entries.ts";
 
 /** Both declarations have the same kind. The result is an ordinary declaration at the location of the amendment. */
@@ -39,7 +38,7 @@ export function mergeDeclarations(
 }
 
 /** Without a block of its own, the result has an empty span at the end of `owner`, where a fix would add one. */
-function mergeBlocks(
+export function mergeBlocks(
   original: BlockSyntax | undefined,
   changes: BlockSyntax | undefined,
   owner: Span,
@@ -80,8 +79,7 @@ function checkReplacement(previous: BlockItemSyntax, change: BlockItemSyntax, re
       return { keySpan: key.span, names: value.entries.flatMap((entry) => plainText(entry.key) ?? []) };
     return { keySpan: key.span, names: value.kind === "string" ? namesInText(plainText(value)) : undefined };
   });
-  if (outer !== undefined && inner !== undefined && optionAreas.some((area) => area === keyOf(change)))
-    reportReplaced(outer, inner, report);
+  if (outer !== undefined && inner !== undefined) reportReplaced(outer, inner, report);
 }
 
 /** The text that identifies an item after `drop`. */

@@ -1,5 +1,4 @@
 // Links the `client` declarations, after the roles that they refer to.
-import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
@@ -41,7 +40,7 @@ function linkClient(syntax: ClientSyntax, totals: AddressTotals, context: Client
   if (target === undefined) return undefined;
   const product = findProduct(target.text, context.targets);
   const header = { name: (syntax.name ?? target).text, span: roleSpan(syntax), product };
-  const block = readClientBlock(syntax, header.name, context.report);
+  const block = readClientBlock(syntax, header.name, context);
   const isScraper = target.text === scraper;
   const hasSession = block.settings.has("zk") || (product !== undefined && !isScraper);
   if (syntax.hasError !== true) {
@@ -87,10 +86,11 @@ const otherKeys: readonly (readonly [pattern: RegExp, advice: string])[] = [
   ],
 ];
 
-function readClientBlock(syntax: ClientSyntax, name: string, report: Report): Block {
+function readClientBlock(syntax: ClientSyntax, name: string, context: ClientContext): Block {
+  const { report } = context;
   const title = `client ${name}`;
   const place = { title, sections: [], settings: clientOptions, narrowings: "refused", wholeRole: new Set() } as const;
-  const block = readBlock(syntax.block, place, report);
+  const block = readBlock(syntax.block, place, context);
   const known = [...clientOptions.keys()];
   for (const { key, keySpan } of block.settings.values()) {
     if (clientOptions.has(key)) continue;

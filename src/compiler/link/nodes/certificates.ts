@@ -57,6 +57,7 @@ export function readCertificateSettings(
     validitySeconds,
     renewBeforeSeconds,
     issuer: written.get("issuer")?.text === "external" ? "external" : "mesosc",
+    written,
     span,
   };
 }

@@ -21,7 +21,12 @@ import { platformNamed, type NamedPlatform } from "../../targets/newer-platform.
 import { groupBy } from "../../../support/group-by.ts";
 
 /** Keys that aren't valid in the cluster block are reported, but remain in the result. */
-export function readClusterBlock(syntax: BlockSyntax | undefined, targets: Targets, report: Report): Block {
+export function readClusterBlock(
+  syntax: BlockSyntax | undefined,
+  targets: Targets,
+  resolver: Resolver,
+  report: Report,
+): Block {
   const settings = { has: (key: string) => languageSetting(key, "cluster") !== undefined };
   const place = {
     title: "the cluster block",
@@ -30,7 +35,7 @@ export function readClusterBlock(syntax: BlockSyntax | undefined, targets: Targe
     narrowings: "refused",
     wholeRole: new Set<string>(),
   } as const;
-  const block = readBlock(syntax, place, report);
+  const block = readBlock(syntax, place, { resolver, report });
   for (const { key, keySpan } of block.settings.values()) {
     if (settings.has(key)) continue;
     const advice = clusterAdvice(key, targets) ?? misplacedSettings.get(key);
@@ -145,7 +150,9 @@ export function reportUnknownOs(datum: Datum, { platforms }: Targets, report: Re
   const known = [...platforms.keys()].sort((left, right) => left.localeCompare(right, "en", { numeric: true }));
   // The user may have written only the distribution, such as `debian`.
   const family = known.filter((name) => familyAndNumber(name)[0] === text.toLowerCase());
-  const near = family.at(-1) ?? nearestOs(text, known);
+  const closest = family.at(-1) ?? nearestOs(text, known);
+  // A number as far off as in `debian1` lacks a digit, and says nothing about the version.
+  const near = 2 * familyAndNumber(text)[1] < familyAndNumber(closest ?? "")[1] ? undefined : closest;
   const words = {
     message: `unknown operating system ${showDatum(datum)}`,
     label: family.length > 0 ? `add the version, such as \`${near}\`` : didYouMean(near, "unknown"),
@@ -153,7 +160,7 @@ export function reportUnknownOs(datum: Datum, { platforms }: Targets, report: Re
     nearest: near,
   };
   report(diagnose(osUnknown, datum.span, words));
-  return near;
+  return closest;
 }
 
 /** Tries a normalized name (`Ubuntu-2204` is `ubuntu22.04`), then the closest version, then the most similar name. */

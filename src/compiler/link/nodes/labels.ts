@@ -1,5 +1,4 @@
 // Reports node labels that were meant to have an effect, but have none. Other labels are documentation.
-import type { Report } from "../../catalog/value-type.ts";
 import type { Version } from "../../catalog/version.ts";
 import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
 import { diagnose, type Fix, type Words } from "../../diagnostics/code.ts";
@@ -14,9 +13,10 @@ import { removeItem } from "../../syntax/edits.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { plainText } from "../../syntax/write-value.ts";
-import type { DaemonTarget } from "../../targets/target.ts";
+import type { DaemonTarget, Targets } from "../../targets/target.ts";
 import { spanText } from "../../text/source.ts";
 import { labelUnused, unknownSetting } from "../codes.ts";
+import type { LinkContext } from "../context.ts";
 import { findOption, optionNamesIn } from "../roles/option-lookup.ts";
 import type { Block } from "../values/blocks.ts";
 import { languageNames, languageSetting, sectionOptions } from "../values/language-settings.ts";
@@ -31,7 +31,7 @@ export function checkLabels(
   { drafts }: Nodes,
   roles: readonly Role[],
   uses: { has(path: string): boolean },
-  report: Report,
+  { targets, report }: LinkContext,
 ): void {
   const labels = firstOfEach([...drafts.values()], ({ block }) => block).flatMap(({ block, syntax }) =>
     Array.from(block.settings.values(), (entry) => ({ ...entry, block, syntax })),
@@ -60,7 +60,8 @@ export function checkLabels(
         describeOption(key, members) ??
         sectionSetting ??
         describeDomain(key, domain, block) ??
-        describeFirewall(key, firewallSetting, block);
+        describeFirewall(key, firewallSetting, block) ??
+        describePlatform(key, value, block, targets);
       if (words === undefined) continue;
       const others = entries.slice(index + 1, index + 4);
       const related = others.map((other) => ({ span: other.keySpan, message: "also set here" }));
@@ -112,6 +113,9 @@ function moveToAt(key: string, { pattern, block }: NodeSyntax): Fix | undefined 
   return { title: "Write it after `at`", edits: [{ span, text }, removeItem(item)] };
 }
 
+const sshKey =
+  /^(?:(?:ansible|ssh|ansible_ssh|remote|login)[-_.]?(?:user(?:name)?|port|become|sudo|jump)|sudo|become|jump(?:[-_]?host)?|proxy[-_]?jump)$/i;
+
 /** Describes the arguments of Terraform's resources, and the variables of Ansible's hosts. */
 function describeHabit(key: string): Words | undefined {
   const message = `\`${key}\` has no effect in a node block`;
@@ -125,7 +129,9 @@ function describeHabit(key: string): Words | undefined {
       label,
       help: `write \`${section} { ${name} = … }\`${section === "versions" ? "" : " in a role"}`,
     };
-  if (!/^ansible_(?:ssh_)?(?:user|port|become)$/.test(key)) return undefined;
+  const [, product] = /^(zookeeper|mesos|marathon|chronos)[-_.]?version$/i.exec(key) ?? [];
+  if (product !== undefined) return { message, label, help: `write \`versions { ${product.toLowerCase()} = … }\`` };
+  if (!sshKey.test(key)) return undefined;
   return {
     message,
     label,
@@ -166,15 +172,25 @@ const similarOption = memoizeByText((target: DaemonTarget, version: Version) => 
   return memoizeText((key) => nearest(key, names));
 });
 
+/** `heap`, `jvm_heap` or `java_home`. Without its section, a key of `backup` such as `keep` is too common as a label. */
 function describeSectionSetting(key: string): Words | undefined {
-  // The keys of `backup`, such as `keep`, are too common as labels.
-  const section = (["service", "jvm"] as const).find((area) => sectionOptions[area].has(key));
+  const [, prefix, name = key] = /^(jvm|java|service|backup)[-_](.+)/.exec(key) ?? [];
+  const areas = prefix === "backup" ? (["backup"] as const) : (["service", "jvm"] as const);
+  const section = areas.find((area) => sectionOptions[area].has(name));
   if (section === undefined) return undefined;
   return {
     message: `\`${key}\` has no effect in a node block`,
     label: `a setting of \`${section}\``,
-    help: `write \`${section} { ${key} = … }\` in a role`,
+    help: `write \`${section} { ${name} = … }\` in a role`,
   };
+}
+
+/** `OS = rhel9` or `distro = rhel9`, and the other short settings in the wrong case. */
+function describePlatform(key: string, value: ValueSyntax, { settings }: Block, targets: Targets): Words | undefined {
+  const isPlatform = targets.platforms.has(plainText(value) ?? "");
+  const meant = languageNames("node").find((name) => name === key.toLowerCase()) ?? (isPlatform ? "os" : undefined);
+  if (meant === undefined || settings.has(meant)) return undefined;
+  return { message: `\`${key}\` has no effect in a node block`, label: didYouMean(meant, undefined), nearest: meant };
 }
 
 function describeFirewall(key: string, near: string | undefined, { settings }: Block): Words | undefined {

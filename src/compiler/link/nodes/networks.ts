@@ -29,7 +29,11 @@ export function readNetwork({ text, span }: AddressText, report: Report): Addres
     label: "not the network's first address",
     help: `write \`${network}\` for the whole network, or \`${address}\` for one host`,
   };
+  // Nobody means a network that large, so the prefix length has a typo.
+  const isPlausible = Number(suffix) >= 8;
   const fixes =
-    spanText(span) === text ? { fix: replaceText(span, network), otherFix: replaceText(span, address) } : {};
+    spanText(span) === text && isPlausible
+      ? { fix: replaceText(span, network), otherFix: replaceText(span, address) }
+      : {};
   return report(diagnose(networkMalformed, span, words, fixes));
 }

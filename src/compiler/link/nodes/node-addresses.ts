@@ -57,7 +57,7 @@ export function assignAddresses(
     if (texts.length > maxNodes) break;
   }
   if (texts.length !== names.length) {
-    reportCount(syntax, names.length, texts.length, report);
+    reportCount(syntax, names.length, texts, report);
     return () => invalid;
   }
   return (index) => {
@@ -75,7 +75,7 @@ function readOnly(datum: Datum | undefined, syntax: NodeSyntax, report: Report):
   const texts = expandAddresses(datum, report);
   if (texts === undefined) return invalid;
   const [text] = texts;
-  if (text === undefined || texts.length > 1) return reportCount(syntax, 1, texts.length, report);
+  if (text === undefined || texts.length > 1) return reportCount(syntax, 1, texts, report);
   return readAddress(isFromJson(text) ? { ...text, matchedBy: "name" } : text, report);
 }
 
@@ -139,14 +139,25 @@ export function reportUnusedAddresses(maps: AddressMaps, nodes: { has(name: stri
   }
 }
 
-function reportCount(syntax: NodeSyntax, nodes: number, addresses: number, report: Report): typeof invalid {
+function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressText[], report: Report): typeof invalid {
+  const addresses = texts.length;
   const [first] = syntax.addresses;
   const last = syntax.addresses.at(-1);
   const span =
     first === undefined || last === undefined ? syntax.span : partOf(first.span, 0, last.span.end - first.span.start);
   const pattern = syntax.pattern?.text ?? "";
   const range = bracketRange(pattern, addresses) ?? bracketRange(spanText(span), nodes);
-  report(diagnose(addressCount, span, { pattern, nodes, addresses, range, resized: resizedAddresses(span, nodes) }));
+  const listed = texts.find(isFromJson);
+  const data = {
+    pattern,
+    nodes,
+    addresses,
+    range,
+    resized: resizedAddresses(span, nodes),
+    isFromJson: listed !== undefined,
+  };
+  const related = listed && [{ span: listed.span, message: "the list starts here" }];
+  report(diagnose(addressCount, span, data, { related }));
   return invalid;
 }
 

@@ -60,7 +60,7 @@ export function makeNodes(files: readonly FileSyntax[], context: NodesContext): 
   for (const syntax of files.flatMap((file) => file.declarations)) {
     if (syntax.kind !== "node") continue;
     const { pattern } = syntax;
-    const block = readBlock(syntax.block, nodeBlock, report);
+    const block = readBlock(syntax.block, nodeBlock, context);
     if (pattern === undefined) continue;
     const expansion = expandPattern(pattern.text);
     if ("problem" in expansion || pattern.hasError === true) {

@@ -1,7 +1,7 @@
 // Resolves the patterns, globs and groups of a selector to distinct nodes, in the order of its terms.
 import { outOfRange } from "../../catalog/codes.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import { nearest } from "../../diagnostics/nearest.ts";
+import { nearestNode } from "../../diagnostics/nearest.ts";
 import { maxReferences } from "../../../support/limits.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
@@ -142,7 +142,7 @@ export function createSelectors(
   function similarName(name: string): string | undefined {
     // Ansible's name for all hosts.
     if (name === "all") return "*";
-    return nearest(name, [...nodes.drafts.keys(), ...groups.keys()]);
+    return nearestNode(name, [...nodes.drafts.keys(), ...groups.keys()]);
   }
 
   function selectGroup(name: string, term: WordSyntax, stack: readonly string[]): Selection {

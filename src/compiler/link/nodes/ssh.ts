@@ -6,8 +6,9 @@ import type { LinkContext } from "../context.ts";
 import { readOptions } from "../roles/sections.ts";
 import { sectionOptions } from "../values/language-settings.ts";
 
+/** A domain user has one backslash, `CORP\me`, which is harmless in a shell between two letters. */
 export function isSshUser(text: string): boolean {
-  return /^\w[\w.@-]*$/.test(text);
+  return /^(?:\w[\w.-]*\\)?\w[\w.@-]*$/.test(text);
 }
 
 /** `[USER@]HOST[:PORT]`, or several of them with commas. */

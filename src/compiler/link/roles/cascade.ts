@@ -4,6 +4,8 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { NarrowingSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { emptySelector, unknownSetting } from "../codes.ts";
+import { mergeBlocks } from "../amend/merge.ts";
+import { asMap } from "../values/block-forms.ts";
 import type { LinkContext } from "../context.ts";
 import { isGlob } from "../names/glob.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
@@ -62,7 +64,7 @@ export function createCascade(block: Block, selection: Selection, place: BlockPl
   const descend = (narrowings: readonly NarrowingSyntax[], depth: number, outer: Selection): void => {
     const outerNodes = new Set(outer.nodes.map(({ draft }) => draft));
     for (const narrowing of narrowings) {
-      const layer: Layer = { index: count++, depth, block: readBlock(narrowing.block, place, report) };
+      const layer: Layer = { index: count++, depth, block: readBlock(narrowing.block, place, context) };
       reportWholeRole(layer.block, place, report);
       if (narrowing.selector === undefined) continue;
       const selected = selectors.select(narrowing.selector);
@@ -146,6 +148,16 @@ function mergeLayers(
     if (other?.depth === depth) reportTwice(entry.key, entry.keySpan, other.entry.keySpan, report, node);
     else entries.set(entry.key, { entry, depth });
   };
+  const withOuterEntries = (entry: Entry, outer: Entry | undefined): Entry => {
+    if (outer === undefined || (entry.block ?? outer.block) === undefined) return entry;
+    if (entry.block === undefined || outer.block === undefined) {
+      reportReplaced(inSetting(outer), inSetting(entry), report);
+      return entry;
+    }
+    // `readBlock` has reported the items that a map can't have.
+    const block = mergeBlocks(outer.block, entry.block, entry.keySpan, () => {});
+    return { ...entry, block, value: asMap(block, () => {}) };
+  };
   for (const { depth, block } of layers) {
     // `resources = "…"` replaces an outer `resources { … }`, and vice versa.
     for (const entry of block.settings.values()) {
@@ -155,7 +167,7 @@ function mergeLayers(
         reportTwice(entry.key, entry.keySpan, section.keySpan, report, node);
         continue;
       }
-      set(settings, entry, depth);
+      set(settings, withOuterEntries(entry, settings.get(entry.key)?.entry), depth);
       if (section === undefined) continue;
       reportReplaced(inSection(section), inSetting(entry), report);
       sections.delete(section.area);
@@ -168,10 +180,13 @@ function mergeLayers(
       }
       if (setting !== undefined) reportReplaced(inSetting(setting.entry), inSection(section), report);
       settings.delete(section.area);
-      const entries = new Map(sections.get(section.area)?.entries ?? []);
+      const outer = sections.get(section.area);
+      const isMerged = section.isMap !== true && outer?.isMap !== true;
+      if (!isMerged && outer?.depth === depth) reportTwice(section.area, section.keySpan, outer.keySpan, report, node);
+      else if (!isMerged && outer !== undefined) reportReplaced(inSection(outer), inSection(section), report);
+      const entries = new Map(isMerged ? outer?.entries : []);
       for (const entry of section.entries.values()) set(entries, entry, depth);
-      const { area, keySpan, span } = section;
-      sections.set(area, { area, depth, keySpan, span, entries });
+      sections.set(section.area, { ...section, depth, entries });
     }
   }
   return { settings, sections };

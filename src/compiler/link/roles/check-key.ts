@@ -134,6 +134,8 @@ function misplacedAdvice(target: DaemonTarget, key: string): string | undefined 
   const image = Object.keys(packagings).find((name) => packagings[name]?.some(({ isImage }) => isImage));
   if (image !== undefined && /^(?:docker|container|image)$/.test(key)) return `write \`packaging = ${image}\``;
   if (key === "ssl" && Object.hasOwn(target.features, "tls")) return "write `tls = true`";
+  if (role === "ensemble" && key === "quorum")
+    return "remove it: ZooKeeper's quorum is always a majority of its voters; `quorum` is an option of `masters`";
   if (role === "agents" && key === "zk") return "use `master = …` to set where agents find the masters";
   return role === "ensemble" && key === "myid"
     ? "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: 3 }`"

@@ -185,7 +185,7 @@ function packagedVersion(chosen: Found<Version>, packaging: string, service: Ser
   if (chosen.origin.kind === "derived") return chosen;
   if (chosen.origin.kind === "written") {
     // The packages of a system that is newer than the data are only assumed.
-    if (platform.like !== undefined) return chosen;
+    if (platform.like !== undefined || hasOwnSource(chosen.value, service)) return chosen;
     const instead = packagingsIn(target, dataVersion(target, chosen.value), platform).find(
       (name) => name !== packaging,
     );
@@ -198,6 +198,15 @@ function packagedVersion(chosen: Found<Version>, packaging: string, service: Ser
     context.report(diagnose(releaseUnpackaged, chosen.origin.span, words));
   }
   return { value: version, origin: { kind: "default", how: `the version that ${platform.title} packages` } };
+}
+
+/** Whether `software` installs this version: a pinned package, one from another suite, or whatever a command installs. */
+function hasOwnSource(version: Version, { settings, node, context: { resolver } }: Service): boolean {
+  const entries = settings.sections.get("software")?.entries;
+  const packages = entries?.get("packages")?.entry;
+  const datum = packages && resolver.datum(packages.value, viewOf(node, resolver));
+  const names = (datum?.kind === "list" ? datum.items : datum === undefined ? [] : [datum]).map(plainText);
+  return entries?.has("command") === true || names.some((name = "") => name.includes(version) || name.includes("/"));
 }
 
 /** A daemon that comes with another product exists only in the versions that the product bundles. */

@@ -49,7 +49,7 @@ export function linkEnsemble(
 ) {
   const { target, report, note, resolver, selectors } = context;
   // `draftRole` reads the block again, but duplicate diagnostics are dropped.
-  const block = readBlock(syntax.block, rolePlace(target), report);
+  const block = readBlock(syntax.block, rolePlace(target), context);
   const servers = block.settings.get("servers");
   const alias = block.settings.get("alias_of");
   if (servers !== undefined) return linkExternal(syntax, name, block, servers, originals, context);

@@ -3,7 +3,7 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import { nearest } from "../../diagnostics/nearest.ts";
+import { nearestNode } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import type { Span } from "../../text/source.ts";
 import { myidRange, myidUnknown } from "../codes.ts";
@@ -75,7 +75,7 @@ function readIds(
   const hasInvalidAddress = members.some(({ draft }) => draft.invalidKeys.has("address"));
   for (const { key, keySpan } of ids.entries) {
     if (names.has(key) || addresses.has(key) || (hasInvalidAddress && /[.:]/.test(key))) continue;
-    const near = nearest(key, names);
+    const near = nearestNode(key, names);
     const message = `\`${key}\` is not a member of ensemble \`${ensemble}\``;
     report(diagnose(myidUnknown, keySpan, { message, label: didYouMean(near, "not a member"), nearest: near }));
   }

@@ -23,13 +23,16 @@ export function unknownVersion(key: string, text: string, versions: readonly Ver
   const neighbors = nearestVersions(text, versions);
   const values = neighbors.slice(0, maxListed).sort(compareVersions);
   const excerpt = neighbors.length > maxListed ? ({ excerpt: "nearest" } as const) : {};
-  return { key, found: `\`${text}\``, values, nearest: neighbors[0], ...excerpt };
+  // In `null`, `39.5` or `1.1l.0`, nothing indicates which version was meant.
+  const [major] = /^\D*\d+(?:\.\d+)?[a-z]/i.test(text) ? [] : (/\d+/.exec(text) ?? []);
+  const isRelated = neighbors[0]?.startsWith(`${major}.`) === true;
+  return { key, found: `\`${text}\``, values, nearest: isRelated ? neighbors[0] : undefined, ...excerpt };
 }
 
 /** Sorts known versions, closest first: by the number of matching leading parts, then by distance in the list. */
 export function nearestVersions(written: string, versions: readonly Version[]): readonly Version[] {
   // Users paste `v3.8.0`, or a package version such as `3.8.0-11+deb12u2`.
-  const [text] = /\d+(?:[.-]\d+)*/.exec(written) ?? [];
+  const [text] = /\d+(?:[.-]\d+)*/.exec(written.replaceAll(/[._,]+/g, ".")) ?? [];
   if (text === undefined) return [...versions].sort(compareVersions).reverse();
   const ordered = [...versions].sort(compareVersions);
   // `3.9` means the newest 3.9.x. A version with a suffix belongs to a different product.

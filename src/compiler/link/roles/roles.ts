@@ -25,12 +25,15 @@ export interface RoleDraft extends Pick<Role, "name" | "span" | "target" | "inst
 /** The daemons on each node whose default files and service name are taken. Only one instance per host can use them. */
 export type Occupancy = Map<NodeDraft, Set<DaemonTarget>>;
 
+const mapTypes: readonly unknown[] = ["json", "credentials", "weights", "resources", "attributes", "users"];
+
 /** The settings and sections that are allowed in a role's block. */
 export function rolePlace(target: DaemonTarget): BlockPlace {
   return {
     title: target.title,
     sections: sectionsOf(target),
     settings: { has: (key) => target.options.has(key) || languageSetting(key, target.role) !== undefined },
+    takesMap: (key) => mapTypes.includes((languageSetting(key, target.role)?.facts ?? target.options.get(key))?.type),
     narrowings: "allowed",
     wholeRole: { has: (key) => languageSetting(key, target.role)?.narrowing === "refused" },
   };
@@ -50,7 +53,7 @@ export function draftRole(
 ): RoleDraft {
   const title = roleTitle({ kind: syntax.kind, name });
   const place = rolePlace(target);
-  const cascade = createCascade(readBlock(syntax.block, place, context.report), selection, place, context);
+  const cascade = createCascade(readBlock(syntax.block, place, context), selection, place, context);
   const isTaken = ({ draft }: SelectedNode): boolean => occupancy.get(draft)?.has(target) === true;
   const taken = selection.nodes.filter(isTaken);
   const hasName = syntax.kind !== "masters" && syntax.name !== undefined;

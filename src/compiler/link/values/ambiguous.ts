@@ -8,7 +8,7 @@ import { excerpt } from "../../syntax/problem.ts";
 import type { DeclarationSyntax, FileSyntax, StringSyntax, Syntax, WordSyntax } from "../../syntax/syntax.ts";
 import { visit } from "../../syntax/walk.ts";
 import { isWithin, lastBefore, partOf, spanText, type Span } from "../../text/source.ts";
-import { interpolationMissing, patternLiteral, stringBlankLine, unusedDeclaration } from "../codes.ts";
+import { interpolationMissing, nullLiteral, patternLiteral, stringBlankLine, unusedDeclaration } from "../codes.ts";
 import { patternSize } from "../names/patterns.ts";
 import type { Resolver } from "./resolve.ts";
 import { intendedPath, isSettingPath, type Names } from "./variable-names.ts";
@@ -49,6 +49,8 @@ export function withAmbiguities(
     const cause = symptoms.includes(code.code) ? lastBefore(span.start, bySource.get(span.source) ?? []) : undefined;
     if (cause === undefined || !isWithin(span, cause.span)) return [diagnostic];
     explained.add(cause.span);
+    // remedies.ts has already given the advice.
+    if (cause.warning.code === nullLiteral) return [diagnostic];
     const { message, label, help } = describe(cause.warning);
     return [
       reword(
@@ -98,6 +100,7 @@ function ambiguitiesIn(declaration: DeclarationSyntax, names: Names, resolver: R
   visit(declaration, (syntax, ancestors) => {
     if (syntax.hasError === true && syntax !== declaration) return "skip";
     if (syntax.kind === "string") found.push(...literalReferences(syntax, names), ...blankLine(syntax));
+    if (syntax.kind === "word") found.push(...bareNull(syntax, ancestors));
     if (!isValue(syntax, ancestors.at(-1))) return undefined;
     if (syntax.kind === "word") found.push(...bareReference(syntax, names));
     const setting = ancestors.findLast((each) => each.kind === "setting");
@@ -118,7 +121,25 @@ function isValue(syntax: Syntax, parent: Syntax | undefined): boolean {
 /** Much faster than visiting the syntax, for files with thousands of plain declarations. */
 function mayBeAmbiguous(text: string): boolean {
   const equals = text.indexOf("=");
-  return /\$|\{\{|"""|(?:node|cluster|var|local)\./.test(text) || (equals >= 0 && text.includes("[", equals));
+  const hasMarker = /\$|\{\{|"""|(?:node|cluster|var|local)\.|null|NULL|nil|None|undefined/.test(text);
+  return hasMarker || (equals >= 0 && text.includes("[", equals));
+}
+
+/** `null` is a value of JSON, which maps and lists are converted to, and of systemd's `StandardOutput`. */
+function bareNull(word: WordSyntax, ancestors: readonly Syntax[]): readonly Ambiguity[] {
+  const { text, span } = word;
+  const parent = ancestors.at(-1);
+  if (!isNullWord(text) || parent === undefined) return [];
+  if (!("addresses" in parent ? parent.addresses.includes(word) : isValue(word, parent))) return [];
+  const isStream = parent.kind === "setting" && parent.key.text.startsWith("Standard");
+  const isJson = ancestors.some((each) => each.kind === "map");
+  if (text === "null" && (isStream || isJson)) return [];
+  return [{ span, warning: diagnose(nullLiteral, span, text) }];
+}
+
+/** What other languages print for a missing value. */
+export function isNullWord(text: string): boolean {
+  return /^(?:null|NULL|nil|None|undefined)$/.test(text);
 }
 
 /** `node.rack` or `var.dir`, but not `node.example.com`. */

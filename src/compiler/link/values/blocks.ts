@@ -3,6 +3,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type {
+  BlockItemSyntax,
   BlockSyntax,
   NarrowingSyntax,
   SectionSyntax,
@@ -13,6 +14,7 @@ import type {
 import { directives } from "../../targets/directives.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { amendInvalid, duplicateSetting, unknownSetting } from "../codes.ts";
+import { asMap, asSection, type MapResolver } from "./block-forms.ts";
 
 /** The location of a key: the block itself, or one of its sections. */
 export type Area = "settings" | SectionArea;
@@ -27,6 +29,8 @@ export interface Entry {
   readonly key: string;
   readonly keySpan: Span;
   readonly value: ValueSyntax;
+  /** Set if the value is a map that is written as a block. */
+  readonly block?: BlockSyntax;
 }
 
 export interface Section {
@@ -34,6 +38,8 @@ export interface Section {
   readonly keySpan: Span;
   readonly span: Span;
   readonly entries: ReadonlyMap<string, Entry>;
+  /** Whether it is written as a map, which is never merged. */
+  readonly isMap?: boolean;
 }
 
 export interface Block {
@@ -49,6 +55,8 @@ export interface BlockPlace {
   readonly sections: readonly SectionArea[];
   /** Known settings, to give advice if one is written as a section. */
   readonly settings: { has(key: string): boolean };
+  /** Whether a setting's value can be a map. */
+  readonly takesMap?: (key: string) => boolean;
   readonly narrowings: "allowed" | "refused";
   /** Keys that apply to the whole role, so that an `on` block can't set them. */
   readonly wholeRole: { has(key: string): boolean };
@@ -57,45 +65,61 @@ export interface BlockPlace {
 const emptyBlock: Block = { settings: new Map(), sections: new Map(), narrowings: [] };
 
 /** A missing block is empty. */
-export function readBlock(block: BlockSyntax | undefined, place: BlockPlace, report: Report): Block {
+export function readBlock(
+  block: BlockSyntax | undefined,
+  place: BlockPlace,
+  { resolver, report }: { readonly resolver: MapResolver; readonly report: Report },
+): Block {
   if (block === undefined) return emptyBlock;
   const settings = new Map<string, Entry>();
   const sections = new Map<SectionArea, Section>();
   const narrowings: NarrowingSyntax[] = [];
   for (const item of block.items) {
-    if (item.kind === "setting") {
+    if (item.kind === "narrowing" && place.narrowings === "allowed") narrowings.push(item);
+    else if (item.kind === "narrowing" || item.kind === "removal") reportMisplaced(item, place.title, report);
+    else {
+      const read = readItem(item, place, resolver, report);
       const { text: key, span: keySpan } = item.key;
-      if (reportRole(item, place.title, report)) continue;
       const first = settings.get(key)?.keySpan ?? sectionSpan(sections, key);
-      if (first === undefined) settings.set(key, { area: "settings", key, keySpan, value: valueOf(item) });
-      else reportTwice(key, keySpan, first, report);
-    } else if (item.kind === "section") {
-      const area = place.sections.find((known) => known === item.key.text);
-      if (area === undefined) {
-        reportSection(item, place, report);
-        continue;
-      }
-      const first = settings.get(area)?.keySpan ?? sections.get(area)?.keySpan;
-      if (first === undefined) sections.set(area, readSection(area, item, report));
-      else reportTwice(area, item.key.span, first, report);
-    } else if (item.kind === "removal") {
-      reportRemoval(item.span, report);
-    } else if (place.narrowings === "allowed") {
-      narrowings.push(item);
-    } else {
-      reportNarrowing(item, place.title, report);
+      if (read === undefined) continue;
+      if (first !== undefined) reportTwice(key, keySpan, first, report);
+      else if ("entries" in read) sections.set(read.area, read);
+      else settings.set(key, read);
     }
   }
   return { settings, sections, narrowings };
 }
 
+/** A section can be written as a map, and a map as a section. Undefined if an error was reported. */
+function readItem(
+  item: SettingSyntax | SectionSyntax,
+  place: BlockPlace,
+  resolver: MapResolver,
+  report: Report,
+): Entry | Section | undefined {
+  const { text: key, span: keySpan } = item.key;
+  const area = place.sections.find((known) => known === key);
+  if (item.kind === "setting") {
+    const section = area === undefined || place.settings.has(key) ? undefined : asSection(item, resolver);
+    if (section === "invalid") return undefined;
+    if (area !== undefined && section !== undefined) return { ...readSection(area, section, report), isMap: true };
+    return reportRole(item, place.title, report) ? undefined : { area: "settings", key, keySpan, value: valueOf(item) };
+  }
+  if (area !== undefined) return readSection(area, item, report);
+  const { block } = item;
+  if (block === undefined || place.takesMap?.(key) !== true) {
+    reportSection(item, place, report);
+    return undefined;
+  }
+  const value = asMap(block, (inner) => reportMisplaced(inner, `\`${key}\``, report));
+  return { area: "settings", key, keySpan, value, block };
+}
+
 function readSection(area: SectionArea, section: SectionSyntax, report: Report): Section {
   const entries = new Map<string, Entry>();
   for (const item of section.block?.items ?? []) {
-    if (item.kind === "removal") {
-      reportRemoval(item.span, report);
-    } else if (item.kind === "narrowing") {
-      reportNarrowing(item, `\`${area}\``, report);
+    if (item.kind === "removal" || item.kind === "narrowing") {
+      reportMisplaced(item, `\`${area}\``, report);
     } else if (item.kind === "section") {
       const data = { key: item.key.text, place: `\`${area}\``, nearest: undefined };
       report(diagnose(unknownSetting, item.key.span, { ...data, advice: "this section can only contain settings" }));
@@ -174,15 +198,13 @@ function reportSection(section: SectionSyntax, place: BlockPlace, report: Report
   report(diagnose(unknownSetting, section.key.span, { key, place: place.title, nearest: near, advice, isSetting }));
 }
 
-/** Merging an amendment consumes its removals, so this one is in an ordinary declaration. */
-function reportRemoval(span: Span, report: Report): void {
-  const message = "`drop` in a block requires `amend` before the declaration";
-  const help = "to omit an option that mesosc sets by default, write `KEY = unset`";
-  report(diagnose(amendInvalid, span, { message, label: "nothing is inherited here", help }));
-}
-
-function reportNarrowing(narrowing: NarrowingSyntax, place: string, report: Report): void {
+/** Reports `on` or `drop`. Merging an amendment consumes its removals, so this one is in an ordinary declaration. */
+function reportMisplaced({ kind, span }: BlockItemSyntax, place: string, report: Report): void {
+  if (kind === "removal") {
+    const message = "`drop` in a block requires `amend` before the declaration";
+    const help = "to omit an option that mesosc sets by default, write `KEY = unset`";
+    return report(diagnose(amendInvalid, span, { message, label: "nothing is inherited here", help }));
+  }
   const advice = "use `on` inside a role to set options for some of its nodes";
-  const data = { key: "on", place, nearest: undefined, advice };
-  report(diagnose(unknownSetting, partOf(narrowing.span, 0, "on".length), data));
+  report(diagnose(unknownSetting, partOf(span, 0, "on".length), { key: "on", place, nearest: undefined, advice }));
 }

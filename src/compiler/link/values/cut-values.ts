@@ -73,7 +73,8 @@ function warningFor({ span, valueStart }: CommentSyntax, file: FileSyntax, targe
     const help = `a name can't contain \`${marker}\`; if this is a comment, add a space before it`;
     return diagnose(commentInValue, value, { marker, help }, { fix: spaced });
   }
-  const otherFix = valueStart < span.start ? spaced : undefined;
+  // Without a space in it, as in `/mnt//data`, the rest is evidently part of the value.
+  const otherFix = valueStart < span.start && /\s\S/.test(spanText(span)) ? spaced : undefined;
   return diagnose(commentInValue, value, { marker }, { fix: quoteFix(value), otherFix });
 }
 

@@ -19,6 +19,7 @@ import type {
 import type { Span } from "../../text/source.ts";
 import { referenceCycle, unknownName } from "../codes.ts";
 import type { Findings } from "../names/findings.ts";
+import type { MapResolver } from "./block-forms.ts";
 import { reportTwice } from "./blocks.ts";
 import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
@@ -27,7 +28,7 @@ import { interpolateNode, type NodeView } from "./node-view.ts";
 import { createSizeLimiter } from "./size-limit.ts";
 import { unknownVariable, type Names } from "./variable-names.ts";
 
-export interface Resolver {
+export interface Resolver extends MapResolver {
   /** Returns undefined if an error was reported. `node` is required if the value depends on the node. */
   datum(value: ValueSyntax, node: NodeView | undefined): Datum | undefined;
   /** Whether the value may differ from node to node. */
@@ -84,6 +85,7 @@ export function createResolver(
     datum: (value, node) => resolveWhole(value, node, context),
     dependsOnNode: context.dependsOnNode,
     origin: (value) => originOf(value, context),
+    definition: (value) => followVariables(value, context),
     missingSecrets: () => [...context.missingSecrets.values()],
     secretUses: () => [...context.secretUses.values()],
   };
@@ -223,6 +225,13 @@ function resolveCall(call: CallSyntax, scope: Scope, context: Context): Datum | 
 function definitionOf(name: string, { lets, host }: Context): ValueSyntax | undefined {
   if (!lets.has(name)) return undefined;
   return host.definitions.get(name) ?? lets.get(name)?.value;
+}
+
+function followVariables(value: ValueSyntax, context: Context): ValueSyntax {
+  let current = value;
+  for (let depth = 0; current.kind === "let-reference" && depth < maxReferences; depth++)
+    current = definitionOf(current.name, context) ?? current;
+  return current;
 }
 
 function originOf(value: ValueSyntax, { lets, host }: Context): Origin {

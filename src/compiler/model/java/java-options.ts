@@ -1,5 +1,6 @@
 // Parses JVM arguments, and finds those that make Java exit at startup.
 import java from "../../targets/java.generated.json" with { type: "json" };
+import { mistyped } from "../../diagnostics/nearest.ts";
 import { inVersionRange, type VersionRange, type Version } from "../../catalog/version.ts";
 
 interface RejectedOptions extends VersionRange {
@@ -33,6 +34,26 @@ export function findRejectedArgument(
   }
   const word = words.includes(unlock) ? undefined : words.find((each) => isIn(experimental, each));
   return word === undefined ? undefined : { word, help: `remove it, or put \`${unlock}\` before it` };
+}
+
+const wellFormed = new RegExp(`^(?:${java.forms.join("|")})$`, "s");
+const knownFlags = [
+  ...java.common,
+  ...java.collectors.flat(),
+  ...[...removed, ...experimental].flatMap(({ names }) => names),
+];
+
+/** The first argument that no Java version accepts: one of an unknown form, or a common flag with a typo. */
+export function findMistypedArgument(
+  words: readonly string[],
+): { word: string; meant: string | undefined } | undefined {
+  const isLenient = words.includes("-XX:+IgnoreUnrecognizedVMOptions");
+  for (const word of words.filter((each) => each.startsWith("-"))) {
+    if (!wellFormed.test(word)) return { word, meant: undefined };
+    const flag = word.startsWith("-XX:") && !isLenient ? mistyped(javaOptionName(word), knownFlags) : undefined;
+    if (flag !== undefined) return { word, meant: word.replace(javaOptionName(word), flag) };
+  }
+  return undefined;
 }
 
 const kilobytes: Readonly<Record<string, number>> = { k: 1, m: 1024, g: 1024 * 1024 };

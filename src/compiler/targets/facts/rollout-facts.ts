@@ -201,9 +201,12 @@ export interface StoreFacts {
 export interface ExternalChangeFacts {
   /**
    * The change is required if one of these options changes. `server.*` is the set of server hosts, `removed` is a
-   * service that is removed from a node, and `ended` is one that is removed from all nodes.
+   * service that is removed from a node, `ended` is one that is removed from all nodes, and `promoted` is an observer
+   * that becomes a voter.
    */
   readonly after: NonEmpty<SingleLine>;
+  /** The change is required only if the option's number decreases, whether it is a setting, a system property or the default. */
+  readonly lowered?: true;
   /** The change is not required if one of these options also changes. */
   readonly unless?: NonEmpty<SingleLine>;
   /** For `release`: the change is required by an upgrade from an older version to this one or later. */

@@ -23,7 +23,7 @@ has_package() {
 }
 
 has_debian_package() {
-  local all status name version provided wanted=${1%%[=:]*} pattern='*'
+  local all status name version provided wanted=${1%%[=:/]*} pattern='*'
   [[ $1 != *=* ]] || pattern=${1#*=}
   all=$(dpkg-query -W -f '${Status}|${Package}|${Version}|${Provides}\n') || return 2
   while IFS='|' read -r status name version provided; do

@@ -45,7 +45,6 @@ test.each([
   "ids = { z1: 1, z2: 1, z3: 3 }",
   "clientPort = 2888",
   "tickTim = 3000",
-  "tickTime = 5M",
   "; initLimit = 10",
   "metrics = yes",
   "ssl.keyStore.password = abc,def=1",

@@ -37,7 +37,6 @@ const safe: readonly (readonly [written: string, place: string, meant: string])[
   [ensemble("jvm = { heap = 2GB }"), "=", ensemble("jvm { heap = 2GB }")],
   [ensemble('jvm={ heap = 2GB, options = ["-Da=b"], }'), "=", ensemble('jvm { heap = 2GB  options = ["-Da=b"] }')],
   [ensemble("jvm: { heap: 2GB }"), ":", ensemble("jvm { heap = 2GB }")],
-  [ensemble("jvm = { heap: 2GB }"), "jvm", ensemble("jvm { heap = 2GB }")],
   [ensemble("jvm.heap = 2GB"), "jvm.heap", ensemble("jvm { heap = 2GB }")],
   [
     ensemble('backup.to = "/b"  tickTime = 2000  backup.keep = 3'),

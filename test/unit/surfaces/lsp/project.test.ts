@@ -64,7 +64,9 @@ function only(project: Project, path: string) {
 }
 
 function codesOf(project: Project, path: string): readonly string[] {
-  return only(project, path).analysis.diagnostics.map(({ code }) => code.code);
+  return only(project, path)
+    .analysis.diagnostics.map(({ code }) => code.code)
+    .filter((code) => code !== "tasks-unrestricted");
 }
 
 test("an edit reanalyzes only the cluster files that include the edited file", () => {

@@ -19,10 +19,12 @@ import { capableEditor, startEditor, startEditorInProcess, type Editor } from ".
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
 const sound = `cluster c\n${nodes}ensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n`;
 
-/** Omits the information about outdated versions. */
+/** Omits the information about outdated versions and open access. */
 async function codes(editor: Editor, name: string): Promise<unknown[]> {
   const found = await editor.diagnostics(name);
-  return found.map(({ code }) => code).filter((code) => code !== "version-end-of-life" && code !== "version-unpinned");
+  return found
+    .map(({ code }) => code)
+    .filter((code) => !["tasks-unrestricted", "version-end-of-life", "version-unpinned"].includes(String(code)));
 }
 
 test("the server announces its capabilities and shuts down", async () => {

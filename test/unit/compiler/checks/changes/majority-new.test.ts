@@ -1,5 +1,6 @@
 // Membership changes in which servers without the ensemble's data could elect a leader.
 import { expect, test } from "vitest";
+import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { messages, testMarks } from "../../../../helpers/findings.ts";
 const code = "majority-new";
 const ensemble = (selector: string, { name = "main", block = "" } = {}) =>
@@ -20,7 +21,8 @@ test.each([
   ["zk[1..3]", "zk[3..5]"],
   ["zk[1..3]", "zk[4..6]"],
 ])("%s cannot become %s at once", (before, after) => {
-  expect(messages(code, ensemble(after), { previous: ensemble(before) })).toHaveLength(1);
+  const settings = { ...noSettings, severities: new Map([["myid-changed", "off" as const]]) };
+  expect(messages(code, ensemble(after), { previous: ensemble(before), settings })).toHaveLength(1);
 });
 
 test("observers have the data but no vote", () => {

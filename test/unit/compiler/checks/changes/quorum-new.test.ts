@@ -1,5 +1,6 @@
 // Membership changes in which the quorum depends on new masters that don't have the registry.
 import { expect, test } from "vitest";
+import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { help, messages } from "../../../../helpers/findings.ts";
 
 const code = "quorum-new";
@@ -31,11 +32,12 @@ test("one master cannot become three at once", () => {
 
 test("with a quorum of 1, new masters must not start an empty registry", () => {
   const previous = masters("m1");
-  expect(messages(code, masters("m[1..3]", "{ quorum = 1 }"), { previous })).toEqual([
+  const settings = { ...noSettings, severities: new Map([["quorum-wrong", "off" as const]]) };
+  expect(messages(code, masters("m[1..3]", "{ quorum = 1 }"), { previous, settings })).toEqual([
     "m2 and m3 can replace the registry with an empty one, because the quorum is only 1",
   ]);
   const copying = "{ quorum = 1  on m[2..3] { log_auto_initialize = false } }";
-  expect(messages(code, masters("m[1..3]", copying), { previous })).toEqual([]);
+  expect(messages(code, masters("m[1..3]", copying), { previous, settings })).toEqual([]);
 });
 
 test("masters are replaced one at a time", () => {

@@ -77,7 +77,9 @@ test.each([
 });
 
 test("a number without a unit isn't corrected to seconds", () => {
-  expect(errorsIn(clusterFile('backup { to = "/b"  every = 60 }'))).toEqual([expect.stringMatching(/found `60`; $/)]);
+  expect(errorsIn(clusterFile('backup { to = "/b"  every = 60 }'))).toEqual([
+    expect.stringMatching(/found `60`; add a unit/),
+  ]);
 });
 
 test.each([

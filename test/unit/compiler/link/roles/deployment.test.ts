@@ -192,7 +192,7 @@ describe("sections", () => {
     ["environment { 1A = x }", "name-malformed: invalid environment variable name `1A`"],
     ["environment { A = [1] }", "wrong-type: expected a string without control characters for `A`, found a list"],
     ["jvm { heap = 1GB }", "unknown-setting: unknown setting `jvm` in Mesos agent"],
-    ["acls { a = 1 }", "unknown-setting: `acls` is a setting, not a section"],
+    ["work_dir { a = 1 }", "unknown-setting: `work_dir` is a setting, not a section"],
     ["ids = { s1: 1 }", "option-unknown: unknown option `ids` for Mesos agent 1.11.0"],
     ["isolation = a  isolation = b", "duplicate-setting: `isolation` is set twice"],
   ])("%s is rejected", (role, sentence) => {

@@ -5,13 +5,15 @@ import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/work
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 
+/** The file can't know the operators' addresses, so it has no firewall. */
+async function expectOnlyOpenAccess(input: string): Promise<void> {
+  const { exitCode, results } = await mesosc(["check", "--strict", "-"], { input });
+  expect([exitCode, results.match(/^\w+\[.*?\]/gm)]).toEqual([0, ["information[tasks-unrestricted]"]]);
+}
+
 test.each([1, 2, 3, 4, 5, 7, 12, 25])("a file for %d hosts has no problems", async (count) => {
   const { results } = await mesosc(["init", "--nodes", `10.0.0.[1..${count}]`]);
-  expect(await mesosc(["check", "--strict", "-"], { input: results })).toEqual({
-    exitCode: 0,
-    results: "",
-    messages: "no problems found\n",
-  });
+  await expectOnlyOpenAccess(results);
 });
 
 test.each([
@@ -22,7 +24,7 @@ test.each([
   [[]],
 ])("a file for %j has no problems", async (nodes) => {
   const { results } = await mesosc(nodes.length === 0 ? ["init"] : ["init", "--nodes", ...nodes]);
-  expect((await mesosc(["check", "--strict", "-"], { input: results })).results).toBe("");
+  await expectOnlyOpenAccess(results);
 });
 
 test.each([[""], ["--for solr --os rhel9 --clients 10.30.0.0/24,10.9.0.[1..2] fd00::/64"]])(
@@ -50,7 +52,7 @@ test("the commented-out framework is valid", async () => {
   const { results } = await mesosc(["init"]);
   const input = results.replace(/^# (?=framework )/m, "");
   expect(input).toMatch(/^framework /m);
-  expect((await mesosc(["check", "--strict", "-"], { input })).results).toBe("");
+  await expectOnlyOpenAccess(input);
 });
 
 test("the commented-out settings are valid", async () => {

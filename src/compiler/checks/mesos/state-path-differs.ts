@@ -1,0 +1,31 @@
+// state-path-differs: a ZooKeeper path that mesosc selects by default, and that isn't the daemon's own default.
+import { roleTitle } from "../../model/role-title.ts";
+import { declareRoleCheck } from "../check.ts";
+
+export default declareRoleCheck({
+  code: "state-path-differs",
+  severity: "information",
+  isSuggestion: true,
+  title: "state path that differs from the daemon's default",
+  why: `mesosc stores a framework's state under the framework's name, such as /chronos, while Chronos itself defaults to /chronos/state. If you describe a running Chronos by hand and leave out \`zk\`, it restarts without its jobs. \`mesosc import\` writes the path that is in use.
+
+Setting \`zk\` to either path removes this diagnostic. Only \`mesosc check\` and editors show it, and it never fails \`--strict\`.`,
+  bad: `
+framework chronos on m[1..2] { jvm { version = 8 } }
+^^^^^^^^^^^^^^^^^ no \`zk\``,
+  good: ["jvm {", "zk = main/chronos  jvm {"],
+  *checkRole(role) {
+    for (const name of role.target.statePaths) {
+      const { option, text, keySpan } = role.members[0]?.settings.get(name) ?? {};
+      if (option?.type !== "zk-path" || keySpan !== undefined || text !== `/${role.target.name}`) continue;
+      const own = option.default;
+      if (typeof own !== "string" || own === text) continue;
+      yield {
+        span: role.span,
+        message: `${roleTitle(role)} stores its state in ${text}, not in ${own}, which is the default without mesosc`,
+        label: "no `zk`",
+        help: `if it already runs with its own default, set \`zk = ENSEMBLE${own}\`; otherwise, set \`zk = ENSEMBLE${text}\``,
+      };
+    }
+  },
+});

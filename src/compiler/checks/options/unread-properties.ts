@@ -1,0 +1,82 @@
+// The system properties that have no effect on a daemon, for `setting-ineffective`.
+import { familyOf, optionIn, type Option } from "../../catalog/option.ts";
+import { nearest, nearestByWords } from "../../diagnostics/nearest.ts";
+import type { Member } from "../../model/cluster.ts";
+import {
+  isUnknownProperty,
+  mistakenOption,
+  optionOfProperty,
+  writtenProperties,
+  type WrittenProperty,
+} from "../../model/java/system-properties.ts";
+import { daemonTitle, memberTitle } from "../../model/role-title.ts";
+import { isPassed } from "../../model/secret-settings.ts";
+import type { Finding } from "../check.ts";
+
+export function* unreadProperties(member: Member): Generator<Finding> {
+  for (const written of writtenProperties(member)) {
+    const { name, span } = written;
+    const cause = causeOf(written, member);
+    if (cause === undefined) continue;
+    const message = `${name} has no effect on ${memberTitle(member)}: ${cause.reason}`;
+    yield { span, message, label: "no effect", help: cause.help };
+  }
+}
+
+interface Cause {
+  readonly reason: string;
+  readonly help: string;
+}
+
+function causeOf({ property, value }: WrittenProperty, member: Member): Cause | undefined {
+  const { target } = member.role;
+  const read = optionOfProperty(target, property);
+  const key = read ?? mistakenOption(target, property);
+  const facts = key === undefined ? undefined : (target.options.get(key) ?? target.options.get(familyOf(key)));
+  if (key === undefined || facts === undefined) return unknownProperty(property, member);
+  const option = optionIn(facts, member.version);
+  if (option === undefined) {
+    const help = `remove it, or use one of the versions that \`mesosc explain ${target.name} ${facts.name}\` lists`;
+    return { reason: `${daemonTitle(member)} doesn't have this option`, help };
+  }
+  const instead = facts.managed === undefined ? `set \`${key} = …\` instead` : "remove it";
+  if (read === undefined) return { reason: `${target.title} doesn't read this system property`, help: instead };
+  // `overriddenJvmOptions` doesn't see settings whose value is a secret or a generated file.
+  const other = [...member.settings.values()].find(
+    (each) => each.option.name === key || each.option.facts.systemProperty === property,
+  );
+  if (other !== undefined && isPassed(other))
+    return {
+      reason: `mesosc passes its own value for \`${other.option.name}\`, which takes precedence`,
+      help: "remove it",
+    };
+  const expected = expectedInstead(value, option);
+  return expected === undefined ? undefined : { reason: `its value isn't ${expected}`, help: instead };
+}
+
+function unknownProperty(property: string, { role: { target }, release, version }: Member): Cause | undefined {
+  // A version that is newer than the data may have added it.
+  if (release !== version || !isUnknownProperty(target, property)) return undefined;
+  const name = property.slice(target.propertyPrefix?.length);
+  const near = nearest(name, target.optionNames) ?? nearestByWords(name, target.optionNames);
+  const help =
+    near === undefined
+      ? `remove it; \`mesosc explain ${target.name}\` lists the options`
+      : `set \`${near} = …\` if you mean that option`;
+  return {
+    reason: `${target.title} has no such system property`,
+    help: `${help}; if a plugin reads it, allow this warning`,
+  };
+}
+
+/** What Java can parse, if the value is something else. Unlike a setting, a property has no units. */
+function expectedInstead(value: string, { type, values }: Option): string | undefined {
+  if (type === "boolean") return /^(?:true|false|yes|no)$/i.test(value) ? undefined : "true or false";
+  if (["integer", "duration", "size", "port"].includes(type))
+    return /^-?(?:\d+|0x[\da-f]+)$/i.test(value) ? undefined : "a plain number";
+  if (type !== "string" || values === undefined) return undefined;
+  // ZooKeeper compares `yes` and `no` exactly.
+  const isListed = (each: string): boolean =>
+    each === value || (!values.includes("yes") && each.toLowerCase() === value.toLowerCase());
+  return values.some(isListed) ? undefined : `one of ${values.join(", ")}`;
+}
