@@ -463,6 +463,25 @@ otherProperties:
   zookeeper.multiAddress.reachabilityCheckEnabled: multiAddress.reachabilityCheckEnabled
   zookeeper.multiAddress.reachabilityCheckTimeoutMs: multiAddress.reachabilityCheckTimeoutMs
   zookeeper.observer.syncEnabled: syncEnabled
+# The string constants in the JAR files of 3.4.6 to 3.9.7, and the variables of conf/log4j.properties and conf/logback.xml.
+extraProperties:
+  - auditlog.
+  - client.secure
+  - clientCnxnSocket
+  - console.threshold
+  - disableAutoWatchReset
+  - jmx.log4j.
+  - log.
+  - request.timeout
+  - root.logger
+  - sasl.client
+  - sasl.client.
+  - sasl.clientconfig
+  - server.principal
+  - server.realm
+  - test.
+  - testingonly.
+  - tracelog.
 
 java:
   - until: 3.5.0
@@ -526,6 +545,15 @@ rollout:
     - after: [removed, server.*]
       unless: [ended]
       text: update the server list in clients outside the cluster file; `mesosc client-config` prints the new list
+    - after: [jute.maxbuffer, jute.maxbuffer.extrasize]
+      lowered: true
+      text: >-
+        before the rollout, check that no znode or logged transaction exceeds the lower `jute.maxbuffer`: a server that
+        has one can't read its data, and fails to start until the limit is raised again
+    - after: [promoted]
+      text: >-
+        watch the clients' writes: a leader that is elected before the promoted observer restarts can stall them; if they
+        hang, restart a follower
     - after: [clientPort, secureClientPort]
       text: "update the port in clients outside the cluster file: otherwise they can't connect"
     - after: [sessionRequireClientSASLAuth]

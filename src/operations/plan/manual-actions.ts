@@ -7,6 +7,7 @@ import { jaasOption } from "../../compiler/model/java/jaas.ts";
 import { accessParts } from "../../compiler/record/access-parts.ts";
 import { isIneffective } from "../../compiler/model/option-relations.ts";
 import { isSameValue, type Change } from "../../compiler/record/compare.ts";
+import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { printSettingName } from "../../compiler/record/setting-name.ts";
 import { defaultOf, isAddress, printRecordValue } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -20,6 +21,7 @@ import {
   productOf,
   type PlannedChange,
 } from "./changes/planned-change.ts";
+import { wasObserver } from "./changes/observers.ts";
 import { requiredJava, requiredDependencies } from "./changes/required-software.ts";
 import type { ManualAction } from "./steps/step.ts";
 import { replacesStore } from "./certificates/store-changes.ts";
@@ -35,7 +37,7 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
   for (const change of changes) {
     const member = memberOf(change, cluster);
     const texts = [
-      ...ofDaemon(change, member, eventsOf(change, groups)),
+      ...ofDaemon(change, member, eventsOf(change, member, groups)),
       ...change.changes.flatMap((each) => (replacesStore(change, each) ? [] : ofOption(each, change.target, member))),
       ...(change.invalidated ?? []).map(({ action }) => action),
       ...changedDefaults(change),
@@ -47,10 +49,11 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
 }
 
 /** The events of a change, as named by `after` in the target data. `groups` are the groups after the change. */
-function eventsOf(change: PlannedChange, groups: ReadonlySet<string>): readonly string[] {
+function eventsOf(change: PlannedChange, member: Member | undefined, groups: ReadonlySet<string>): readonly string[] {
   if (change.kind !== "removed") {
     const relevant = change.changes.filter(({ name }) => name !== jaasOption || !keepsClientCredentials(change));
-    return relevant.flatMap((each) => namesOf(each, change.target));
+    const promoted = member?.observer === false && wasObserver(change) ? ["promoted"] : [];
+    return [...relevant.flatMap((each) => namesOf(each, change.target)), ...promoted];
   }
   return groups.has(groupOf(change.service)) ? ["removed"] : ["removed", "ended"];
 }
@@ -68,12 +71,26 @@ function keepsClientCredentials({ previous, service, target }: PlannedChange): b
 /** The actions from `rollout.outside` of the daemon's target. */
 function* ofDaemon(change: PlannedChange, member: Member | undefined, events: readonly string[]): Iterable<string> {
   const happens = (event: string): boolean => events.includes(event);
-  for (const { after, unless = [], since, until, when, text } of change.target.rollout.outside ?? []) {
-    if (!after.some(happens) || unless.some(happens)) continue;
+  for (const { after, lowered, unless = [], since, until, when, text } of change.target.rollout.outside ?? []) {
+    if (!after.some(lowered === true ? (name) => isLowered(name, change) : happens) || unless.some(happens)) continue;
     if (since !== undefined && !reaches(since, change)) continue;
     if (until !== undefined && !inVersionRange({ until }, change.service.release ?? until)) continue;
     if (when === undefined || (member !== undefined && applies({ when }, member))) yield text;
   }
+}
+
+function isLowered(name: string, { kind, previous, service, target }: PlannedChange): boolean {
+  if (previous === undefined || kind === "removed") return false;
+  const prefix = `-D${target.options.get(name)?.systemProperty ?? name}=`;
+  const numberIn = ({ options, environment, jvm, release }: ServiceRecord): number => {
+    const words = [...Object.values(environment), ...jvm].flatMap((text) =>
+      typeof text === "string" ? text.split(/\s+/) : [],
+    );
+    const property = words.findLast((word) => word.startsWith(prefix))?.slice(prefix.length);
+    const value = options[name] ?? property ?? defaultOf(target, release ?? service.release ?? "", name);
+    return value === undefined ? Number.NaN : Number(printRecordValue(value));
+  };
+  return numberIn(service) < numberIn(previous);
 }
 
 /** The actions from `outside` of an option or a variable. */

@@ -2,6 +2,7 @@
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import type { CheckedCluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { effectiveText, optionOf } from "../../../compiler/model/member-settings.ts";
+import { identityDeletedBy } from "../../../compiler/model/state-directories.ts";
 import { durationOf, formatTime } from "../../../compiler/model/timing.ts";
 import { wayUnsafe } from "../../../compiler/record/codes.ts";
 import type { DowntimeLimitFacts } from "../../../compiler/targets/target.ts";
@@ -9,7 +10,7 @@ import { roleOfStep } from "./dependents.ts";
 import { serviceName } from "../groups.ts";
 import { beforeChange, isDeployed, samplesOf } from "../order/mixed-cluster.ts";
 import type { Blocker } from "../strategy/blockers.ts";
-import type { PlannedChange } from "../changes/planned-change.ts";
+import { memberOf, type PlannedChange } from "../changes/planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
 import { kindOf } from "./step-kinds.ts";
 
@@ -71,13 +72,20 @@ export function downtimeBlocker(role: Role, limits: DowntimeLimits): Blocker | u
 /** Marks the changes whose restart can kill tasks. */
 export function withTasksAtRisk(
   changes: readonly PlannedChange[],
-  { roles }: CheckedCluster,
+  cluster: CheckedCluster,
   limits: DowntimeLimits,
 ): readonly PlannedChange[] {
-  const atRisk = roles.filter((role) => downtimeBlocker(role, limits) !== undefined).map(({ name }) => name);
-  return changes.map((change) =>
-    atRisk.includes(change.service.role ?? "") ? { ...change, risksTasks: true } : change,
-  );
+  const atRisk = cluster.roles.filter((role) => downtimeBlocker(role, limits) !== undefined).map(({ name }) => name);
+  return changes.map((change) => {
+    const member = memberOf(change, cluster);
+    const risksTasks = atRisk.includes(change.service.role ?? "") || (member !== undefined && dropsTasks(member));
+    return risksTasks ? { ...change, risksTasks } : change;
+  });
+}
+
+/** Whether the agent is configured not to recover its tasks. */
+function dropsTasks(member: Member): boolean {
+  return identityDeletedBy(member) !== undefined || member.settings.get("recover")?.text === "cleanup";
 }
 
 /** Whether restarting `role` takes `other` down. Frameworks have no deadline while the masters fail over. */
