@@ -30,7 +30,8 @@ export interface BlockContext extends Surroundings {
 }
 
 /** The declaration around a position, and the innermost syntax of each kind in it. */
-export function surroundingsOf(path: readonly Syntax[]) {
+export function surroundingsOf(written: readonly Syntax[]) {
+  const path = withSections(written);
   const last = <Kind extends Syntax["kind"]>(kind: Kind): Extract<Syntax, { kind: Kind }> | undefined =>
     path.findLast((syntax): syntax is Extract<Syntax, { kind: Kind }> => syntax.kind === kind);
   return {
@@ -42,9 +43,19 @@ export function surroundingsOf(path: readonly Syntax[]) {
   };
 }
 
+/** Reads `jvm = { heap: 1GB }` as a section with a setting. */
+function withSections(path: readonly Syntax[]): readonly Syntax[] {
+  const at = path.findIndex(({ kind }) => kind === "setting");
+  const [setting, map, entry, ...inner] = at < 0 ? [] : path.slice(at);
+  if (setting?.kind !== "setting" || map?.kind !== "map" || !Object.hasOwn(sectionDocs, setting.key.text)) return path;
+  const section: Syntax = { kind: "section", key: setting.key, block: undefined, span: setting.span };
+  if (entry?.kind !== "entry" || entry.key.kind !== "word") return [...path.slice(0, at), section];
+  return [...path.slice(0, at), section, { ...entry, kind: "setting", key: entry.key }, ...inner];
+}
+
 /** The steps from a setting's value to the end of a path, through lists and maps. */
 export function stepsTo(path: readonly Syntax[]): readonly Step[] {
-  return path.flatMap((syntax): readonly Step[] => {
+  return withSections(path).flatMap((syntax): readonly Step[] => {
     if (syntax.kind === "list") return [{ kind: "item" }];
     return syntax.kind === "entry" ? [{ kind: "entry", key: spanText(withoutQuotes(syntax.key.span)) }] : [];
   });

@@ -13,7 +13,7 @@ import { suggestProducts } from "../suggest/clients.ts";
 import { suggestKinds, suggestTerms } from "../suggest/declared-names.ts";
 import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, withSpace } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
-import { suggestKeys } from "../suggest/keys.ts";
+import { keysIn, suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { optionAt, suggestAddresses, suggestValues } from "../suggest/values.ts";
 import { codes } from "../../../compiler/codes.generated.ts";
@@ -86,8 +86,13 @@ function complete(position: FilePosition): Completions | Promise<Completions> {
       };
     case "inherited-key":
       return fitInPlace(suggestInheritedKeys(position, cursor), cursor);
-    case "map-key":
-      return { suggestions: fitMapKeys(suggestMapKeys(position, cursor, optionAt(position, cursor)), cursor), span };
+    case "map-key": {
+      const keys =
+        cursor.setting === undefined && cursor.section !== undefined
+          ? keysIn(position, cursor).map((key) => ({ ...key, snippet: `${key.label}: $0` }))
+          : suggestMapKeys(position, cursor, optionAt(position, cursor));
+      return { suggestions: fitMapKeys(keys, cursor), span };
+    }
     case "value":
       return fitInPlace(suggestValues(position, cursor), cursor);
     case "nothing":
