@@ -104,6 +104,8 @@ function readBackquoted(cursor: Cursor): string {
 function readExpansion(cursor: Cursor, context: Context, braces: number): string {
   const { values } = cursor;
   if (take(cursor, /\(/y) !== undefined) return values.outputOf(readInParentheses(cursor));
+  // Bash decodes the escapes in `$'…'`, and other shells don't.
+  if (context !== "quoted" && take(cursor, /'(?:[^'\\]|\\[^]){0,10000}'/y) !== undefined) return unknownText;
   const isInBraces = take(cursor, /\{/y) !== undefined;
   const name = take(cursor, /[A-Za-z_]\w*|[@*#?$!\d]/y);
   if (!isInBraces) return name === undefined ? "$" : plainValue(name, cursor);

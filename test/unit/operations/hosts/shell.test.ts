@@ -28,6 +28,7 @@ test.each([
   ["A=1\r\n", "1"],
   ["if true; then A=1; fi", "1"],
   ["B=-Xmx1g (production)\nA=1", "1"],
+  [String.raw`A=$'a\tb'`, unknownText],
 ])("%j sets A to %j", (text, expected) => {
   expect(read(text).variables.get("A")).toBe(expected);
 });
