@@ -339,7 +339,7 @@ service:
     type: duration
     unit: s
     typical: 20
-    summary: The delay before a restart. For Marathon, which exits on purpose, the default is 1s.
+    summary: The delay before a restart, in whole seconds. For Marathon, which exits on purpose, the default is 1s.
     default:
       - { value: 20s }
   - name: open_files
@@ -397,7 +397,7 @@ jvm:
     separator: " "
     separateItems: true
     pattern: ^(?:\S+|[^\s=]+=(?!.*\s-[DX]).*)$
-    expects: a single JVM option
+    expects: a list with one JVM option in each item
     summary: Additional JVM options.
   - name: classpath
     type: list

@@ -1311,7 +1311,7 @@ packagings:
         - { name: ZOOMAIN }
         - { name: ZOOCFGDIR }
         - { name: ZOOCFG }
-        - { name: ZOO_LOG_DIR, instead: log_dir = "/var/log/zookeeper" }
+        - { name: ZOO_LOG_DIR, instead: log_dir = … }
         - *reserved-log4j-prop
         - *reserved-root-logger
         - *reserved-log-size

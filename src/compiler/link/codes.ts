@@ -707,7 +707,7 @@ agents on a[1..2] {
     `use an \`on\` block for settings that differ; to run a second service, give it a name: \`${role} NAME on …\``,
 });
 
-export const secretInSource = declare<{ readonly key: string; readonly advice?: "interpolate" | "remove" }>({
+export const secretInSource = declare<{ readonly key: string; readonly advice?: "interpolate" | "remove" | "wrap" }>({
   code: "secret-in-source",
   severity: "warning",
   title: "hard-coded secret",
@@ -721,6 +721,8 @@ masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
   label: () => "visible to anyone who can read this file",
   help: ({ key, advice }) => {
     if (advice === "remove") return `remove the password: \`${key}\` is public, and can't contain a secret`;
+    if (advice === "wrap")
+      return 'the value looks like a reference, but is itself the password; to read a variable, write `secret("env:NAME")`';
     if (advice === "interpolate")
       return 'declare `let password = secret("env:NAME")`, and write `${password}` in its place, inside quotes';
     return 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`';

@@ -56,6 +56,10 @@ test.each([
   [inEnsemble('jvm { options = ["-XX:+UseGlGC"] }'), /jvm-refused.*`-XX:\+UseG1GC`/],
   [inEnsemble('environment { JAVA_TOOL_OPTIONS = "-XX:+UseConcMarkSweepGC" }'), /jvm-refused.*Java 17 rejects/],
   [inEnsemble("environment { JMX_PORT = 9999 }"), /environment-unknown.*`JMXPORT`/],
+  [inEnsemble('environment { KAFKA_HEAP_OPTS = "-Xmx2G" }'), /environment-unknown.*only read with.*jvm \{ heap/],
+  [inEnsemble("environment { LimitNOFILE = 65536 }"), /environment-unknown.*a systemd directive.*open_files/],
+  [inEnsemble("environment { maxClientCnxns = 100 }"), /environment-unknown.*an option/],
+  [inEnsemble('users { app = "$APP_PASSWORD" }'), /secret-in-source.*is itself the password/],
   [mesos("", "resources { CPUS = 4 }"), /resource-unusual/],
   [mesos("", 'service { ExecStartPre = "/bin/rm -f /var/lib/mesos/meta/slaves/latest" }'), /deletes the agent's ID/],
 ])("a doubtful file compiles with a warning: %#", (text, expected) => {
@@ -86,6 +90,7 @@ test.each([
 
 test.each([
   ['jvm { options += ["-Da=b"] }', /`\+=` is not supported.*\$common/, undefined],
+  ["ids { 5 = z1 }", /`z1: 5`/, undefined],
   ["quorum = 2", /always a majority/, undefined],
   ["service { After = a.service b.service }", /can't contain spaces.*or write a list/, undefined],
   ['environment { A = "ops:${secret("env:X")}@host" }', /can't call a function.*let NAME = secret/, undefined],
@@ -111,6 +116,7 @@ test.each([
 });
 
 test.each<[Files, RegExp]>([
+  [mesos("", "resources { cpus = 7500m }"), /did you mean `7.5`/],
   [mesos("").replace("agents on", "agents as big on"), /write `agents big on/],
   [inEnsemble("").replaceAll("1..3", "1..4"), /z1, z2, z3 and z4/],
   [zookeeper({ at: 'json("hosts.json#/zk")' }), /restore the missing address/],

@@ -13,7 +13,7 @@ import { isRange, printRanges, readRange, readRanges, type Fault } from "./range
  */
 function attributeProblem(text: string, { format }: Option): readonly [string, string] | undefined {
   if (text === "") return ["the value is empty", "empty"];
-  if (text.includes(";")) return ["a semicolon ends the attribute", "remove the semicolon"];
+  if (text.includes(";")) return ["a semicolon ends the attribute", "write each attribute as its own setting"];
   if (/[{}]/.test(text)) return ["the agent aborts on sets in attributes", "remove the braces"];
   if (/\s/.test(text)) return ["the agent removes whitespace", "remove the whitespace"];
   if (/[[\]]/.test(text)) return ["brackets are parsed as ranges", "remove the brackets"];

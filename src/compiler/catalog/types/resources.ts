@@ -50,7 +50,11 @@ function readNumber(text: string, shape: Shape, datum: Datum, fault: Fault): str
 /** Mesos measures mem and disk in megabytes. */
 function readSize(bytes: number, shape: Shape, datum: Datum, fault: Fault): string | undefined {
   if (shape !== "megabytes") {
-    return fault(datum, `${showDatum(datum)} is a size, which only mem and disk accept`, "must be a plain number");
+    return fault(
+      datum,
+      `${showDatum(datum)} is a size, which only mem and disk accept`,
+      shape === "any" ? "only for `mem` and `disk`" : "must be a plain number",
+    );
   }
   return bytes % 2 ** 20 === 0
     ? String(bytes / 2 ** 20)
@@ -107,7 +111,9 @@ function readResource(datum: Datum, shape: Shape, fault: Fault): string | undefi
   }
   const set = datum.kind === "string" && shape === "any" ? /^\{([^\s;:{}[\]]+)\}$/.exec(text)?.[1] : undefined;
   if (set !== undefined) return readSet(splitDatum({ ...datum, kind: "string", text: set }, ","), fault);
-  const size = shape === "megabytes" ? suggestSize(text) : undefined;
+  // Kubernetes writes 0.5 CPUs as `500m`.
+  const cores = shape === "number" && /^\d{3,6}m$/.test(text) ? String(Number.parseInt(text) / 1000) : undefined;
+  const size = shape === "megabytes" ? suggestSize(text) : cores;
   if (size === undefined) return fault(datum, `the value cannot be ${showDatum(datum)}`, expected);
   return fault(datum, `${showDatum(datum)} has an unknown unit`, `write ${size}`, isLiteral(datum) ? size : undefined);
 }
@@ -146,7 +152,9 @@ function readPairs({ key, keySpan, value }: DatumEntry, fault: Fault, report: Re
   // Mesos's documentation has `disks` as a custom resource.
   const isCustom = name === "disks" || /\d/.test(name);
   const meant = likelyMistakes.get(name.toLowerCase()) ?? (isCustom ? undefined : mistyped(name, [...shapes.keys()]));
-  if (meant !== undefined) report(diagnose(resourceUnusual, keySpan, { name, meant }));
+  const fix =
+    meant !== undefined && spanText(keySpan) === key ? replaceText(keySpan, key.replace(name, meant)) : undefined;
+  if (meant !== undefined) report(diagnose(resourceUnusual, keySpan, { name, meant }, { fix }));
 
   const checkedRole = (text: string, at: { readonly span: DatumEntry["keySpan"] }): boolean => {
     const problem = roleProblem(text);

@@ -14,6 +14,8 @@ import { daemonTitle } from "../../model/role-title.ts";
 import { libraryOf } from "../../model/libraries.ts";
 import { isKnown, matches } from "../../../support/secret.ts";
 import type { Cluster, EnvironmentVariable, Member, Role } from "../../model/cluster.ts";
+import { directives, reservedDirectives } from "../../targets/directives.ts";
+import type { LayoutFacts } from "../../targets/target.ts";
 import { type Finding, declareCheck } from "../check.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { spanKey } from "../../model/spans.ts";
@@ -64,7 +66,10 @@ function* checkVariable(
     const message = `this sets a variable named \`Environment\`, not \`${assigned}\``;
     yield { span: keySpan, message, label: "systemd's notation", help: `write \`${assigned} = …\`` };
   }
-  yield* checkScriptVariable(variable, member);
+  const ignored = misspelling(variable, member) ?? placeOf(name, member);
+  if (ignored !== undefined)
+    yield { span: keySpan, message: `${daemonTitle(member)} ignores the variable \`${name}\``, ...ignored };
+  yield* checkSwitch(variable, member);
   for (const { known, prefix } of member.role.target.variables) {
     if (!name.startsWith(prefix) && !known.has(name)) continue;
     const version = library?.version;
@@ -84,19 +89,46 @@ function* checkVariable(
   }
 }
 
+/** Recognizes a directive, an option, or a variable of a different packaging. */
+function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> | undefined {
+  const { options, packagings } = member.role.target;
+  if (directives.has(name) || reservedDirectives.has(name))
+    return { label: "a systemd directive", help: reservedDirectives.get(name) ?? "move it to `service { … }`" };
+  if (options.has(name) && /[a-z][A-Z]/.test(name)) return { label: "an option", help: "move it out of `environment`" };
+  const reads = (layout: LayoutFacts | undefined): boolean => variablesReadBy(layout).includes(name);
+  const other = Object.keys(packagings).find((packaging) => packagings[packaging]?.some(reads));
+  // A daemon with a launch of its own can have any start script.
+  if (other === undefined || reads(layoutOf(member)) || layoutOf(member)?.scriptJvmOptions === undefined)
+    return undefined;
+  return {
+    label: `only read with \`packaging = ${other}\``,
+    help: "remove it; Java's settings belong in `jvm { heap = …  options = […] }`",
+  };
+}
+
+function variablesReadBy({ scriptJvmOptions = [], startWords = [] }: Partial<LayoutFacts> = {}): readonly string[] {
+  return scriptJvmOptions.flatMap(({ variable = "", options = [] }) => [
+    variable,
+    ...([...options, ...startWords].join(" ").match(/(?<=\$\{)\w+/g) ?? []),
+  ]);
+}
+
 /** Compares a variable with those that Java and the daemon's start script read. */
-function* checkScriptVariable({ name, text, keySpan: span }: EnvironmentVariable, member: Member): Generator<Finding> {
-  if (member.role.target.java.length === 0) return;
-  const { scriptJvmOptions = [], startWords = [] } = layoutOf(member) ?? {};
-  const words = [...scriptJvmOptions.flatMap(({ options = [] }) => options), ...startWords].join(" ");
-  const meant = mistyped(name, ["JAVA_HOME", ...jvmVariables(member), ...(words.match(/(?<=\$\{)\w+/g) ?? [])]);
-  if (meant !== undefined) {
-    const message = `${daemonTitle(member)} ignores \`${name}\``;
-    yield { span, message, label: didYouMean(meant, undefined), fix: replaceText(span, meant) };
-  }
-  const isSwitch = words.includes(`\${${name}:-true}`) || words.includes(`\${${name}:-false}`);
+function misspelling(
+  { name, keySpan }: EnvironmentVariable,
+  member: Member,
+): Pick<Finding, "label" | "fix"> | undefined {
+  if (member.role.target.java.length === 0) return undefined;
+  const meant = mistyped(name, ["JAVA_HOME", ...jvmVariables(member), ...variablesReadBy(layoutOf(member))]);
+  return meant === undefined ? undefined : { label: didYouMean(meant, undefined), fix: replaceText(keySpan, meant) };
+}
+
+/** A variable that the start script passes to Java as a boolean. */
+function* checkSwitch({ name, text, keySpan }: EnvironmentVariable, member: Member): Generator<Finding> {
+  const words = layoutOf(member)?.scriptJvmOptions?.flatMap(({ options = [] }) => options) ?? [];
+  const isSwitch = words.some((word) => word.endsWith(`{${name}:-true}`) || word.endsWith(`{${name}:-false}`));
   if (isSwitch && typeof text === "string" && !/^(?:true|false|)$/i.test(text))
-    yield { span, message: `Java reads \`${name} = ${text}\` as false`, label: "expected true or false" };
+    yield { span: keySpan, message: `Java reads \`${name} = ${text}\` as false`, label: "expected true or false" };
 }
 
 /** The problem with the name, if any. `meant` is the suggested replacement. */

@@ -41,7 +41,10 @@ framework marathon on m[1..2] { task_launch_confirm_timeout = 15min }`,
       yield {
         span: setting === undefined ? settingSpan(otherSetting, otherRole) : settingSpan(setting, role),
         message: `${key} of ${roleTitle(role)} (${text}) must ${isGreater ? "not " : ""}be greater than ${comparison.option}${of} (${other})`,
-        label: `${isGreater ? "" : "not "}greater than ${comparison.option} (${other})`,
+        label:
+          setting === undefined
+            ? `too ${isGreater ? "small" : "large"} for ${key} (${text})`
+            : `${isGreater ? "" : "not "}greater than ${comparison.option} (${other})`,
         help: `otherwise ${comparison.otherwise ?? ""}`,
         related: setting && related,
       };

@@ -148,7 +148,7 @@ function describeOption(key: string, members: readonly Member[]): Words | undefi
   for (const { role, version } of members) {
     const title = roleTitle(role);
     if (role.kind === "ensemble" && serverId.test(key))
-      return { message, label: "not the server's ID", help: `write \`ids = { NODE: 3 }\` in the block of ${title}` };
+      return { message, label: "not the server's ID", help: `write \`ids = { NODE: ID }\` in the block of ${title}` };
     const name = settingNamed(role, version, key);
     if (name === undefined) continue;
     return {

@@ -138,7 +138,7 @@ function misplacedAdvice(target: DaemonTarget, key: string): string | undefined 
     return "remove it: ZooKeeper's quorum is always a majority of its voters; `quorum` is an option of `masters`";
   if (role === "agents" && key === "zk") return "use `master = …` to set where agents find the masters";
   return role === "ensemble" && key === "myid"
-    ? "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: 3 }`"
+    ? "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: ID }`"
     : undefined;
 }
 

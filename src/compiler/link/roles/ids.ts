@@ -73,11 +73,14 @@ function readIds(
   const names = new Set(members.map(({ draft }) => draft.node.name));
   const addresses = new Set(members.map(({ draft }) => draft.node.address?.text));
   const hasInvalidAddress = members.some(({ draft }) => draft.invalidKeys.has("address"));
-  for (const { key, keySpan } of ids.entries) {
+  for (const { key, keySpan, value } of ids.entries) {
     if (names.has(key) || addresses.has(key) || (hasInvalidAddress && /[.:]/.test(key))) continue;
     const near = nearestNode(key, names);
     const message = `\`${key}\` is not a member of ensemble \`${ensemble}\``;
-    report(diagnose(myidUnknown, keySpan, { message, label: didYouMean(near, "not a member"), nearest: near }));
+    const node = plainText(value) ?? "";
+    const help =
+      names.has(node) || addresses.has(node) ? `the node comes first, and then its ID: \`${node}: ${key}\`` : undefined;
+    report(diagnose(myidUnknown, keySpan, { message, label: didYouMean(near, "not a member"), help, nearest: near }));
   }
   return new Map(ids.entries.map((entry) => [entry.key, entry]));
 }

@@ -47,7 +47,12 @@ export function isCommand(name: string): boolean {
 export function reportLiteralSecrets(datum: Datum, option: Option, report: Report, interpret?: Interpret): void {
   const key = option.name;
   const whole = literalSecrets(datum, option);
-  for (const { span } of whole) report(diagnose(secretInSource, span, { key }, { redact: [span] }));
+  for (const each of whole) {
+    const isReference = isPlain(each) && /^(?:\$[A-Z][A-Z_\d]*|env:\w+|file:\S+)$/.test(each.text);
+    report(
+      diagnose(secretInSource, each.span, isReference ? { key, advice: "wrap" } : { key }, { redact: [each.span] }),
+    );
+  }
   if (whole.length > 0) return;
   for (const { span } of stringsWith(datum, isCommand(key) ? hasPlainPassword : hasUrlPassword)) {
     const isAccepted = interpret === undefined || interpret(asSecret(datum, span), () => undefined) !== undefined;

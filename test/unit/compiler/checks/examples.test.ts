@@ -43,6 +43,7 @@ const fixable: readonly string[] = [
   "quorum-unreachable",
   "quorum-wrong",
   "reconfig-enabled",
+  "resource-unusual",
   "server-line-invalid",
   "string-blank-line",
   "unit-implausible",

@@ -228,7 +228,7 @@ describe("cluster and node blocks", () => {
 it("rejects two JVM options in one item and `=` in ZooKeeper's directories, which start scripts misread", () => {
   const ensemble = (block: string) => found(`cluster c\nnode m1\nensemble main on m1 { ${block} }\nmasters on m1\n`);
   expect(ensemble('jvm { options = ["-Da=b -Dc=d"] }')).toEqual([
-    'wrong-type: expected a single JVM option for `options`, found `"-Da=b -Dc=d"`',
+    'wrong-type: expected a list with one JVM option in each item for `options`, found `"-Da=b -Dc=d"`',
   ]);
   expect(ensemble('dataDir = "/srv/a=b"')).toEqual([
     'wrong-type: expected an absolute path without `=` for `dataDir`, found `"/srv/a=b"`',

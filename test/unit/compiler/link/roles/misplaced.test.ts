@@ -16,7 +16,7 @@ agents on s1 { ${agents} }`).diagnostics;
 test.each([
   ["mesos = 1.4.1", "", "", "write `versions { mesos = … }`"],
   ["", "versions { zookeeper = 3.8.0 }", "", "use `version = …`: a role runs only one daemon"],
-  ["", "myid = 3", "", "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: 3 }`"],
+  ["", "myid = 3", "", "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: ID }`"],
   ["", "ssl = true", "", "write `tls = true`"],
   ["", "", "zk = main/mesos", "use `master = …` to set where agents find the masters"],
 ])("cluster { %s }, ensemble { %s }, agents { %s }", (cluster, ensemble, agents, expected) => {
