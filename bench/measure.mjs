@@ -52,7 +52,8 @@ export function printRow(name, value = "", ratio = "", target = "", verdict = ""
   );
 }
 
-/** Prints a ratio that must not exceed `limit`. */
+/** Prints a ratio that must not exceed `limit`, if there is one. */
 export function printRatio(name, value, ratio, limit) {
-  printRow(name, value, `${ratio.toFixed(2)} ×`, `≤ ${limit.toFixed(2)} ×`, ratio > limit ? "MISSED" : "");
+  const goal = limit === undefined ? [] : [`≤ ${limit.toFixed(2)} ×`, ratio > limit ? "MISSED" : ""];
+  printRow(name, value, `${ratio.toFixed(2)} ×`, ...goal);
 }

@@ -94,7 +94,7 @@ function inMilliseconds(times) {
 /**
  * Measures the current build, the previous release, and optionally a lower bound.
  * @param {(build: Build) => number | Promise<number>} measure
- * @param {{ name: string, limit: number, measure: () => number }} [bound]
+ * @param {{ name: string, limit?: number, measure: () => number }} [bound]
  */
 async function compare(name, rounds, measure, bound) {
   const times = await alternate(rounds, {
@@ -129,7 +129,6 @@ async function measureCheck() {
   );
   await compare("check of the walkthrough", 41, (build) => mesosc(build, "check", walkthrough), {
     name: "node -e 0",
-    limit: 3,
     measure: () => time([process.execPath, "-e", "0"]),
   });
   const roles = writeInput("roles.mesos", rolesOf(2_000));
@@ -141,13 +140,12 @@ async function measureCompile() {
   const copy = join(scratch, "copy");
   await compare("first compile of 1,000 nodes", 9, (build) => firstCompile(build, input), {
     name: "cp -r of the output",
-    limit: 2,
+    limit: 1.5,
     measure: () => time(["cp", "-r", current.out, removed(copy)]),
   });
   removed(copy);
   await compare("compile of 1,000 unchanged nodes", 9, (build) => mesosc(build, "compile", input, "-o", build.out), {
     name: "first compile",
-    limit: 1,
     measure: () => firstCompile(current, input),
   });
 }

@@ -1,9 +1,10 @@
 // Runs and times mesosc, Ansible and SSH in a lab.
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Lab } from "../../test/e2e/boot/lab.ts";
 import { runInBackground } from "../../test/e2e/boot/run-in-background.ts";
+import { findProgram } from "../../test/helpers/installed.ts";
 
 /** In milliseconds. On a few cores, deploying a hundred hosts can take longer than a test may. */
 const scriptTimeout = 30 * 60_000;
@@ -49,6 +50,38 @@ StrictHostKeyChecking no
 UserKnownHostsFile /dev/null
 LogLevel ERROR
 `;
+
+export interface Traffic {
+  /** The input of all `ssh` processes, without what the protocol adds. */
+  readonly bytes: number;
+  readonly roundTrips: number;
+}
+
+/** A script that runs another one with a wrapper around `ssh`. The wrapper's words precede the arguments. */
+function withSsh(folder: string, wrapper: (ssh: string) => string, script: string): string {
+  mkdirSync(join(folder, "wrapper"), { recursive: true });
+  writeFileSync(join(folder, "wrapper/ssh"), `#!/bin/sh\nexec ${wrapper(findProgram("ssh") ?? "")} "$@"\n`, {
+    mode: 0o755,
+  });
+  return `PATH=${folder}/wrapper:$PATH\n${script}`;
+}
+
+const helper = (name: string): string => `${process.execPath} ${join(import.meta.dirname, name)}`;
+
+/** The same script, on links with a round trip of this many milliseconds. */
+export function onSlowLink({ folder }: Controller, milliseconds: number, script: string): string {
+  return withSsh(folder, (ssh) => `${ssh} -o 'ProxyCommand=${helper("slow-link.mjs")} %h %p ${milliseconds}'`, script);
+}
+
+/** Counting takes CPU time, so this run isn't timed. */
+export async function measureTraffic(controller: Controller, script: string): Promise<Traffic> {
+  const file = join(controller.folder, "traffic");
+  writeFileSync(file, "");
+  await controller.time(withSsh(controller.folder, (ssh) => `${helper("counting-ssh.mjs")} ${file} ${ssh}`, script));
+  const rows = readFileSync(file, "utf8").trimEnd().split("\n");
+  const sum = (column: number): number => rows.reduce((total, row) => total + Number(row.split(" ")[column]), 0);
+  return { bytes: sum(0), roundTrips: sum(1) };
+}
 
 export interface Controller {
   /** The working and home directory. The SSH key is its file `key`, which `ssh_config` uses. */

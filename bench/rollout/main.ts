@@ -6,37 +6,41 @@ import { previousRelease } from "../release.mjs";
 import { median, printRatio, printRow } from "../measure.mjs";
 import { applyDriver, playbookDriver, type Driver } from "./controller.ts";
 import { hostCount, measurePreflight, type Times } from "./preflight.ts";
-import { measureRestarts } from "./restart.ts";
+import { measureRestarts, slowRoundTrip, type Round } from "./restart.ts";
 import { agentCount, measureUnchangedApply, measureUnchangedPlaybook } from "./unchanged-agents.ts";
 
 const project = join(import.meta.dirname, "../..");
 const current = resolve(process.env["MESOSC"] ?? join(project, "dist/mesosc.js"));
-const megabyteLimit = 300;
 
 const inSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
-async function printRestart(name: string, driver: Driver, limit: number): Promise<void> {
-  const rounds = await measureRestarts(driver);
+function printAmount(name: string, amount: number, limit: number, unit = ""): void {
+  printRow(name, `${amount.toFixed(0)}${unit}`, "", `≤ ${limit}${unit}`, amount > limit ? "MISSED" : "");
+}
+
+function printRounds(name: string, rounds: readonly Round[], limit?: number): void {
   const ratio = median(rounds.map(({ rollout, loop }) => rollout / loop));
-  const seconds = median(rounds.map(({ rollout }) => rollout));
-  printRatio(`${name}: rolling restart of 3 servers`, inSeconds(seconds), ratio, limit);
+  printRatio(name, inSeconds(median(rounds.map(({ rollout }) => rollout))), ratio, limit);
   printRow("  SSH loop", inSeconds(median(rounds.map(({ loop }) => loop))));
 }
 
+async function printRestart(name: "apply" | "playbook", driver: Driver, limit: number): Promise<void> {
+  const { rounds, network } = await measureRestarts(driver, name === "apply");
+  printRounds(`${name}: rolling restart of 3 servers`, rounds, limit);
+  if (network === undefined) return;
+  printAmount("  uploaded", network.bytes / 1000, 800, " KB");
+  printAmount("  round trips", network.roundTrips, 36);
+  printRounds(`the same, with a round trip of ${slowRoundTrip} ms`, network.slowRounds);
+}
+
 async function printApplyAgents(): Promise<void> {
-  const { rounds, megabytes } = await measureUnchangedApply(current);
+  const { rounds, megabytes, bytesPerHost } = await measureUnchangedApply(current);
   const ratio = median(rounds.map(({ apply, ssh }) => apply / ssh));
   const seconds = median(rounds.map(({ apply }) => apply));
   printRatio(`apply: run without changes on ${agentCount} agents`, inSeconds(seconds), ratio, 2);
   printRow("  ssh true, in parallel", inSeconds(median(rounds.map(({ ssh }) => ssh))));
-  const verdict = megabytes < megabyteLimit ? "" : "MISSED";
-  printRow(
-    "  peak memory of mesosc, Python and ssh",
-    `${megabytes.toFixed(0)} MB`,
-    "",
-    `< ${megabyteLimit} MB`,
-    verdict,
-  );
+  printAmount("  peak memory of mesosc, Python and ssh", megabytes, 300, " MB");
+  printAmount("  uploaded to each host", bytesPerHost / 1000, 80, " KB");
 }
 
 async function printAgents(): Promise<void> {

@@ -5,13 +5,22 @@ import { mainProcess } from "../../test/e2e/boot/services.ts";
 import { serveSsh } from "../../test/e2e/boot/ssh.ts";
 import { blankTrees } from "../../test/e2e/boot/trees.ts";
 import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
-import { openController, roundCount, type Driver } from "./controller.ts";
+import { measureTraffic, onSlowLink, openController, roundCount, type Driver, type Traffic } from "./controller.ts";
 
 /** The durations of one round, in seconds. */
 export interface Round {
   readonly rollout: number;
   readonly loop: number;
 }
+
+export interface RestartResults {
+  readonly rounds: readonly Round[];
+  /** Only measured for `apply`. */
+  readonly network?: Traffic & { readonly slowRounds: readonly Round[] };
+}
+
+/** In milliseconds. */
+export const slowRoundTrip = 100;
 
 const addresses = { z1: "10.82.0.1", z2: "10.82.0.2", z3: "10.82.0.3" };
 
@@ -29,7 +38,7 @@ for host in $followers $leader; do
   until mode $host; do sleep 1; done
 done`;
 
-export async function measureRestarts(driver: Driver): Promise<Round[]> {
+export async function measureRestarts(driver: Driver, withNetwork: boolean): Promise<RestartResults> {
   const lab = await openLab("10.82.0.254");
   const hosts = Object.values(await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses));
   const controller = openController(lab);
@@ -46,9 +55,18 @@ export async function measureRestarts(driver: Driver): Promise<Round[]> {
     return seconds;
   }
 
-  const rounds: Round[] = [];
-  while (rounds.length < roundCount)
-    rounds.push({ loop: await timeRestart(sshLoop), rollout: await timeRestart(driver.restart) });
+  async function timeRounds(wrap: (script: string) => string): Promise<Round[]> {
+    const rounds: Round[] = [];
+    while (rounds.length < roundCount)
+      rounds.push({ loop: await timeRestart(wrap(sshLoop)), rollout: await timeRestart(wrap(driver.restart)) });
+    return rounds;
+  }
+
+  const rounds = await timeRounds((script) => script);
+  const network = withNetwork && {
+    slowRounds: await timeRounds((script) => onSlowLink(controller, slowRoundTrip, script)),
+    ...(await measureTraffic(controller, driver.restart)),
+  };
   await closeLabs();
-  return rounds;
+  return { rounds, ...(network && { network }) };
 }

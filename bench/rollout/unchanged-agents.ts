@@ -5,6 +5,7 @@ import { closeLabs, openLab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees } from "../../test/e2e/boot/packages.ts";
 import {
   applyDriver,
+  measureTraffic,
   openController,
   printProgress,
   roundCount,
@@ -56,6 +57,7 @@ export interface ApplyResults {
   /** In seconds. */
   readonly rounds: readonly { readonly apply: number; readonly ssh: number }[];
   readonly megabytes: number;
+  readonly bytesPerHost: number;
 }
 
 export async function measureUnchangedApply(mesosc: string): Promise<ApplyResults> {
@@ -73,8 +75,9 @@ export async function measureUnchangedApply(mesosc: string): Promise<ApplyResult
   printProgress("measuring memory");
   // Sampling takes CPU time, so it has a run of its own.
   await controller.time(`"${process.execPath}" "${import.meta.dirname}/peak-memory.mjs" ${driver.run} >peak`);
+  const { bytes } = await measureTraffic(controller, driver.run);
   await closeLabs();
-  return { rounds, megabytes: Number(read("peak")) };
+  return { rounds, megabytes: Number(read("peak")), bytesPerHost: bytes / (agentCount + 1) };
 }
 
 /** Deploys a new cluster with this build of mesosc, and resolves with the seconds that a second run takes. */

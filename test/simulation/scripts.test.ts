@@ -28,12 +28,14 @@ function assembled(out: string, node: string): Promise<unknown> {
   return executorResult(`from hashlib import sha256
 from pathlib import Path
 from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.scripts import whole_script
+from mesosc_rollout.hosts.connection import Command, shell_input
 read = lambda path: Path(${JSON.stringify(out)}, path).read_bytes()
 try:
     result = []
     for name in ("mesos-slave", "bundle@c-firewall"):
-        code, _, archive = whole_script(read, f"${node}/.services/{name}.sh").partition(b"\\n# The archive\\n")
+        parts = shell_input(Command(f"${node}/.services/{name}.sh", ("probe",)), read)
+        script = b"".join(read(part) if isinstance(part, str) else part for part in parts).partition(b"\\n}\\n")[2]
+        code, _, archive = script.partition(b"\\n# The archive\\n")
         is_expected = sha256(archive).hexdigest().encode() in read("${node}/.services/gather")
         result.append([code.split()[6].decode(), read("tasks/host.sh") in code, is_expected])
 except RolloutError as error:

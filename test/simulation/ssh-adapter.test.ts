@@ -49,9 +49,10 @@ async function startAdapter() {
         return { ...message, commands, preflights, review: events.find((each) => each.type === "review") };
       if (message.type === "review" || message.type === "action") events.push(message);
       if (message.type !== "run") continue;
-      const command = /bash "\$file" (\w+)/.exec(Buffer.from(message.input, "base64").toString())?.[1] ?? "";
+      const input = message.input.map(({ kind, value }) => (kind === "base64" ? atob(value) : "")).join("");
+      const command = /bash "\$file" (\w+)/.exec(input)?.[1] ?? "";
       commands.push(command);
-      if (atob(message.scriptInput ?? "").includes("requirements()")) preflights++;
+      if (input.includes("requirements()")) preflights++;
       if (command === interruptAt) send({ type: "interrupt" });
       send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command, heap), stderr: "" });
     }

@@ -81,10 +81,14 @@ function digestOfBundle(tree: NodeTree, bundle: Bundle): string {
 /** Lets the nodes of a cluster share their files, so that each is generated and hashed once. */
 const cacheOf = memoize((_: CheckedCluster) => createCache());
 
-/** Generates the node's files. Empty if that requires a secret that is missing. For `form`, see `inlinedTree`. */
-export function fileDigestsOf(cluster: CheckedCluster, node: Node, form?: "inlined"): FileDigests {
+export function treeOf(cluster: CheckedCluster, node: Node): NodeTree {
+  return generateNode(cluster, node, cacheOf(cluster));
+}
+
+/** Empty if the node's files require a secret that is missing. For `form`, see `inlinedTree`. */
+export function fileDigestsOf(cluster: CheckedCluster, node: Node, form?: "inlined", generate = treeOf): FileDigests {
   const digests = ifKnown(() => {
-    const tree = generateNode(cluster, node, cacheOf(cluster));
+    const tree = generate(cluster, node);
     return fileDigests(form === "inlined" ? inlinedTree(cluster, node, tree) : tree);
   });
   return digests ?? new Map<string, string>();

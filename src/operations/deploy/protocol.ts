@@ -58,12 +58,15 @@ interface HostRequest {
 /** Runs `bash -s` as root. Requests overlap, and each gets one reply. Both can contain secrets. */
 export interface RunRequest extends HostRequest {
   readonly type: "run";
-  /** In Base64. */
-  readonly input: string;
-  /** The path of a file that follows `input`. The common code is large, and all hosts get it. */
-  readonly script?: string;
-  /** Follows that file. In Base64. */
-  readonly scriptInput?: string;
+  readonly input: readonly RunInput[];
+  /** It may run twice, even at the same time. */
+  readonly isRepeatable: boolean;
+}
+
+export interface RunInput {
+  /** A `file` is a script that many commands contain, and that never changes. */
+  readonly kind: "base64" | "file";
+  readonly value: string;
 }
 
 /** Copies a file to the host. The `stdout` of the reply is the path of the copy, which the executor removes. */

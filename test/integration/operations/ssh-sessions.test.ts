@@ -89,7 +89,7 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("SSH sessions", () => 
     const sessions = openSessions(sshSettings({ sshConfig: "ssh config", ...flags }, shell), shell);
     onTestFinished(() => sessions.close());
     const outcome = async (script: string, name: string = host, seconds = 60): Promise<string> => {
-      const result = await sessions.run({ name, destination: name, input: Buffer.from(script), seconds });
+      const result = await sessions.run({ name, destination: name, input: [Buffer.from(script)], seconds });
       return result.kind === "output" ? result.stdout.toString().trim() : `${result.reason}; ${result.help}`;
     };
     return { sessions, outcome, users: () => Promise.all(hosts.map((name) => outcome("id -un", name))) };
@@ -100,7 +100,7 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("SSH sessions", () => 
   it("runs commands and uploads with one login, and keeps their bytes apart", async () => {
     const { sessions, outcome } = connect();
     const bytes = randomBytes(300_000);
-    const input = Buffer.concat([Buffer.from("{ cat; echo é >&2; exit 255; }\n"), bytes]);
+    const input = [{ code: "{ cat; echo é >&2; exit 255; }\n" }, bytes];
     const result = await sessions.run({ ...request, input });
     expect(result.kind === "output" && [result.status, result.stderr, result.stdout.equals(bytes)]).toEqual([
       255,
@@ -130,6 +130,35 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("SSH sessions", () => 
     const { outcome } = connect();
     await onHost(`kill -${signal} ${await outcome(`${findSshd}; echo $pid`)}`);
     expect(await outcome("echo ok", host, 5)).toBe("ok");
+  });
+
+  it.for(["KILL", "STOP"])("sends a repeatable command and its code again after SIG%s", async (signal) => {
+    const { sessions } = connect();
+    const command = { ...request, seconds: 5, isRepeatable: true, input: [{ code: `${findSshd}; echo $pid` }] };
+    const sshd = async (): Promise<number> => {
+      const result = await sessions.run(command);
+      return result.kind === "output" ? Number(result.stdout) : NaN;
+    };
+    const first = await sshd();
+    expect(await sshd()).toBe(first);
+    await onHost(`kill -${signal} ${first}`);
+    expect(await sshd()).toBeGreaterThan(first);
+  });
+
+  it("never sends another command to a connection that has stalled", async () => {
+    const { outcome } = connect();
+    const sshd = await outcome(`${findSshd}; echo $pid`);
+    await onHost(`kill -STOP ${sshd}`);
+    await outcome("echo ran >>/mnt/stalled", host, 3);
+    await onHost(`kill -CONT ${sshd}`);
+    await expect.poll(() => onHost(`ls /proc/${sshd}/fd`), { timeout: waitTimeout }).toBe("");
+    expect(await outcome("sleep 1; cat /mnt/stalled")).toBe("ran");
+  });
+
+  it("works on a host without gzip", async () => {
+    await onHost("mount --bind /dev/null $(command -v gzip)");
+    onTestFinished(async () => void (await onHost("umount /usr/bin/gzip")));
+    expect(await connect().outcome("gzip -V || echo missing")).toBe("missing");
   });
 
   it("gives up on a silent host and on a hanging command", async () => {

@@ -8,7 +8,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.hosts.scripts import whole_script
+from mesosc_rollout.hosts.scripts import ANY_SERVICE, around_common_code
 
 from ..compiler import ask_parent
 from .player import Output
@@ -52,7 +52,8 @@ class BootedHost:
         return self._call("backup_digest", path)[0]
 
     def _words(self, output: Output, command: Command) -> list[str]:
-        script = whole_script(lambda path: (output.directory / path).read_bytes(), command.script)
+        facts, rest = around_common_code(lambda path: (output.directory / path).read_bytes(), command.script)
+        script = facts + (output.directory / ANY_SERVICE).read_bytes() + rest
         path = self._upload(f"{output.name}-{Path(command.script).name}", script)
         if archive := script.partition(b"\n# The archive\n")[2]:
             self._upload(f"{Path(command.script).stem}/{sha256(archive).hexdigest()}", archive)

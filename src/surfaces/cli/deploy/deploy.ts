@@ -22,7 +22,7 @@ import type { OutputDirectory } from "../output/output-directory.ts";
 import { UsageError, type ExitCode, type Shell } from "../shell.ts";
 import type { Display } from "./display.ts";
 import { Executor, findPrerequisites, type RunResult } from "./executor.ts";
-import { Project, type Planned } from "./project.ts";
+import { keptTree, Project, type Planned } from "./project.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 import { inventoryVariables, type Variables } from "./variables.ts";
 
@@ -194,7 +194,9 @@ class Deployment {
     const analysis = await this.#request.analyze(record);
     const previous = record && {
       record,
-      plan: planChange(record, analysis.checked ?? cluster, analysis, fileDigestsOf),
+      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, form) =>
+        fileDigestsOf(each, node, form, keptTree),
+      ),
     };
     this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };
     return this.#planned;

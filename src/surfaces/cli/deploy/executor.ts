@@ -15,6 +15,8 @@ import type {
   ToExecutor,
   UploadRequest,
 } from "../../../operations/deploy/protocol.ts";
+import { memoizeText } from "../../../support/memoize.ts";
+import type { InputPart, SharedCode } from "../hosts/session-input.ts";
 import type { Sessions } from "../hosts/ssh-sessions.ts";
 import { UsageError, type Shell } from "../shell.ts";
 
@@ -70,8 +72,7 @@ export class Executor {
   readonly #closed: Promise<unknown>;
   readonly #sessions: Sessions;
   #stderr = "";
-  /** Consecutive commands usually have the same script. */
-  #script: { readonly path: string; readonly content: Buffer } | undefined;
+  readonly #codeIn = memoizeText((path): SharedCode => ({ code: readFileSync(path, "utf8") }));
 
   /** Python has no terminal, so Ctrl-C doesn't reach it. It exits when its input closes. */
   constructor(python: string, sessions: Sessions, { folder, environment }: Shell) {
@@ -93,7 +94,6 @@ export class Executor {
       if (answered.size > 0 && silent.length > 0) listener.onSilence(silent);
     }, silenceMilliseconds);
     let review: ReviewEvent | undefined;
-    this.#script = undefined;
     this.#send(start);
     try {
       for (;;) {
@@ -132,7 +132,7 @@ export class Executor {
     const { id, host: name, address: destination, seconds } = request;
     const perform = async () =>
       request.type === "run"
-        ? this.#sessions.run({ name, destination, seconds, input: this.#inputOf(request) })
+        ? this.#sessions.run({ ...request, name, destination, input: this.#inputOf(request) })
         : this.#sessions.upload({ name, destination, seconds, file: request.file });
     const result = await perform().catch((error: unknown) => {
       const { message, help } = error as UsageError;
@@ -150,10 +150,8 @@ export class Executor {
     this.#send({ type: "reply", id, status, stdout: stdout.toString(), stderr });
   }
 
-  #inputOf({ input, script: path, scriptInput = "" }: RunRequest): readonly Buffer[] {
-    if (path === undefined) return [Buffer.from(input, "base64")];
-    if (this.#script?.path !== path) this.#script = { path, content: readFileSync(path) };
-    return [Buffer.from(input, "base64"), this.#script.content, Buffer.from(scriptInput, "base64")];
+  #inputOf({ input }: RunRequest): readonly InputPart[] {
+    return input.map(({ kind, value }) => (kind === "file" ? this.#codeIn(value) : Buffer.from(value, "base64")));
   }
 
   async #unexpectedEnd(): Promise<EndEvent> {

@@ -15,16 +15,20 @@ import {
 } from "../../../compiler/emit/digest.ts";
 import { entryOf } from "../../../compiler/emit/manifest.ts";
 import { KEY, STATE_SUFFIX, type Digest, type Output } from "../../../compiler/emit/output.ts";
+import { treeOf } from "../../../compiler/emit/service-files.ts";
 import { readState } from "../../../compiler/emit/state-file.ts";
 import { systemReason } from "../../../compiler/emit/system-reason.ts";
 import { attempt, errnoOf } from "../../../compiler/emit/system.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
-import { generate, generateNode } from "../../../compiler/generate/generate.ts";
-import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
+import { generate } from "../../../compiler/generate/generate.ts";
+import type { ClusterTrees, NodeTree } from "../../../compiler/generate/tree.ts";
+import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { deployedRecord } from "../../../compiler/record/state-file.ts";
 import { serviceLines } from "../../../compiler/record/stored.ts";
 import type { PreviousState } from "../../../operations/deploy/ansible-project.ts";
+import { withoutComments } from "../../../operations/deploy/without-comments.ts";
+import { memoize } from "../../../support/memoize.ts";
 import { recordSources } from "../output/sources.ts";
 import { deployedBaseline, outputIn, type OutputDirectory } from "../output/output-directory.ts";
 import { writeOutput } from "../output/write-output.ts";
@@ -35,6 +39,21 @@ export interface Planned {
   readonly cluster: CheckedCluster;
   readonly analysis: Analysis;
   readonly previous: PreviousState | undefined;
+}
+
+const keptTrees = memoize((cluster: CheckedCluster) => memoize((node: Node) => treeOf(cluster, node)));
+
+/** The plan, the hosts and the output directory need the same files. Nodes share most of them, so keeping them takes little memory. */
+export function keptTree(cluster: CheckedCluster, node: Node): NodeTree {
+  return keptTrees(cluster)(node);
+}
+
+function treesOf(cluster: CheckedCluster): ClusterTrees {
+  return { ...generate(cluster), nodes: () => cluster.nodes.map((node) => keptTree(cluster, node)) };
+}
+
+function shortened(file: Output): Output {
+  return /^tasks\/.*\.sh$/.test(file.path) ? { ...file, content: withoutComments(file.content.toString()) } : file;
 }
 
 export class Project {
@@ -78,11 +97,11 @@ export class Project {
   /** Omits the daemons' files, because the scripts contain them, and the executor, which runs in place. */
   async write({ cluster, analysis }: Omit<Planned, "previous">, parts: AnsibleParts): Promise<void> {
     rmSync(this.directory, { recursive: true, force: true });
-    this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)));
+    this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(shortened));
     recordSources(this.directory, analysis, this.#aliases);
-    const output = ansibleOutput(generate(cluster), parts);
-    for (const node of cluster.nodes) {
-      const { outputs } = await output.format(generateNode(cluster, node), this.#digest);
+    const output = ansibleOutput(treesOf(cluster), parts);
+    for (const tree of output.trees.nodes()) {
+      const { outputs } = await output.format(tree, this.#digest);
       this.#writeFiles(outputs.filter(({ path }) => /^[^/]+\/(\.services|etc\/mesosc)\//.test(path)));
     }
   }
@@ -122,7 +141,7 @@ export class Project {
     const [first] = manifest?.lines() ?? [];
     const isTar = first !== undefined && entryOf(...first)?.["tar"] !== undefined;
     const format = manifest?.common ? "ansible" : isTar ? "tar" : "tree";
-    const files = outputIn(format, generate(cluster), cluster, previous, analysis);
+    const files = outputIn(format, treesOf(cluster), cluster, previous, analysis);
     // The cluster was renamed.
     const mode = manifest !== undefined && manifest.cluster !== cluster.name ? "force" : "careful";
     const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };

@@ -72,7 +72,7 @@ export async function collectNodes(
   const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node), node }));
   const collect = async ({ node, ...host }: (typeof hosts)[number]): Promise<CollectorResult> => {
     const script = collectorRequest(cluster, node) + collector;
-    const input = Buffer.from(`exec sh -s\n{\n${script}\n} </dev/null\n`);
+    const input = [Buffer.from(`exec sh -s\n{\n${script}\n} </dev/null\n`)];
     const result = await sessions.run({ ...host, input, seconds: settings.deadline });
     if (result.kind !== "failure") return { ...result, name: host.name, exitCode: result.status };
     // Only the health checks need bash, which may be missing, or forbidden in sudoers.
@@ -95,7 +95,7 @@ export function relayTo(node: Node, sessions: Sessions, { deadline }: SshSetting
   const turns = new Slots(1);
   const host = { name: node.name, destination: destinationOf(node) };
   return (code, seconds) => {
-    const input = Buffer.from(`{\n${hostScript("relay")}\n${code}} </dev/null\n`);
+    const input = [Buffer.from(`{\n${hostScript("relay")}\n${code}} </dev/null\n`)];
     return turns.run(() => sessions.run({ ...host, input, seconds: deadline + seconds }));
   };
 }

@@ -5,7 +5,7 @@ import type { Writable } from "node:stream";
 import { maxArchiveSize } from "../../../support/limits.ts";
 import { Slots } from "../../../support/slots.ts";
 import type { Shell } from "../shell.ts";
-import { base64Chunks } from "./base64-chunks.ts";
+import { endOfInput, InputEncoder, type InputPart } from "./session-input.ts";
 import { checkHost, lastLine, lostConnection, type Failure } from "./ssh-failure.ts";
 import type { SshSettings } from "./ssh-flags.ts";
 import { logIn, startMarker, type RemoteHost } from "./ssh-login.ts";
@@ -15,6 +15,12 @@ import { outputTooLarge, remoteFailure, type RemoteFailure } from "./ssh.ts";
 interface Request extends RemoteHost {
   /** The time limit for the command, and separately for a login before it. */
   readonly seconds: number;
+}
+
+interface Command extends Request {
+  readonly input: readonly InputPart[];
+  /** It may run twice, even at the same time, which saves a round trip. */
+  readonly isRepeatable?: boolean;
 }
 
 export interface SessionOutput {
@@ -31,12 +37,14 @@ export interface Upload {
 }
 
 export interface Sessions {
-  /** Runs `bash -s` with this input, at most once. After a failure, it is unknown whether the command ran, or still runs. */
-  run(request: Request & { readonly input: Buffer | readonly Buffer[] }): Promise<SessionOutput | RemoteFailure>;
+  /** Runs `bash -s` with this input. After a failure, it is unknown whether the command ran, or still runs. */
+  run(command: Command): Promise<SessionOutput | RemoteFailure>;
   /** Copies a file to a private temporary file, which the host deletes when the connection ends. */
   upload(request: Request & { readonly file: string }): Promise<Upload | RemoteFailure>;
   close(): Promise<void>;
 }
+
+const gzipMarker = "mesosc: gzip is installed";
 
 /**
  * Each function prints an empty reply, reads the given number of bytes, and prints its result. Incomplete input ends the
@@ -48,11 +56,12 @@ reply() { echo "${token} $1"; }
 run() {
   local input errors
   reply
-  input=$(head -c "$1") && [ "\${#input}" = "$1" ] || exit 1
+  input=$(head -c "$1" | unpack) && [[ $input = *'${endOfInput}' ]] && eval "$input" || exit 1
   reply "$({
-    errors=$(printf %s "$input" | base64 -d | bash -s 2>&1 >&3 3>&-)
+    errors=$(print_input | bash -s 2>&1 >&3 3>&-)
     printf %s "${token} $? $errors"
   } 3>&1 | base64 -w 0)"
+  unset -f print_input
 }
 upload() {
   local file
@@ -62,6 +71,8 @@ upload() {
   head -c "$1" >"$file" && [ "$(stat -c %s "$file")" = "$1" ] || exit 1
   reply "$file"
 }
+unpack() { cat; }
+gzip -V &>/dev/null && unpack() { gzip -dc; } && echo '${gzipMarker}'
 echo '${startMarker}'
 `;
 
@@ -73,6 +84,7 @@ const staleAfter = 10;
 class Session {
   readonly ssh: SshProcess;
   readonly destination: string;
+  readonly encoder: InputEncoder;
   hasUploads = false;
   #line = "";
   readonly #replies: string[] = [];
@@ -80,6 +92,7 @@ class Session {
   constructor(ssh: SshProcess, destination: string, token: string) {
     this.ssh = ssh;
     this.destination = destination;
+    this.encoder = new InputEncoder(ssh.hasPrinted(gzipMarker));
     ssh.stream((bytes) => {
       const [first = "", ...others] = bytes.toString("latin1").split("\n");
       this.#line += first;
@@ -92,12 +105,10 @@ class Session {
     }, startMarker);
   }
 
-  /** Returns the reply to what `send` writes. After a failure, the session has ended. */
-  async exchange(send: (input: Writable) => void, seconds: number): Promise<string | Failure> {
+  /** After a failure, the session has ended. */
+  async nextReply(seconds: number): Promise<string | Failure> {
     const { ssh } = this;
-    ssh.stderr = "";
     ssh.setDeadline(seconds);
-    send(ssh.input);
     await ssh.until(() => this.#replies.length > 0);
     ssh.setDeadline("none");
     const reply = this.#replies.shift();
@@ -107,6 +118,13 @@ class Session {
     if (ssh.exitCode === 1) return { reason: lastLine(ssh.stderr) ?? "the transfer was incomplete", help: undefined };
     return lostConnection(ssh.stderr);
   }
+}
+
+/** A call of one of `remoteFunctions`. */
+interface Call {
+  readonly name: "run" | "upload";
+  readonly size: number;
+  readonly send: (input: Writable) => void;
 }
 
 /** Connects on demand. At most `settings.parallel` commands run at once; the others wait. */
@@ -137,10 +155,8 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
   };
 
   const call = async (
-    request: Request,
-    name: "run" | "upload",
-    size: number,
-    send: (input: Writable) => void,
+    request: Request & Pick<Command, "isRepeatable">,
+    prepare: (session: Session) => Call,
   ): Promise<string | Failure> => {
     if (isClosed) return closed;
     const reused = [...idle].find(({ destination }) => destination === request.destination);
@@ -149,12 +165,18 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
     idle.delete(session);
     busy.add(session);
     try {
-      const seconds = reused === undefined ? request.seconds : Math.min(request.seconds, staleAfter);
-      const ready = await session.exchange((input) => input.write(`${name} ${size}\n`), seconds);
-      // The command hasn't been sent yet, so this is the only point at which trying again is safe.
-      if (typeof ready !== "string") return reused === undefined ? ready : await call(request, name, size, send);
+      const { ssh } = session;
+      const { name, size, send } = prepare(session);
+      // An idle connection may be dead. Trying another one is safe if the command is repeatable, or hasn't been sent.
+      const awaitsReady = reused !== undefined && request.isRepeatable !== true;
+      ssh.stderr = "";
+      ssh.input.write(`${name} ${size}\n`);
+      if (!awaitsReady) send(ssh.input);
+      const ready = await session.nextReply(reused ? Math.min(request.seconds, staleAfter) : request.seconds);
+      if (typeof ready !== "string") return reused ? await call(request, prepare) : ready;
+      if (awaitsReady) send(ssh.input);
       session.hasUploads ||= name === "upload";
-      return await session.exchange(send, request.seconds);
+      return await session.nextReply(request.seconds);
     } finally {
       release(session);
     }
@@ -163,21 +185,18 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
   return {
     run: (request) =>
       slots.run(async () => {
-        const chunks = base64Chunks([request.input].flat());
-        const size = chunks.reduce((sum, { length }) => sum + length, 0);
-        const send = (input: Writable): void => {
-          input.cork();
-          for (const chunk of chunks) input.write(chunk);
-          input.uncork();
-        };
-        const reply = await call(request, "run", size, send);
+        const reply = await call(request, ({ encoder }) => {
+          const bytes = encoder.encode(request.input);
+          return { name: "run", size: bytes.length, send: (input) => void input.write(bytes) };
+        });
         const result = typeof reply === "string" ? outputIn(Buffer.from(reply, "base64"), token) : reply;
         return "reason" in result ? remoteFailure(request, result) : result;
       }),
     upload: (request) =>
       slots.run(async () => {
         const { size } = statSync(request.file);
-        const reply = await call(request, "upload", size, (input) => sendFile(request.file, size, input));
+        const send = (input: Writable): void => sendFile(request.file, size, input);
+        const reply = await call(request, () => ({ name: "upload", size, send }));
         return typeof reply === "string" ? { kind: "upload", path: reply } : remoteFailure(request, reply);
       }),
     async close() {

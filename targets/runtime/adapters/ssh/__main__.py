@@ -25,12 +25,12 @@ from shlex import quote
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
 
 from mesosc_rollout.errors import RolloutError, UnreachableError
-from mesosc_rollout.hosts.connection import Command, Reply, loader
+from mesosc_rollout.hosts.connection import REPEATABLE, Command, Reply, shell_input
 from mesosc_rollout.hosts.findings import Results
 from mesosc_rollout.hosts.host import COMMAND_SECONDS, Host
 from mesosc_rollout.hosts.lock import Holder
-from mesosc_rollout.hosts.scripts import ANY_SERVICE, Read, around_common_code
-from mesosc_rollout.inputs_generated import ActionEvent, ReplyMessage, RunRequest, StartMessage, UploadRequest
+from mesosc_rollout.hosts.scripts import Read
+from mesosc_rollout.inputs_generated import ActionEvent, ReplyMessage, RunInput, RunRequest, StartMessage, UploadRequest
 from mesosc_rollout.project import Project
 from mesosc_rollout.rollout import roll_out
 from mesosc_rollout.run import Run, Scope
@@ -90,12 +90,8 @@ class SshConnection:
 
     def run(self, command: Command) -> Reply:
         if not command.upload:
-            before, after = around_common_code(self.read, command.script)
-            common = self.directory / ANY_SERVICE
-            size = len(before) + common.stat().st_size + len(after)
-            request = self._request(loader(command, size) + before, command.seconds)
-            request["script"], request["scriptInput"] = str(common), base64.b64encode(after + command.input).decode()
-            return self._bash(request)
+            parts = shell_input(command, self.read)
+            return self._bash(parts, command.seconds, is_repeatable=command.words[0] in REPEATABLE)
         file = self._upload(command.upload, command.seconds)
         reply = self.run(replace(command, words=(*command.words, file), upload=""))
         with suppress(UnreachableError):
@@ -105,15 +101,25 @@ class SshConnection:
     def shell(self, line: str, seconds: float) -> Reply:
         """The subshell keeps the status 255, which ssh uses for its own failures, from looking like a lost connection."""
         code = f"(eval {quote(line)}) </dev/null; exit $(($? == 255 ? 254 : $?))\n"
-        return self._bash(self._request(code.encode(), seconds))
+        return self._bash([code.encode()], seconds, is_repeatable=False)
 
-    def _request(self, code: bytes, seconds: float) -> RunRequest:
-        number, text = next(self.channel.ids), base64.b64encode(code).decode()
-        return RunRequest(type="run", id=number, host=self.host, address=self.address, seconds=int(seconds), input=text)
-
-    def _bash(self, request: RunRequest) -> Reply:
+    def _bash(self, parts: Sequence[bytes | str], seconds: float, *, is_repeatable: bool) -> Reply:
+        request = RunRequest(
+            type="run",
+            id=next(self.channel.ids),
+            host=self.host,
+            address=self.address,
+            seconds=int(seconds),
+            input=[self._input(part) for part in parts],
+            isRepeatable=is_repeatable,
+        )
         reply = self.channel.ask(request)
         return Reply(reply["status"], (*reply["stdout"].splitlines(), *reply["stderr"].splitlines()))
+
+    def _input(self, part: bytes | str) -> RunInput:
+        if isinstance(part, str):
+            return RunInput(kind="file", value=str(self.directory / part))
+        return RunInput(kind="base64", value=base64.b64encode(part).decode())
 
     def _upload(self, file: str, seconds: float) -> str:
         number = next(self.channel.ids)

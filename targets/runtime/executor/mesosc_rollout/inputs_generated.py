@@ -316,14 +316,18 @@ class ReplyMessage(_ReplyMessage):
 RunRequestType = Literal["run"]
 
 
-class _RunRequest(TypedDict, total=False):
-    script: str
-    scriptInput: str
+RunInputKind = Literal["base64", "file"]
 
 
-class RunRequest(_RunRequest):
+class RunInput(TypedDict):
+    kind: RunInputKind
+    value: str
+
+
+class RunRequest(TypedDict):
     type: RunRequestType
-    input: str
+    input: list[RunInput]
+    isRepeatable: bool
     id: int
     host: str
     address: str

@@ -23,11 +23,11 @@ log_since() {
 }
 
 # Some daemons log their command line. $secrets has the secrets of the new files, and the deployed ones are hidden too.
+# The longest secret is replaced first, because it may contain another one. Very short lines are punctuation in files with secrets.
 hide_secrets() {
   secrets=${secrets-}$'\n'$(secrets='' as_deployed print_secrets) awk '
     BEGIN { count = split(ENVIRON["secrets"], secrets, "\n") }
     {
-      # The longest comes first, because it may contain another one. Very short lines are punctuation in files with secrets.
       do {
         found = ""
         for (i = 1; i <= count; i++) if (length(secrets[i]) > length(found) && index($0, secrets[i])) found = secrets[i]

@@ -8,10 +8,15 @@ from functools import lru_cache
 from shlex import join, quote
 from typing import Protocol
 
+from .scripts import ANY_SERVICE, Read, around_common_code
+
+REPEATABLE = ("probe", "roster", "intend", "release")
+"""These commands do no harm if they run twice, or late: they only read, or do nothing once the run has released its lock."""
+
 
 @dataclass(frozen=True)
 class Command:
-    """A call of one of the project's scripts. tasks/commands.sh lists the commands and their variables."""
+    """A call of one of the project's scripts. host/rollout/commands.sh lists the commands and their variables."""
 
     script: str
     """Relative to the project."""
@@ -23,6 +28,8 @@ class Command:
     has_secret_output: bool = False
     upload: str = ""
     """A file on the controller that is too large to be input. The path of a temporary copy becomes the last word."""
+    shared_input: str = ""
+    """A script of the project that precedes `input`."""
 
 
 @dataclass(frozen=True)
@@ -42,12 +49,18 @@ class Connection(Protocol):
         ...
 
 
-def shell_input(command: Command, script: bytes) -> bytes:
-    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line."""
-    return loader(command, len(script)) + script + command.input
+def shell_input(command: Command, read: Read) -> list[bytes | str]:
+    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+
+    A string is the path of a file in the project that is the same for all hosts.
+    """
+    facts, archive = around_common_code(read, command.script)
+    loader = _loader(command, len(facts) + len(read(ANY_SERVICE)) + len(archive))
+    parts: list[bytes | str] = [loader + facts, ANY_SERVICE, archive, command.shared_input, command.input]
+    return [part for part in parts if part]
 
 
-def loader(command: Command, size: int) -> bytes:
+def _loader(command: Command, size: int) -> bytes:
     """Shell code that runs the next `size` bytes of its input as the command's script.
 
     The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.

@@ -201,8 +201,7 @@ class Host:
         own = node_file(controller.read, f"{self.name}/.services/preflight")
         requirements, sent = parse_requirements(own), controller.now()
         variables = {**command.variables, "preflight_seconds": str(PREFLIGHT_SECONDS)}
-        script = controller.read(PREFLIGHT) + b"\n" + own
-        reply = self.connection.run(replace(command, variables=variables, input=script))
+        reply = self.connection.run(replace(command, variables=variables, shared_input=PREFLIGHT, input=b"\n" + own))
         return reply, parse_results(requirements, reply.lines, sent, controller.now())
 
     def _common(self) -> dict[str, str]:

@@ -16,11 +16,6 @@ ANY_SERVICE = "tasks/host.sh"
 END_OF_FACTS = b"\n# End of the facts\n"
 
 
-def whole_script(read: Read, path: str) -> bytes:
-    before, after = around_common_code(read, path)
-    return before + read(ANY_SERVICE) + after
-
-
 def around_common_code(read: Read, path: str) -> tuple[bytes, bytes]:
     """The facts and the archive of a script. ANY_SERVICE replaces the line between them, which sources it."""
     if path == ANY_SERVICE:

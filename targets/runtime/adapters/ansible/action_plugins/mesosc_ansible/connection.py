@@ -14,7 +14,6 @@ from ansible.plugins.action import ActionBase
 
 from mesosc_rollout.errors import RolloutError, UnreachableError
 from mesosc_rollout.hosts.connection import Command, Reply, shell_input
-from mesosc_rollout.hosts.scripts import whole_script
 
 from .controller import AnsibleController
 
@@ -38,7 +37,8 @@ class AnsibleConnection:
     def run(self, command: Command) -> Reply:
         if command.upload:
             return self._run_with_upload(command)
-        stream = shell_input(command, whole_script(self.controller.read, command.script))
+        read = self.controller.read
+        stream = b"".join(read(part) if isinstance(part, str) else part for part in shell_input(command, read))
         bash = f"{self.action._compute_environment_string()} bash -s"
         with self._guarded(command.seconds), self._without_log(command.has_secret_output):
             if self._can_pipe():
