@@ -107,8 +107,8 @@ function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> 
 }
 
 function variablesReadBy({ scriptJvmOptions = [], startWords = [] }: Partial<LayoutFacts> = {}): readonly string[] {
-  return scriptJvmOptions.flatMap(({ variable = "", options = [] }) => [
-    variable,
+  return scriptJvmOptions.flatMap(({ variable, options = [] }) => [
+    ...(variable === undefined ? [] : [variable]),
     ...([...options, ...startWords].join(" ").match(/(?<=\$\{)\w+/g) ?? []),
   ]);
 }
