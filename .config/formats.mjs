@@ -11,7 +11,7 @@ const recordTypes = {
 };
 
 const inputTypes = {
-  "src/operations/deploy/ansible-project.ts": ["PlanFile"],
+  "src/operations/deploy/executor-project.ts": ["PlanFile"],
   "src/operations/backup/restore/project.ts": ["RestoreFile"],
   "src/operations/preflight/requirement-json.ts": ["RequirementJson"],
   "src/operations/deploy/protocol.ts": [

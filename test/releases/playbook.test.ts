@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { variablesOf } from "../../src/surfaces/cli/deploy/variables.ts";
+import { variablesOf } from "../../src/operations/rollout/variables.ts";
 import { tryTo } from "../../src/support/try-to.ts";
 import { analysisOf } from "../helpers/analyze.ts";
 import { mesosc } from "../helpers/cli.ts";
@@ -41,7 +41,7 @@ for name in given:
     for own in (f"{PREFIX}{short}s", f"{PREFIX}{short[:-1]}", f"{PREFIX}{short.upper()}", f"{PREFIX}my_{short}"):
         if refusal(check_names, [own]): print(own, "is refused")`;
       const { checked } = analysisOf(good);
-      const refused = set.filter((name) => !tryTo(() => checked && variablesOf({ set: [`${name}=1`] }, checked)));
+      const refused = set.filter((name) => !tryTo(() => checked && variablesOf([`${name}=1`], checked)));
       release.expectOnlyExceptions("variables", [
         ...python(code, playbook),
         ...refused.map((name) => `--set ${name} is refused`),

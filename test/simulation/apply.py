@@ -170,7 +170,7 @@ class Apply(Invocation):
 
 
 class Deployment(Apply):
-    """`mesosc apply` as a whole. It models the class of that name in src/surfaces/cli/deploy/deploy.ts."""
+    """`mesosc apply` as a whole. It models the class of that name in src/operations/rollout/deployment.ts."""
 
     def __init__(
         self,

@@ -1,5 +1,5 @@
 // The values for rollout.yml.hbs. Each step is a play, and a health check comes before the first one and after each.
-import type { PlaybookPlan } from "./playbook-plan.ts";
+import type { ExecutorPlan } from "./plan-file.ts";
 
 interface PlaybookView {
   /** A YAML list, for tags. */
@@ -30,7 +30,7 @@ interface Slot {
 /** The index of the rollback: `ROLLBACK` in run.py. */
 const rollback = "-1";
 
-export function playbookView(plan: PlaybookPlan, bundles: readonly string[] = []): PlaybookView {
+export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []): PlaybookView {
   const planned = plan.steps.map(({ action, service, group, number, text, isWhole }, index): Slot => {
     // succession.py may exchange these two steps.
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
@@ -64,7 +64,7 @@ export function playbookView(plan: PlaybookPlan, bundles: readonly string[] = []
 }
 
 /** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. survey.py assigns them. */
-function spareSlots({ steps, groups }: PlaybookPlan): readonly Slot[] {
+function spareSlots({ steps, groups }: ExecutorPlan): readonly Slot[] {
   const slots: Slot[] = [];
   for (const { service, inAdvance } of groups) {
     const most = Math.max(...Object.values(inAdvance).map((each) => each.length));

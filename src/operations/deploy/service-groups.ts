@@ -1,4 +1,4 @@
-// The groups of a cluster with their members, for the playbook and its inventory.
+// The groups of a cluster with their members, for the executor and the inventory.
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";

@@ -80,7 +80,7 @@ function packageInstallation(context: ServiceContext, isUpgrade = false): Softwa
 
 export function daemonPackages({ member, service }: ServiceContext, isUpgrade = false): DaemonPackages {
   const { packages, command } = daemonSoftware(member);
-  // `playbookPreflight` keeps a command with a secret private.
+  // `nodePreflight` keeps a command with a secret private.
   return { command: revealOutline(command), packages, services: [service.name, ...service.switchedOff], isUpgrade };
 }
 

@@ -1,8 +1,6 @@
 // Analyzes the cluster files given on the command line.
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
-import { isBackground, isSuggestion, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { didYouMean, formatList } from "../../compiler/diagnostics/wording.ts";
@@ -10,9 +8,10 @@ import { nearestVersions } from "../../compiler/link/roles/nearest-versions.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
+import { printDiagnostics } from "../../operations/output/print-diagnostics.ts";
 import type { Disk } from "../../support/disk.ts";
 import { inputFile } from "./input-files.ts";
-import { unknownName, UsageError, type Shell } from "./shell.ts";
+import { unknownName, UsageError, type Shell } from "../../operations/shell.ts";
 import { definitionsOf, repeated, type Flags } from "./flags.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
@@ -80,22 +79,6 @@ export function diskWithoutPem(): Disk {
 /** Skips the checks of certificate files, for the commands that must work after a certificate has expired. */
 export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Flags): Promise<Analysis> {
   return analyzeFile(shell, file, flags, { disk: diskWithoutPem() });
-}
-
-/**
- * Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults,
- * unless mesosc.json raises their severity.
- */
-export function printDiagnostics(
-  { messages }: Shell,
-  { diagnostics, allowed }: Analysis,
-  more: readonly Diagnostic[] = [],
-  { withBackground = false }: { readonly withBackground?: boolean } = {},
-): void {
-  const shown = [...diagnostics, ...more, ...allowed]
-    .filter((each) => !isSuggestion(each))
-    .filter((each) => withBackground || !isBackground(each));
-  messages.write(printText(shown, messages.palette));
 }
 
 /** Parses `--as mesos=1.11.0,marathon=1.11.24`. If a daemon is repeated, its last version wins. */

@@ -21,7 +21,7 @@ export const commands: ReadonlyMap<string, () => Promise<CliCommand>> = new Map(
   ["ports", async () => (await import("./commands/ports.ts")).ports],
   ["preflight", async () => (await import("./commands/preflight.ts")).preflight],
   ["restart", async () => (await import("./commands/restart.ts")).restart],
-  ["restore", async () => (await import("./commands/restore/restore.ts")).restore],
+  ["restore", async () => (await import("./commands/restore.ts")).restore],
   ["start", async () => (await import("./commands/start.ts")).start],
   ["status", async () => (await import("./commands/status.ts")).status],
   ["stop", async () => (await import("./commands/stop.ts")).stop],

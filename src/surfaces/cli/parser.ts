@@ -2,7 +2,7 @@
 import { Command } from "commander";
 import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
-import type { ExitCode, Shell } from "./shell.ts";
+import type { ExitCode, Shell } from "../../operations/shell.ts";
 
 /** `finish` receives the exit code of the command that ran. */
 export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish: (code: ExitCode) => void): Command {

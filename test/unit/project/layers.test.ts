@@ -69,7 +69,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^brace-expansion$/, may: /^src\/\w+\/settings\//, why: "only `exclude` globs are expanded" },
   {
     name: /^(diff|tar-stream)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|cli\/commands\/restore\/plain-archive)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|restore\/plain-archive)/,
     why: "archives and differences are output",
   },
   {
@@ -90,17 +90,17 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|status\/connection|cli\/)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|status\/connection|(output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
     name: /^(node:)?crypto$/,
-    may: /^src\/\w+\/(emit\/|cli\/|certs\/|pem\.ts|backup\/read-backup\.ts)/,
+    may: /^src\/\w+\/((emit|output|ssh|rollout|restore|cli|certs)\/|pem\.ts|backup\/read-backup\.ts)/,
     why: "only output and backups are hashed, and only `pem.ts` and `certs` read keys",
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|certs|targets|settings|workspace|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|certs|targets|settings|workspace|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -229,7 +229,10 @@ describe("layers", () => {
   test("nothing between parsing and writing uses the clock, the environment or the console", () => {
     const forbidden = /\b(process\.|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
     const inside = files.filter(
-      (file) => !/^src\/\w+\/(emit|hosts\/stores|certs|cli|lsp|workspace\/real-disk|library\/api)/.test(file),
+      (file) =>
+        !/^src\/\w+\/(emit|hosts\/stores|certs|output|ssh|rollout|restore|cli|lsp|workspace\/real-disk|library\/api)/.test(
+          file,
+        ),
     );
     const wrong = inside.flatMap((file) => {
       const lines = readFileSync(join(root, file), "utf8").split("\n");
@@ -275,7 +278,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/(read-ahead-worker|ssh)\.ts|emit\/(output|whole-file)\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/run-scripts\.ts|emit\/(output|whole-file)\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

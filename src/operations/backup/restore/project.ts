@@ -25,7 +25,7 @@ export function confirmation({ sha256 }: RestoreArchive): string {
   return `mesosc_confirm_restore=${sha256.slice(0, 12)}`;
 }
 
-/** `project` is the result of `ansibleProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
+/** `project` is the result of `executorProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
 export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: RestoreArchive): AnsibleParts {
   return { ...project, playbook: [...project.playbook, ...restoreFiles(plan, archive)] };
 }

@@ -1,17 +1,22 @@
 // `mesosc apply`: reads the hosts, shows the plan, and rolls it out after confirmation.
 import { Option } from "commander";
-import { analyzeFile, printDiagnostics, unchangingDisk } from "../analyze-files.ts";
+import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { allowedConsents, confirm, impliedConsents } from "../deploy/confirm.ts";
-import { deploy, invalidCluster, type DeployRequest } from "../deploy/deploy.ts";
-import { jsonDisplay, TextDisplay } from "../deploy/display.ts";
-import { variablesOf } from "../deploy/variables.ts";
-import { repeatable, repeated, withClusterFlags } from "../flags.ts";
-import { sshSettings, withBriefSshFlags } from "../hosts/ssh-flags.ts";
+import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
+import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
+import { variablesOf } from "../../../operations/rollout/variables.ts";
+import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { sshSettings, withBriefSshFlags } from "../ssh-flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { openOutputDirectory, rejectOutputOfBase, requireOwnOutput } from "../output/output-directory.ts";
-import type { ExitCode, Shell } from "../shell.ts";
+import {
+  openOutputDirectory,
+  rejectOutputOfBase,
+  requireOwnOutput,
+} from "../../../operations/output/output-directory.ts";
+import type { ExitCode, Shell } from "../../../operations/shell.ts";
 
 export const apply: CliCommand = {
   name: "apply",
@@ -49,9 +54,9 @@ async function run(shell: Shell, { operands: [given], flags }: Call): Promise<Ex
     display.show(invalidCluster);
     return 1;
   }
-  const output = await openOutputDirectory(shell, flags, given, { force: false });
+  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false });
   rejectOutputOfBase(output, analysis);
-  const variables = variablesOf(flags, cluster);
+  const variables = variablesOf(repeated(flags, "set"), cluster);
   // A renamed cluster adopts its hosts, and keeps its state file.
   if (variables["adopt"] !== "all") requireOwnOutput(output, cluster);
   const nodes = selectedNodes(repeated(flags, "node"), analysis);

@@ -12,14 +12,23 @@ import { withoutSharedArchives } from "../../../operations/backup/shared-archive
 import { printBackups } from "../../../operations/backup/print-backups.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { ifKnown } from "../../../support/secret.ts";
-import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode } from "../shell.ts";
-import { sshSettings, withSshFlags, type SshSettings } from "../hosts/ssh-flags.ts";
-import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../hosts/ssh.ts";
+import { UsageError, type ExitCode } from "../../../operations/shell.ts";
+import { sshSettings, withSshFlags } from "../ssh-flags.ts";
+import type { SshSettings } from "../../../operations/ssh/settings.ts";
+import {
+  destinationOf,
+  rootHelp,
+  runOverSsh,
+  type RemoteResult,
+  type RemoteScript,
+} from "../../../operations/ssh/run-scripts.ts";
+import { lastLine } from "../../../operations/ssh/failure.ts";
 
 export const backups: CliCommand = {
   name: "backups",

@@ -14,7 +14,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { inputFiles } from "../input-files.ts";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../../operations/shell.ts";
 import { repeatable, single, withClusterFlags } from "../flags.ts";
 
 export const check: CliCommand = {

@@ -4,12 +4,13 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { readAliases } from "../../../compiler/emit/digest.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
-import { printUnknownVersions } from "../output/installed-versions.ts";
-import { forgetSources, recordSources } from "../output/sources.ts";
+import { analyzeFile } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { printUnknownVersions } from "../../../operations/output/installed-versions.ts";
+import { forgetSources, recordSources } from "../../../operations/output/sources.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
-import { compareOutput, writeOutput, type OutputRequest } from "../output/write-output.ts";
+import { compareOutput, writeOutput, type OutputRequest } from "../../../operations/output/write-output.ts";
 import {
   ensureStateFile,
   keepKeyOfDeployable,
@@ -18,10 +19,10 @@ import {
   previousState,
   rejectOutputOfBase,
   requireOwnState,
-} from "../output/output-directory.ts";
+} from "../../../operations/output/output-directory.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 
 export const compile: CliCommand = {
@@ -70,7 +71,7 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     );
   }
   const force = call.flags["force"] === true;
-  const opened = await openOutputDirectory(shell, call.flags, given, { force });
+  const opened = await openOutputDirectory(shell, single(call.flags, "output"), given, { force });
   const { folder, directory, compiled, baseline } = opened;
   const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
   const format = requested ?? (hadPlaybook && !isPartial ? "ansible" : "tree");

@@ -1,12 +1,13 @@
 // `mesosc export`: prints the resolved cluster as JSON.
 import { Option } from "commander";
 import { exportJson } from "../../../operations/export/export-json.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../shell.ts";
+import type { ExitCode } from "../../../operations/shell.ts";
 
 const exportCommand: CliCommand = {
   name: "export",

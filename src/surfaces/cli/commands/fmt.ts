@@ -11,7 +11,7 @@ import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { inputFiles } from "../input-files.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
-import type { ExitCode, Shell } from "../shell.ts";
+import type { ExitCode, Shell } from "../../../operations/shell.ts";
 
 export const fmt: CliCommand = {
   name: "fmt",

@@ -9,10 +9,11 @@ import { allowProblems } from "../../../operations/status/allow-problems.ts";
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
 import { openProblems } from "../../../operations/status/status.ts";
-import { analyzeFile, analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile, analyzeWithoutCertificates } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { UsageError, type ExitCode } from "../shell.ts";
+import { UsageError, type ExitCode } from "../../../operations/shell.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 

@@ -9,7 +9,7 @@ import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
 import type { ReadBaseline } from "../../lsp/session.ts";
 import { readDeployedCluster, openOutput } from "../../../operations/hosts/stores/deployed-state.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
-import { UsageError } from "../shell.ts";
+import { UsageError } from "../../../operations/shell.ts";
 
 export const lsp: CliCommand = {
   name: "lsp",

@@ -2,12 +2,13 @@
 import { Option } from "commander";
 import { portsJson } from "../../../operations/ports/ports-json.ts";
 import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
-import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
+import { analyzeWithoutCertificates } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../shell.ts";
+import type { ExitCode } from "../../../operations/shell.ts";
 
 export const ports: CliCommand = {
   name: "ports",

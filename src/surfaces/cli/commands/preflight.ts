@@ -16,15 +16,18 @@ import type { Requirement } from "../../../operations/preflight/requirement.ts";
 import { requirementsOf } from "../../../operations/preflight/requirements.ts";
 import { resultsOf, type HostRun } from "../../../operations/preflight/results.ts";
 import { preflightScript, standaloneScript } from "../../../operations/preflight/script.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { deployedState } from "../output/deployed-state.ts";
+import { deployedState } from "../../../operations/output/deployed-state.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../shell.ts";
-import { sshSettings, withSshFlags, type SshSettings } from "../hosts/ssh-flags.ts";
-import { destinationOf, lastLine, runOverSsh, type RemoteResult } from "../hosts/ssh.ts";
+import { unknownName, UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
+import { sshSettings, withSshFlags } from "../ssh-flags.ts";
+import type { SshSettings } from "../../../operations/ssh/settings.ts";
+import { destinationOf, runOverSsh, type RemoteResult } from "../../../operations/ssh/run-scripts.ts";
+import { lastLine } from "../../../operations/ssh/failure.ts";
 
 export const preflight: CliCommand = {
   name: "preflight",

@@ -24,17 +24,18 @@ import { printPendingHandovers } from "../../../compiler/record/predecessor.ts";
 import { printUnreached, unreachableHosts } from "../../../compiler/record/unreachable-hosts.ts";
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
-import { analyzeWithoutCertificates, printDiagnostics } from "../analyze-files.ts";
-import { deployedState, locationOf } from "../output/deployed-state.ts";
+import { analyzeWithoutCertificates } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { deployedState, locationOf } from "../../../operations/output/deployed-state.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { collectNodes, relayTo } from "../hosts/collect-over-ssh.ts";
-import { optionalSshSettings, withSshFlags } from "../hosts/ssh-flags.ts";
-import { openSessions } from "../hosts/ssh-sessions.ts";
+import { collectNodes, relayTo } from "../../../operations/ssh/collect.ts";
+import { optionalSshSettings, withSshFlags } from "../ssh-flags.ts";
+import { openSessions } from "../../../operations/ssh/sessions.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell, type Stream } from "../shell.ts";
+import { UsageError, type ExitCode, type Shell, type Stream } from "../../../operations/shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const status: CliCommand = {

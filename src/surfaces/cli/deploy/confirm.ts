@@ -6,9 +6,9 @@ import { printReview } from "../../../operations/deploy/print-review.ts";
 import type { Consent } from "../../../operations/deploy/protocol.ts";
 import { without } from "../../../support/group-by.ts";
 import { repeated, type Flags } from "../flags.ts";
-import { unknownName, type Shell } from "../shell.ts";
-import { answersYes, type Refusal } from "./deploy.ts";
-import type { Variables } from "./variables.ts";
+import { unknownName, type Shell } from "../../../operations/shell.ts";
+import { answersYes, type Refusal } from "../../../operations/rollout/deployment.ts";
+import type { Variables } from "../../../operations/rollout/variables.ts";
 
 const questions: Readonly<Record<Exclude<Consent["kind"], "data-loss">, string>> = {
   downtime: "Accept the downtime?",

@@ -7,18 +7,23 @@ import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Maintenance } from "../../../operations/deploy/protocol.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
 import { without } from "../../../support/group-by.ts";
-import { analyzeFile, printDiagnostics, unchangingDisk } from "../analyze-files.ts";
+import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import type { Call } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
-import { sshSettings, withBriefSshFlags } from "../hosts/ssh-flags.ts";
+import { sshSettings, withBriefSshFlags } from "../ssh-flags.ts";
 import { onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { openOutputDirectory, rejectOutputOfBase, requireOwnOutput } from "../output/output-directory.ts";
-import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import {
+  openOutputDirectory,
+  rejectOutputOfBase,
+  requireOwnOutput,
+} from "../../../operations/output/output-directory.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
 import { allowedConsents, confirm } from "./confirm.ts";
-import { deploy, invalidCluster, type DeployRequest } from "./deploy.ts";
-import { jsonDisplay, TextDisplay } from "./display.ts";
-import { variablesOf } from "./variables.ts";
+import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
+import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
+import { variablesOf } from "../../../operations/rollout/variables.ts";
 
 export function withMaintenanceFlags(command: Command): void {
   command
@@ -58,11 +63,11 @@ export async function maintain(
     return 1;
   }
   const selection = selectionOf(without(operands, files), flags, cluster, analysis);
-  const variables = variablesOf(flags, cluster);
+  const variables = variablesOf(repeated(flags, "set"), cluster);
   const unread = Object.keys(variables).find((name) => !readVariables.test(name));
   if (unread !== undefined)
     throw new UsageError(`--set ${unread} has no effect on \`mesosc ${command}\``, "use it with `mesosc apply`");
-  const output = await openOutputDirectory(shell, flags, given, { force: false });
+  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false });
   rejectOutputOfBase(output, analysis);
   requireOwnOutput(output, cluster);
   const isDryRun = flags["dryRun"] === true;

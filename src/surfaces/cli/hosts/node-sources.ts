@@ -13,7 +13,7 @@ import { readHosts, type CollectedHosts } from "../../../operations/status/read-
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { readAhead } from "./read-ahead.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../../operations/shell.ts";
 
 export const collectorHelp =
   "`--ssh` collects the required files from running hosts, and `mesosc import --collector` prints the script that it runs";

@@ -9,10 +9,11 @@ import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";
 import { textOnDisk } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
-import { analyzeFile, printDiagnostics } from "../analyze-files.ts";
+import { analyzeFile } from "../analyze-files.ts";
+import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
 
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
 export function isSnapshotFile({ folder }: Shell, output: string | undefined): boolean {

@@ -8,9 +8,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
-from .inputs_generated import PlaybookStepAction
+from .inputs_generated import PlannedStepAction
 
-Action = Literal[PlaybookStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
+Action = Literal[PlannedStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
 TaskName = Literal[
     "change", "take_over", "pause", "stop", "extend", "step_down", "back_up", "maintain", "update_bundles"
 ]

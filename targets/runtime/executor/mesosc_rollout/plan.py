@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from .inputs_generated import OutlineStep, PlanFile, PlaybookClientChange, PlaybookGroup, PlaybookStep, PlaybookStepWait
+from .inputs_generated import OutlineStep, PlanFile, PlannedClientChange, PlannedGroup, PlannedStep, PlannedStepWait
 from .kinds import KINDS, Action, Kind
 
 
@@ -17,7 +17,7 @@ class Step:
     text_for_one: str = ""
     number: int = 0
     """In `mesosc plan`; 0 for a step that it doesn't have."""
-    wait: PlaybookStepWait = "each"
+    wait: PlannedStepWait = "each"
     service: str = ""
     group: str = ""
     nodes: tuple[str, ...] = ()
@@ -97,7 +97,7 @@ class Step:
         return (self.joins and host not in self.returning) or host in self.resync
 
     @staticmethod
-    def parse(step: PlaybookStep) -> Step:
+    def parse(step: PlannedStep) -> Step:
         return Step(
             action=step["action"],
             number=step["number"],
@@ -170,7 +170,7 @@ class Group:
         return len(self.voters) // 2 + 1
 
     @staticmethod
-    def parse(group: PlaybookGroup, registrar: str) -> Group:
+    def parse(group: PlannedGroup, registrar: str) -> Group:
         return Group(
             name=group["name"],
             service=group["service"],
@@ -220,7 +220,7 @@ class Plan:
     steps: tuple[Step, ...]
     groups: tuple[Group, ...]
     outline: Sequence[OutlineStep]
-    client_changes: tuple[PlaybookClientChange, ...] = ()
+    client_changes: tuple[PlannedClientChange, ...] = ()
     mesosc: str = ""
     installs: bool = False
 

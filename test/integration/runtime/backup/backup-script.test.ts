@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { archiveForms, compressedForms, keptAs } from "../../../helpers/archive-forms.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
-import { plainArchive } from "../../../../src/surfaces/cli/commands/restore/plain-archive.ts";
+import { plainArchive } from "../../../../src/operations/restore/plain-archive.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";

@@ -5,7 +5,7 @@ import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { interimCluster } from "../../../../src/operations/plan/strategy/interim.ts";
 import { planChange } from "../../../../src/operations/plan/plan.ts";
-import { playbookPlan } from "../../../../src/operations/deploy/playbook-plan.ts";
+import { executorPlan } from "../../../../src/operations/deploy/plan-file.ts";
 import { serviceGroups } from "../../../../src/operations/deploy/service-groups.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
@@ -34,7 +34,7 @@ test("a swap demotes the voter first and promotes the observer last, and both ke
     2  zookeeper: full restart of z[1..2] (a few seconds of downtime)
     3  zookeeper: restart z4 as a voter, and wait until \`srvr\` reports its mode"
   `);
-  const { steps } = playbookPlan(serviceGroups(checked(after)), planBetween(before, after));
+  const { steps } = executorPlan(serviceGroups(checked(after)), planBetween(before, after));
   expect(steps.map(({ action, isWhole, joins }) => ({ action, isWhole, joins }))).toEqual(
     Array.from({ length: 3 }, () => ({ action: "restart", isWhole: true, joins: false })),
   );
@@ -105,12 +105,12 @@ test("a promotion in an ensemble with groups is blocked like any other membershi
 });
 
 test("without a state file, the first rollout starts the observers after the voters", () => {
-  const [group] = playbookPlan(serviceGroups(checked(ensemble([1, 2, 3], [4, 5]))), undefined).groups;
+  const [group] = executorPlan(serviceGroups(checked(ensemble([1, 2, 3], [4, 5]))), undefined).groups;
   const steps = group?.inAdvance["3 0"]?.map(({ action, nodes }) => `${action} ${nodes.join()}`);
   expect(steps).toEqual(["start joining", "start observers"]);
 });
 
 test("without a state file, each server's own line is watched, because it has the server's role", () => {
-  const [group] = playbookPlan(serviceGroups(checked(ensemble([1, 2, 3], [4]))), undefined).groups;
+  const [group] = executorPlan(serviceGroups(checked(ensemble([1, 2, 3], [4]))), undefined).groups;
   expect(group?.watchedOn).toMatchObject({ z1: ["id", "server.1"], z4: ["id", "server.4"] });
 });

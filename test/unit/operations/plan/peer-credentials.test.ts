@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { planChange } from "../../../../src/operations/plan/plan.ts";
-import { playbookPlan } from "../../../../src/operations/deploy/playbook-plan.ts";
+import { executorPlan } from "../../../../src/operations/deploy/plan-file.ts";
 import { serviceGroups } from "../../../../src/operations/deploy/service-groups.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -101,7 +101,7 @@ test("the JAAS file doesn't matter to servers that don't authenticate to each ot
   expect(planBetween(before, after).steps).toMatchObject([{ wait: "each" }]);
   const watched = [after, sasl('"/etc/old.conf"')].map((text) => {
     const { checked } = analysisOf(text);
-    const [group] = checked === undefined ? [] : playbookPlan(serviceGroups(checked), undefined).groups;
+    const [group] = checked === undefined ? [] : executorPlan(serviceGroups(checked), undefined).groups;
     return group?.watched.includes("java.security.auth.login.config");
   });
   expect(watched).toEqual([false, true]);

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { limitsOf } from "../../../../src/compiler/model/service-settings.ts";
 import { planJson } from "../../../../src/operations/plan/output/plan-json.ts";
-import { playbookPlan, type PlaybookPlan } from "../../../../src/operations/deploy/playbook-plan.ts";
-import { mayDisconnect } from "../../../../src/operations/deploy/playbook-tasks.ts";
+import { executorPlan, type ExecutorPlan } from "../../../../src/operations/deploy/plan-file.ts";
+import { mayDisconnect } from "../../../../src/operations/deploy/task-protection.ts";
 import { printPlan } from "../../../../src/operations/plan/output/print-plan.ts";
 import { serviceGroups } from "../../../../src/operations/deploy/service-groups.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -25,13 +25,13 @@ framework marathon on m[1..2] { ${parts.marathon ?? ""} }
 framework chronos on m[1..2] { ${parts.chronos ?? ""} }
 `;
 
-function forPlaybook(before: Parts | undefined, after: Parts): PlaybookPlan {
+function forPlaybook(before: Parts | undefined, after: Parts): ExecutorPlan {
   const { checked } = analysisOf(cluster(after));
   if (checked === undefined) throw new Error("the cluster has errors");
-  return playbookPlan(serviceGroups(checked), before && planBetween(cluster(before), cluster(after)));
+  return executorPlan(serviceGroups(checked), before && planBetween(cluster(before), cluster(after)));
 }
 
-const groupIn = ({ groups }: PlaybookPlan, service: string) => groups.find((each) => each.service === service);
+const groupIn = ({ groups }: ExecutorPlan, service: string) => groups.find((each) => each.service === service);
 
 describe("a step names the services that it interrupts", () => {
   test.each<[string, Parts, Parts, readonly string[] | undefined]>([
@@ -144,7 +144,7 @@ test("M3s registers with a prefix", () => {
   const { checked } = analysisOf(
     `${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod  MESOS_MASTER = "10.0.0.1:5050" }`,
   );
-  const groups = checked === undefined ? [] : playbookPlan(serviceGroups(checked), undefined).groups;
+  const groups = checked === undefined ? [] : executorPlan(serviceGroups(checked), undefined).groups;
   expect(groups.map(({ registersAs }) => registersAs)).toContain("m3sprod");
 });
 

@@ -4,13 +4,14 @@ import { dirname, isAbsolute, relative, resolve } from "node:path";
 import { printProblems } from "../../../../compiler/emit/problem.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 import { needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
-import { analyzeWithoutCertificates, printDiagnostics } from "../../analyze-files.ts";
+import { analyzeWithoutCertificates } from "../../analyze-files.ts";
+import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
 import { readCertsFlags, splitClusterFile } from "./certs-flags.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { single, withClusterFlags } from "../../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
-import { rejectSshFlags, withBriefSshFlags } from "../../hosts/ssh-flags.ts";
-import { UsageError, type ExitCode } from "../../shell.ts";
+import { rejectSshFlags, withBriefSshFlags } from "../../ssh-flags.ts";
+import { UsageError, type ExitCode } from "../../../../operations/shell.ts";
 import { printRecovery, recover } from "./recover.ts";
 
 export const certs: CliCommand = {

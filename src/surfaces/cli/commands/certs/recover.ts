@@ -34,11 +34,12 @@ import { groupBy } from "../../../../support/group-by.ts";
 import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { analyzeFile, diskWithoutPem } from "../../analyze-files.ts";
 import { single, type Flags } from "../../flags.ts";
-import { sshSettings } from "../../hosts/ssh-flags.ts";
-import { destinationOf, lastLine, rootHelp, runOverSsh, type RemoteResult } from "../../hosts/ssh.ts";
-import { locationOf } from "../../output/deployed-state.ts";
+import { sshSettings } from "../../ssh-flags.ts";
+import { destinationOf, rootHelp, runOverSsh, type RemoteResult } from "../../../../operations/ssh/run-scripts.ts";
+import { lastLine } from "../../../../operations/ssh/failure.ts";
+import { locationOf } from "../../../../operations/output/deployed-state.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
-import type { Shell } from "../../shell.ts";
+import type { Shell } from "../../../../operations/shell.ts";
 
 export interface RecoveryRequest {
   readonly shell: Shell;

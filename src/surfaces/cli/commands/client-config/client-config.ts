@@ -12,13 +12,14 @@ import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluste
 import type { ClientFacts } from "../../../../compiler/targets/target.ts";
 import type { Source } from "../../../../compiler/text/source.ts";
 import { monitor, printPrometheusConfig, rejectPrometheusFlags } from "./prometheus-config.ts";
-import { analyzeFile, printDiagnostics } from "../../analyze-files.ts";
+import { analyzeFile } from "../../analyze-files.ts";
+import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
 import { clientNamed, withClients } from "../../load-targets.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../../shell.ts";
+import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
 
 export const clientConfig: CliCommand = {

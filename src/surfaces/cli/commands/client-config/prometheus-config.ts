@@ -3,7 +3,7 @@ import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { alertRules } from "../../../../operations/status/monitoring/alert-rules.ts";
 import { scrapeConfig } from "../../../../operations/status/monitoring/scrape-config.ts";
 import type { Flags } from "../../flags.ts";
-import { UsageError, type ExitCode, type Shell } from "../../shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 
 /** Not a ZooKeeper client: Prometheus scrapes the metrics of all services. */
 export const monitor = "prometheus";

@@ -21,11 +21,17 @@ import {
   printPlanWithoutValues,
 } from "../../../../operations/plan/output/print-plan.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { printUnknownVersions, readInstalled, saveInstalled, withInstalled } from "../../output/installed-versions.ts";
-import { locationOf } from "../../output/deployed-state.ts";
+import {
+  printUnknownVersions,
+  readInstalled,
+  saveInstalled,
+  withInstalled,
+} from "../../../../operations/output/installed-versions.ts";
+import { locationOf } from "../../../../operations/output/deployed-state.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
-import { analyzeFile, analyzeFiles, diskWithoutPem, printDiagnostics } from "../../analyze-files.ts";
+import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";
+import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { without } from "../../../../support/group-by.ts";
@@ -38,7 +44,7 @@ import type { ClusterRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
-import { UsageError, type Shell } from "../../shell.ts";
+import { UsageError, type Shell } from "../../../../operations/shell.ts";
 import { repeatable, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";

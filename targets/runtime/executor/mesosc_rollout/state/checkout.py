@@ -1,4 +1,4 @@
-"""The files that the project was compiled from, and their place in Git. src/surfaces/cli/output/sources.ts lists them."""
+"""The files that the project was compiled from, and their place in Git. src/operations/output/sources.ts lists them."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from ..advice import offer
-from ..inputs_generated import PlaybookClientChange
+from ..inputs_generated import PlannedClientChange
 from ..plan import Step
 from ..run import Run
 from ..store import Table
@@ -55,7 +55,7 @@ def _missed_stop(run: Run, index: int) -> str:
     )
 
 
-def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
+def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
     """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
     confirmed = run.options.names("clients_updated")
     lines = _lines((each["client"], _text(run, each)) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
@@ -66,7 +66,7 @@ def _request(run: Run, due: Sequence[PlaybookClientChange]) -> str:
 def planned_lines(run: Run) -> list[str]:
     """Doesn't refer to steps that an earlier run has completed."""
 
-    def text(change: PlaybookClientChange) -> str:
+    def text(change: PlannedClientChange) -> str:
         if change["blocks"]:
             is_ahead = bool(run.step(change["blocks"] - 1).hosts)
         else:
@@ -105,7 +105,7 @@ def citations(run: Run) -> list[str]:
     ]
 
 
-def _text(run: Run, change: PlaybookClientChange) -> str:
+def _text(run: Run, change: PlannedClientChange) -> str:
     return f"{change['timing'].format(*citations(run))}: {change['action']}"
 
 

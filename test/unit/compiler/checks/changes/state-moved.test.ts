@@ -1,6 +1,6 @@
 // Changes after which a service can't find its state.
 import { expect, test } from "vitest";
-import { playbookPlan } from "../../../../../src/operations/deploy/playbook-plan.ts";
+import { executorPlan } from "../../../../../src/operations/deploy/plan-file.ts";
 import { messages, testMarks } from "../../../../helpers/findings.ts";
 import { planBetween } from "../../../../helpers/plan.ts";
 
@@ -44,9 +44,9 @@ test("the plan moves only the data whose location changes", () => {
 test("a move is a warning and a manual action, but only blocks the playbook if it can't move the data", () => {
   const moved = planBetween(cluster(), cluster('{ dataDir = "/data" }'));
   expect(moved.decisions.map((each) => each.code)).toMatchObject([{ code, severity: "warning" }]);
-  expect(playbookPlan([], moved).problems).toEqual([]);
+  expect(executorPlan([], moved).problems).toEqual([]);
   const agent = planBetween(cluster("", "agents on m1"), cluster("", 'agents on m1 { work_dir = "/data" }'));
-  expect(playbookPlan([], agent).problems).toHaveLength(1);
+  expect(executorPlan([], agent).problems).toHaveLength(1);
 });
 
 testMarks(

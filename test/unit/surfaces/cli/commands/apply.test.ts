@@ -11,8 +11,8 @@ import type {
   ReviewEvent,
   StartMessage,
 } from "../../../../../src/operations/deploy/protocol.ts";
-import { endEvent } from "../../../../../src/surfaces/cli/deploy/deploy.ts";
-import { TextDisplay } from "../../../../../src/surfaces/cli/deploy/display.ts";
+import { endEvent } from "../../../../../src/operations/rollout/deployment.ts";
+import { TextDisplay } from "../../../../../src/operations/rollout/display.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";

@@ -1,0 +1,313 @@
+// `plan.json`, for the executor: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
+import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
+import { backupStepsOn } from "../plan/steps/backup-steps.ts";
+import { withDependents } from "../plan/steps/dependents.ts";
+import { backupFacts, changeId, type BackupFacts } from "./backup-risks.ts";
+import { watchedOwnSettings, watchedSettings } from "../plan/strategy/transition-rules.ts";
+import { reminderText, timingText } from "../plan/clients/client-change.ts";
+import { groupOf } from "../plan/groups.ts";
+import { importedFacts } from "./imported-facts.ts";
+import { blockingDecisions, type Plan } from "../plan/plan.ts";
+import { nodesOf } from "../plan/changes/planned-change.ts";
+import { identityFiles, mayDisconnect, taskProtection, type TaskProtection } from "./task-protection.ts";
+import type { ServiceGroup } from "./service-groups.ts";
+import type { Step } from "../plan/steps/step.ts";
+import { drains, kindOf } from "../plan/steps/step-kinds.ts";
+import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
+import { stepText } from "../plan/steps/step-text.ts";
+import { stepsFor } from "../plan/steps/steps.ts";
+import { rollingStrategy } from "../plan/strategy/strategy.ts";
+import { hasVoters } from "../plan/strategy/membership.ts";
+
+/** The playbook's input, which alone determines the order of a rollout. */
+export interface ExecutorPlan {
+  /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the playbook uses the steps in `groups`. */
+  readonly isKnown: boolean;
+  readonly steps: readonly PlannedStep[];
+  /** All steps of `mesosc plan`, including those for node-level files. */
+  readonly outline: readonly OutlineStep[];
+  /** See `changeId`. */
+  readonly change: string;
+  /** The group whose leader lists the registered agents; "" if there is none. */
+  readonly registrar: string;
+  /** See `mayDisconnect`. */
+  readonly mayDisconnect: boolean;
+  /** Why the steps are unsafe. */
+  readonly problems: readonly string[];
+  /** Omitted if no declared client changes. */
+  readonly clientChanges?: readonly PlannedClientChange[];
+  /** See `importedFacts`. */
+  readonly imported: Readonly<Record<string, string>>;
+  /** In start order. */
+  readonly groups: readonly PlannedGroup[];
+}
+
+interface OutlineStep {
+  readonly action: string;
+  readonly subject: string;
+  readonly text: string;
+}
+
+interface PlannedStep extends Pick<
+  Step,
+  "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"
+> {
+  /** The position in `outline`, from 1; 0 for a step planned in advance. */
+  readonly number: number;
+  /** The sentence that `mesosc plan` prints. */
+  readonly text: string;
+  /** For a step planned in advance: the sentence if it applies to only one node. */
+  readonly textForOne: string;
+  /** For `copy`: the node that has the data. Otherwise, "". */
+  readonly source: string;
+  /** Unless these servers are known to be removed, this step becomes a full restart, and precedes the previous one. */
+  readonly replaced?: readonly string[];
+  /** The sentence of that full restart. */
+  readonly fallbackText?: string;
+  /** See `Step`. */
+  readonly keepsLeader?: boolean;
+  /** Whether to allow time for a leader election first. After some steps, no leader can be elected. */
+  readonly settles: boolean;
+  /** Whether the nodes join as new members, which must not use any state left on the host. */
+  readonly joins: boolean;
+  /** The subdirectory of a node's services directory that has the step's files; "" for the final files. */
+  readonly files: string;
+  /** Whether the daemon may be missing or have a different version. No other change installs anything. */
+  readonly mayInstall: boolean;
+  readonly movesData: boolean;
+  /** Whether the service stores the data of its cluster. */
+  readonly hasData: boolean;
+  /** If no member has that data after this step, or after the removal that this backup precedes: the name that confirms it. */
+  readonly abandons: string;
+  /** For such a step: the votes that each voter requires, which its host records. */
+  readonly quorums: Readonly<Record<string, number>>;
+  /** Whether the nodes are agents that must be drained first. */
+  readonly drains: boolean;
+  /** See `identityFiles`. */
+  readonly identityFiles: Readonly<Record<string, string>>;
+  /** Set if clients must be updated before the next step: what the step makes possible for them. */
+  readonly clients: string;
+  /** See `Step`. */
+  readonly presumesClients?: string;
+}
+
+interface PlannedClientChange {
+  readonly client: string;
+  /** A format string, whose arguments are the steps in `outline`: `must change before {0}`. */
+  readonly timing: string;
+  readonly action: string;
+  /** See `reminderText`. */
+  readonly reminder: string;
+  /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
+  readonly stop: number;
+  /** The operator confirms a required change: at the `start`, or `later` if it needs some steps first. */
+  readonly confirm: "start" | "later" | "";
+  /** The position of the step that cuts the client off; 0 if there is none, or if the firewall does that. */
+  readonly blocks: number;
+}
+
+interface PlannedGroup extends TaskProtection, BackupFacts {
+  readonly name: string;
+  readonly service: string;
+  readonly inventoryGroup: string;
+  readonly members: readonly string[];
+  /** The members that already have the service, according to the plan. */
+  readonly before: readonly string[];
+  /** Empty if the service has no quorum. */
+  readonly voters: readonly string[];
+  /** Whether a canary restarts first, and then batches of 10 %. */
+  readonly isBatched: boolean;
+  /** Whether the registrar has to list the members after their restart. */
+  readonly registers: boolean;
+  /** The health check in words: `it answers /ping`. */
+  readonly until: string;
+  /** How long the restarted members have to stay healthy before a step is done. */
+  readonly stableSeconds: number;
+  /** The directories with the files for each phase. */
+  readonly files: readonly string[];
+  /** Settings whose change needs more than a restart. */
+  readonly watched: readonly string[];
+  /** By node: additional watched settings, which count only if they differ on that node. */
+  readonly watchedOn: Readonly<Record<string, readonly string[]>>;
+  /** Keyed by the numbers of joining and leaving nodes (`1 0`), or `any`. The steps have placeholders such as `joining` for nodes. */
+  readonly inAdvance: Readonly<Record<string, readonly PlannedStep[]>>;
+  /** The leaving server that votes until the last step; see `Overlap`. */
+  readonly retained?: string;
+  /** The `server.N=…` that it gets first. */
+  readonly addedLine?: string;
+  /** The steps of the membership change if that server can't vote. */
+  readonly fallback?: readonly PlannedStep[];
+}
+
+export function executorPlan(groups: readonly ServiceGroup[], plan: Plan | undefined): ExecutorPlan {
+  const masters = groups.find(({ target }) => target.rollout.health?.members !== undefined);
+  return {
+    isKnown: plan !== undefined,
+    registrar: masters?.id ?? "",
+    mayDisconnect: mayDisconnect(plan),
+    steps: plan === undefined ? possibleBackups(groups) : plannedSteps(plan, groups),
+    outline: (plan?.steps ?? []).map((step) => ({ action: step.action, subject: step.service, text: stepText(step) })),
+    change: changeId(groups),
+    problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
+    ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
+    imported: importedFacts(plan?.changes ?? []),
+    groups: groups.map((group) => playbookGroup(group, groups, plan)),
+  };
+}
+
+function plannedSteps({ steps, strategies, changes }: Plan, groups: readonly ServiceGroup[]): readonly PlannedStep[] {
+  return steps.flatMap((step, index) => {
+    if (kindOf(step).isNodeLevel) return [];
+    const text = stepText({ ...step, omitsFallback: true });
+    const phases = strategies.get(step.group)?.phases ?? [];
+    return {
+      ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
+      number: index + 1,
+      files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
+      identityFiles: identityFiles(step, changes),
+      ...(step.presumesClients !== undefined && { presumesClients: step.presumesClients }),
+      ...(step.keepsLeader === true && { keepsLeader: true }),
+      ...(step.replaced && { replaced: step.replaced, fallbackText: fallbackText(step, step.replaced, groups) }),
+    };
+  });
+}
+
+function fallbackText(step: Step, replaced: readonly string[], groups: readonly ServiceGroup[]): string {
+  const cause = `${replaced.join(" or ")} can't be removed first, and may still vote`;
+  const { dependents = [] } = groups.find(({ id }) => id === step.group) ?? {};
+  return stepText(withDependents({ ...step, wait: "together", cause }, dependents));
+}
+
+function clientChanges({ clients, steps }: Plan): readonly PlannedClientChange[] {
+  const own = steps.filter((step) => !kindOf(step).isNodeLevel);
+  const stops = new Map(
+    own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
+  );
+  return clients.map((change) => {
+    const { client, action, urgency, after, before = 0 } = change;
+    const stop = stops.get(change) ?? 0;
+    const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
+    const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
+    const confirm = urgency === "must" && after < before ? when : "";
+    const timing = timingText(change, (number) => `{${number - 1}}`);
+    return { client, timing, action, reminder: reminderText(change), stop, confirm, blocks };
+  });
+}
+
+/** The playbook skips these steps unless it finds a risky change. */
+function possibleBackups(groups: readonly ServiceGroup[]): readonly PlannedStep[] {
+  const servers = groups.filter(({ role }) => role.kind === "ensemble").flatMap(({ backedUp }) => backedUp);
+  return backupStepsOn(servers).map((step) => {
+    const text = stepText(step);
+    return playbookStep({ ...step, text, textForOne: text }, undefined);
+  });
+}
+
+function problemText(decision: Diagnostic): string {
+  const { help } = describe(decision);
+  return help === undefined ? `${messageOf(decision)}.` : `${messageOf(decision)}. To avoid that, ${help}.`;
+}
+
+function membersOf({ members }: ServiceGroup): readonly string[] {
+  return members.map(({ node }) => node.name);
+}
+
+function phaseDirectory(index: number): string {
+  return `round${String(index + 1)}/`;
+}
+
+function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlannedGroup {
+  const { id, name, service, role, target, members } = group;
+  const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
+  const voters = hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [];
+  return {
+    name: id,
+    service,
+    inventoryGroup: name,
+    members: membersOf(group),
+    before: plan === undefined ? [] : previousMembers(group, plan),
+    voters,
+    isBatched: restart === "batches",
+    registers: drained,
+    until,
+    stableSeconds,
+    ...taskProtection(group, all, plan?.downtime ?? group.downtime),
+    ...backupFacts(group, plan),
+    files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],
+    watched: watchedSettings(target, members),
+    watchedOn: Object.fromEntries(
+      members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
+    ),
+    inAdvance: advanceSteps(group, plan !== undefined),
+    ...(plan && overlapFacts(group, voters, plan)),
+  };
+}
+
+function overlapFacts(
+  { id, dependents }: ServiceGroup,
+  voters: readonly string[],
+  plan: Plan,
+): Pick<PlannedGroup, "retained" | "addedLine" | "fallback"> {
+  const { leaving, line = "" } = plan.strategies.get(id)?.overlap ?? {};
+  if (leaving === undefined) return {};
+  const others = plan.changes.filter((change) => change !== leaving && groupOf(change.service) === id);
+  const steps = stepsFor([{ group: id, changes: [leaving, ...others], voters, strategy: rollingStrategy }]);
+  const fallback = steps.map((step, index) => {
+    const cause = step.wait === "together" ? `${leaving.node} is not a healthy voter with known settings` : undefined;
+    const text = stepText(withDependents({ ...step, cause }, dependents));
+    const number = plan.steps.findLastIndex(({ group, action }) => group === id && action === step.action) + 1;
+    return { ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]), number };
+  });
+  return { retained: leaving.node, addedLine: line, fallback };
+}
+
+function previousMembers(group: ServiceGroup, { changes }: Plan): readonly string[] {
+  const added = new Set(
+    nodesOf(changes.filter(({ kind, service }) => kind === "added" && groupOf(service) === group.id)),
+  );
+  return membersOf(group).filter((node) => !added.has(node));
+}
+
+/** With a plan, only drift can require an additional step: a restart of the existing nodes. */
+function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlannedGroup["inAdvance"] {
+  const found: Record<string, readonly PlannedStep[]> = {};
+  for (const { counts, steps: all } of stepsInAdvance(group)) {
+    if (hasPlan && counts !== "any" && counts !== "0 0") continue;
+    const steps = hasPlan ? all.filter((step) => kindOf(step).restartsInPlace) : all;
+    found[counts] = steps.map((step, index) => playbookStep(step, steps[index - 1]));
+  }
+  return found;
+}
+
+function playbookStep(step: AdvanceStep, previous: Step | undefined): PlannedStep {
+  const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs } = step;
+  const { adds = false, removes = false } = kindOf(step);
+  // After a copy, the new members have the data that they need.
+  const startsEmpty = step.rollout.data !== undefined && previous?.from === undefined;
+  return {
+    number: 0,
+    text,
+    textForOne,
+    action,
+    wait,
+    service,
+    group,
+    nodes,
+    needs,
+    isWhole,
+    installs,
+    source: step.from ?? "",
+    settles: previous?.wait !== "later",
+    joins: adds && (startsEmpty || isWhole || removes),
+    files: "",
+    mayInstall: (adds && !removes) || installs.length > 0,
+    movesData: step.moves.length > 0,
+    hasData: step.rollout.data !== undefined,
+    abandons: step.abandons?.name ?? "",
+    quorums: Object.fromEntries(step.abandons?.quorums ?? []),
+    drains: drains(step),
+    identityFiles: {},
+    clients: step.awaitsClients ?? "",
+  };
+}

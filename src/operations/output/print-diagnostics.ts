@@ -1,0 +1,21 @@
+// Prints the diagnostics of a command other than `check`.
+import type { Analysis } from "../../compiler/analysis.ts";
+import { isBackground, isSuggestion, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { printText } from "../../compiler/diagnostics/formats/text.ts";
+import type { Shell } from "../shell.ts";
+
+/**
+ * Prints the diagnostics that `mesosc check` would report, plus those in `more`. Omits its suggestions for defaults,
+ * unless mesosc.json raises their severity.
+ */
+export function printDiagnostics(
+  { messages }: Shell,
+  { diagnostics, allowed }: Analysis,
+  more: readonly Diagnostic[] = [],
+  { withBackground = false }: { readonly withBackground?: boolean } = {},
+): void {
+  const shown = [...diagnostics, ...more, ...allowed]
+    .filter((each) => !isSuggestion(each))
+    .filter((each) => withBackground || !isBackground(each));
+  messages.write(printText(shown, messages.palette));
+}

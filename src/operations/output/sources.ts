@@ -1,0 +1,80 @@
+// Lists the files that a playbook was compiled from. The executor's checkout.py refuses a stale compile, and finds the Git commit.
+// The list isn't in the manifest, so neither a comment nor the location of the output changes the generated files.
+import { readFileSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { endOf, tokenize } from "../../../grammar/tokens.ts";
+import type { Analysis } from "../../compiler/analysis.ts";
+import { digestWith, readKeyFile, sha256, type DigestAliases } from "../../compiler/emit/digest.ts";
+import { KEY, SOURCES } from "../../compiler/emit/output.ts";
+import type { FileRead } from "../../compiler/link/values/compiler-host.ts";
+import { allowPattern } from "../../compiler/syntax/allows.ts";
+import { withoutMark, withUnixLines } from "../../compiler/text/decode.ts";
+import { realDisk } from "../../compiler/workspace/real-disk.ts";
+import { tryTo } from "../../support/try-to.ts";
+
+/** Call it after writing a playbook to `root`. */
+export function recordSources(root: string, analysis: Analysis, aliases: DigestAliases): void {
+  const { definitions, versions } = analysis.host;
+  const key = readKeyFile(join(root, KEY));
+  const place = realpathSync(root);
+  const files = [...inputsOf(analysis)].flatMap(([path, { isSecret, hasText, code }]) => {
+    const content = contentOf(path);
+    const ownKey = isSecret ? key : "";
+    if (content === undefined || ownKey === undefined) return [];
+    // The file can be edited after the analysis, such as during `mesosc apply`.
+    const isCompiled = hasText(withUnixLines(realDisk.text(path)));
+    const digest = isCompiled ? digestWith(ownKey)(content, true) : "";
+    return { path: relative(place, path), isSecret, digest, ...(code !== undefined && tokensOf(code)) };
+  });
+  const overrides = [...definitions.keys(), ...(versions?.keys() ?? [])].sort();
+  const text = `${JSON.stringify({ files, overrides, key: sha256(key ?? ""), aliases }, undefined, 1)}\n`;
+  if (contentOf(join(root, SOURCES))?.toString() === text) return;
+  forgetSources(root);
+  // Private, because a cluster file can contain a short password.
+  writeFileSync(join(root, SOURCES), text, { mode: 0o600, flag: "wx" });
+}
+
+export function forgetSources(root: string): void {
+  rmSync(join(root, SOURCES), { force: true });
+}
+
+/**
+ * Lets the executor, which has no lexer, skip comments and spacing: the digest of the tokens with their line breaks, and the
+ * length of each token in bytes. A length is negative if the token needs no space before it.
+ */
+function tokensOf(code: string): { readonly tokens: string; readonly lengths: string } {
+  const text = `\n${withUnixLines(withoutMark(code))}`;
+  const { tokens, comments } = tokenize(text);
+  const ends = new Set(tokens.map(endOf));
+  const kept = comments.filter(({ image, startOffset }) => allowPattern.test(image) || ends.has(startOffset));
+  const parts: { readonly gap: string; image: string }[] = [];
+  let end = 0;
+  for (const token of [...tokens, ...kept].sort((left, right) => left.startOffset - right.startOffset)) {
+    const [gap, last] = [text.slice(end, token.startOffset), parts.at(-1)];
+    if (gap === "" && last !== undefined && /^(#|\/[/*])/.test(token.image)) last.image += token.image;
+    else parts.push({ gap, image: token.image });
+    end = endOf(token);
+  }
+  return {
+    tokens: sha256(`${parts.map(({ gap, image }) => (gap.includes("\n") ? "\n" : " ") + image).join("")}\n`),
+    lengths: parts.map(({ gap, image }) => (gap === "" ? -1 : 1) * Buffer.byteLength(image)).join(" "),
+  };
+}
+
+/** `code` is the text of a cluster file or an included file, unless the cluster also reads that file as data. */
+type Input = FileRead & { readonly code?: string };
+
+/** By path, beginning with the cluster file. Empty if that came from a pipe. */
+function inputsOf({ sources, host }: Analysis): ReadonlyMap<string, Input> {
+  const { mainPath, filesRead = [] } = host;
+  if (mainPath === undefined || contentOf(mainPath) === undefined) return new Map();
+  const parsed = sources.map(({ name, text }, index): [string, Input] => [
+    index === 0 ? mainPath : resolve(mainPath, "..", name),
+    { isSecret: false, code: text, hasText: (other) => withoutMark(other) === withUnixLines(withoutMark(text)) },
+  ]);
+  return new Map<string, Input>([...parsed, ...filesRead]);
+}
+
+function contentOf(path: string): Buffer | undefined {
+  return tryTo(() => (statSync(path).isFile() ? readFileSync(path) : undefined));
+}

@@ -1,0 +1,93 @@
+// Writes the generated trees to the output directory, or compares them with it, and prints the result.
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { compareOutput as compare } from "../../compiler/emit/compare.ts";
+import type { ClusterOutput } from "../../compiler/emit/output.ts";
+import { printProblems } from "../../compiler/emit/problem.ts";
+import { writeOutput as write } from "../../compiler/emit/write.ts";
+import { version } from "../../support/version.ts";
+import type { ExitCode, Shell, Stream } from "../shell.ts";
+import { printWriteSummary } from "./write-summary.ts";
+
+export interface OutputRequest {
+  readonly cluster: ClusterOutput;
+  readonly directory: string;
+  readonly keyFile: string | undefined;
+  /** Undefined for all nodes. */
+  readonly nodes: ReadonlySet<string> | undefined;
+}
+
+/** Prints a summary with a line for each node; `force` overwrites files that mesosc did not create. */
+export async function writeOutput(shell: Shell, output: OutputRequest, mode: "careful" | "force"): Promise<ExitCode> {
+  const { cluster, directory, keyFile, nodes } = output;
+  const progress = progressLine(shell.messages, nodes?.size ?? cluster.trees.nodeNames.length);
+  const options = {
+    version,
+    keyFile,
+    force: mode === "force",
+    progress: progress.step,
+    nodes,
+    mayChangeDirectory: true,
+  };
+  const { result, problems } = await write(cluster, directory, options);
+  progress.end();
+  shell.messages.write(printProblems(problems, shell.messages.palette));
+  if (result === undefined) return 2;
+  shell.results.write(printWriteSummary(result, directory));
+  return 0;
+}
+
+/** Prints what would change in the directory as one unified diff. */
+export async function compareOutput(
+  shell: Shell,
+  { cluster, directory, ...options }: OutputRequest,
+): Promise<ExitCode> {
+  let differences = 0;
+  let problems = 0;
+  let skipped = 0;
+  const onSkip = (count: number): void => void (skipped += count);
+  for await (const each of compare(cluster, directory, { version, onSkip, ...options })) {
+    if ("change" in each) {
+      differences++;
+      shell.results.write(each.text);
+    } else {
+      problems++;
+      shell.messages.write(printProblems([each], shell.messages.palette));
+    }
+  }
+  if (problems > 0) return 2;
+  if (skipped > 0)
+    shell.messages.write(
+      `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets that Git ignores.\n`,
+    );
+  const unchanged = skipped === 0 ? "is up to date" : "has no differences in the other files";
+  const verdict = differences === 0 ? unchanged : `is out of date: ${pluralize(differences, "file")} would change`;
+  shell.messages.write(`${visible(directory)} ${verdict}\n`);
+  return differences === 0 ? 0 : 1;
+}
+
+const delayMilliseconds = 1000;
+const intervalMilliseconds = 100;
+
+/** Shows the progress of a long compile. Prints nothing during the first second, or if `stream` is not a terminal. */
+export function progressLine(stream: Stream, total: number) {
+  if (stream.terminal === "no terminal") return { step: () => undefined, end: () => undefined };
+  let done = 0;
+  let next = Date.now() + delayMilliseconds;
+  let shown = false;
+  return {
+    /** Counts one more node. */
+    step: () => {
+      done++;
+      const now = Date.now();
+      if (now < next) return;
+      next = now + intervalMilliseconds;
+      shown = true;
+      stream.write(`\r\u001b[K${done} of ${total} nodes written`);
+    },
+    /** Removes the line. */
+    end: () => {
+      if (shown) stream.write("\r\u001b[K");
+    },
+  };
+}

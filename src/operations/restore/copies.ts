@@ -1,0 +1,189 @@
+// Reads the copies of an ensemble's data over SSH, lets the operator choose one, and fetches it as an archive.
+import { existsSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { errnoOf } from "../../compiler/emit/system.ts";
+import {
+  checkScript,
+  fetchScript,
+  listScript,
+  parseCheck,
+  parseCopies,
+  unreachable,
+  type FoundCopy,
+  type HostCopies,
+  type Site,
+} from "../backup/restore/find-copies.ts";
+import { isUsable, operandOf } from "../backup/restore/recommend.ts";
+import { formatZxid, laterWrites, serverCopy, situationOf, type Situation } from "../backup/restore/situation.ts";
+import type { Text } from "../../support/secret.ts";
+import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
+import type { SshSettings } from "../ssh/settings.ts";
+import { rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh/run-scripts.ts";
+import { lastLine } from "../ssh/failure.ts";
+import { UsageError, type Shell } from "../shell.ts";
+
+export interface Connection {
+  readonly ssh: SshSettings;
+  readonly shell: Shell;
+}
+
+function remote({ host, destination }: Site, script: Text): RemoteScript {
+  return { name: host, destination, interpreter: "bash", script };
+}
+
+/** Undefined if the script succeeded. */
+function failureOf(result: RemoteResult | undefined, { sudo }: SshSettings): string | undefined {
+  if (result?.kind !== "output") return result?.reason ?? "no result";
+  if (result.exitCode === 0) return undefined;
+  const reason = lastLine(result.stderr) ?? `exit code ${result.exitCode}`;
+  return reason.startsWith("only root") && !sudo ? `${reason} (${rootHelp})` : reason;
+}
+
+export async function readCopies(sites: readonly Site[], { ssh, shell }: Connection): Promise<Situation> {
+  const scripts = sites.map((site) => remote(site, listScript(site)));
+  const results = await runOverSsh(scripts, ssh, shell, "Looking for copies");
+  const hosts = sites.map((site, index) => {
+    const result = results[index];
+    const failure = failureOf(result, ssh);
+    if (failure !== undefined || result?.kind !== "output") return unreachable(site, failure ?? "");
+    return parseCopies(site, result.stdout.toString());
+  });
+  return situationOf(hosts);
+}
+
+/** Whether the operand needs the list: it names a former server, or something other than an archive on a server. */
+export function mayNameCopy(operand: string, sites: readonly Site[], { shell }: Connection): boolean {
+  const site = sites.find(({ host }) => operand.startsWith(`${host}:/`));
+  if (site === undefined || existsSync(resolve(shell.folder, operand))) return false;
+  return site.host === site.destination || !/\.(tar|t?gz)$/.test(operand);
+}
+
+/** A survivor can regain its quorum at any time until the restore stops it. Returns a clause about the writes since `before`. */
+export async function laterWritesSince(
+  before: Situation | undefined,
+  zxid: bigint,
+  connection: Connection,
+): Promise<string | undefined> {
+  if (before?.health !== "down" || before.unfinished !== undefined) return undefined;
+  const survivors = before.hosts
+    .filter((host) => serverCopy(host, before.copies)?.origin === "own")
+    .map(({ site }) => site);
+  const later = laterWrites(before, await readCopies(survivors, connection), zxid);
+  if (later === undefined) return undefined;
+  const where = `${visible(operandOf(later))} has them, up to ${formatZxid(later.zxid ?? 0n)}`;
+  return `the old servers have accepted writes since they were read, which the chosen copy lacks. ${where}`;
+}
+
+/** Loading takes as long as a server's start, so it is limited to the copies that the advice depends on. */
+export async function withCheckedAdvice(found: Situation, connection: Connection): Promise<Situation> {
+  let situation = found;
+  for (;;) {
+    const { recommended, copies, unfinished } = situation;
+    if (recommended === undefined) return situation;
+    const servers = copies.filter((copy) => copy.kind === "server" && isUsable(copy) && unfinished === undefined);
+    // A host can spare the memory for only one check.
+    const byHost = new Map([...servers, recommended].filter(({ check }) => !check).map((copy) => [copy.host, copy]));
+    if (byHost.size === 0) return situation;
+    situation = await withChecks(situation, [...byHost.values()], connection);
+  }
+}
+
+async function withChecks(
+  situation: Situation,
+  copies: readonly FoundCopy[],
+  { ssh, shell }: Connection,
+): Promise<Situation> {
+  const outputs = copies.map((): Buffer[] => []);
+  const scripts = copies.map((copy, index) => {
+    const site = siteOf(situation, copy);
+    return { ...remote(site, checkScript(site, copy)), receive: (bytes: Buffer) => void outputs[index]?.push(bytes) };
+  });
+  const results = await runOverSsh(scripts, ssh, shell, "Loading the data");
+  const checked = (copy: FoundCopy): FoundCopy => {
+    const index = copies.findIndex((each) => operandOf(each) === operandOf(copy));
+    if (index === -1) return copy;
+    const parsed = parseCheck(Buffer.concat(outputs[index] ?? []).toString());
+    const check = { ...parsed, reason: failureOf(results[index], ssh) ?? parsed.reason };
+    return { ...copy, check, damage: check.verdict === "no" ? check.reason : copy.damage };
+  };
+  return situationOf(situation.hosts.map((host): HostCopies => ({ ...host, copies: host.copies.map(checked) })));
+}
+
+function siteOf({ hosts }: Situation, copy: FoundCopy): Site {
+  const found = hosts.find(({ site }) => site.host === copy.host);
+  if (found === undefined) throw new Error(`${copy.host} wasn't read`);
+  return found.site;
+}
+
+/** Also accepts `dataDir` itself. An interrupted restore may have moved the directory that its command names. */
+export function findCopy({ hosts, unfinished, recommended }: Situation, operand: string): FoundCopy | undefined {
+  const given = operand.replace(/\/+$/, "");
+  const copies = hosts.flatMap((host) => host.copies);
+  for (const name of [given, `${given}/version-2`]) {
+    if (unfinished !== undefined && recommended !== undefined && operandOf(recommended).startsWith(`${name}.`))
+      return recommended;
+    const found = copies.find((copy) => operandOf(copy) === name);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** Undefined if the operator chooses none. */
+export async function askForCopy(situation: Situation, ask: NonNullable<Shell["ask"]>): Promise<FoundCopy | undefined> {
+  const { copies, recommended } = situation;
+  if (copies.length === 0) return undefined;
+  const usual = copies.findIndex((copy) => recommended !== undefined && operandOf(copy) === operandOf(recommended));
+  const choices = `Type its number, or press Enter ${usual === -1 ? "to quit" : `for ${usual + 1}`}: `;
+  let question = "Restore which copy?";
+  for (let tries = 0; tries < 3; tries++) {
+    const answer = (await ask(`${question} ${choices}`)).trim();
+    if (answer === "") return recommended;
+    if (/^(q|quit|n|no)$/i.test(answer)) break;
+    const copy = /^\d+$/.test(answer) ? copies[Number(answer) - 1] : findCopy(situation, answer);
+    if (copy !== undefined && copy.damage === undefined) return copy;
+    question = copy === undefined ? `There is no copy "${visible(answer)}".` : "That copy is damaged.";
+  }
+  return undefined;
+}
+
+/** Calls `use` with the path of a local archive, and then deletes it. */
+export async function withFetchedCopy<Result>(
+  situation: Situation,
+  chosen: FoundCopy,
+  connection: Connection,
+  use: (path: string) => Promise<Result>,
+): Promise<Result> {
+  const { ssh, shell } = connection;
+  const operand = operandOf(chosen);
+  // The check also chooses the snapshot. The restore itself checks an archive.
+  const isReady = chosen.check !== undefined || chosen.damage !== undefined || chosen.kind === "backup";
+  const checked = isReady ? situation : await withChecks(situation, [chosen], connection);
+  const copy = checked.hosts.flatMap(({ copies }) => copies).find((each) => operandOf(each) === operand) ?? chosen;
+  if (copy.damage !== undefined)
+    throw new UsageError(
+      `${visible(operand)} is damaged: ${visible(copy.damage)}`,
+      "`mesosc restore` lists the other copies",
+    );
+  const { unfinished, recommended } = situation;
+  const isResumed = recommended !== undefined && operandOf(recommended) === operand;
+  const site = siteOf(situation, copy);
+  const script = fetchScript(site, copy, isResumed ? unfinished : undefined);
+  return withTemporaryDirectory(shell, async (directory) => {
+    const path = join(directory, "copy.tar");
+    const receive = (bytes: Buffer): void => writeFileSync(path, bytes, { flag: "a" });
+    try {
+      receive(Buffer.alloc(0));
+      const [result] = await runOverSsh([{ ...remote(site, script), receive }], ssh, shell, "Fetching the copy");
+      const failure = failureOf(result, ssh);
+      if (failure !== undefined) throw new UsageError(`cannot fetch ${visible(operand)}: ${visible(failure)}`);
+    } catch (error) {
+      if (errnoOf(error) !== "ENOSPC") throw error;
+      throw new UsageError(
+        `${visible(directory)} has no space for the copy`,
+        "set TMPDIR to a directory with more space",
+      );
+    }
+    return use(path);
+  });
+}

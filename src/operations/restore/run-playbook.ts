@@ -1,0 +1,104 @@
+// Runs `ansible-playbook` in the foreground, for a restore that depends on Ansible's arguments or settings.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import type { OutputLocation } from "../../compiler/emit/state-file.ts";
+import { attempt, stopSignals } from "../../compiler/emit/system.ts";
+import { quoteShell } from "../../compiler/generate/quote/shell.ts";
+import type { Node, SshSection } from "../../compiler/model/cluster.ts";
+import { findProgram } from "../rollout/executor.ts";
+import { inventoryVariables } from "../rollout/variables.ts";
+import { UsageError, type Shell } from "../shell.ts";
+import type { SshSettings } from "../ssh/settings.ts";
+import { acceptedPassword, canAnswerSudo } from "../ssh/sudo.ts";
+import { destinationOf, runOverSsh } from "../ssh/run-scripts.ts";
+
+/** Returns the command that runs a playbook, and connects as mesosc does. Throws `UsageError` without Ansible. */
+export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefined, shell: Shell): readonly string[] {
+  const program = findProgram("ansible-playbook", shell);
+  if (program === undefined) {
+    throw new UsageError(
+      "cannot find `ansible-playbook`, so nothing was changed",
+      "install Ansible, such as with `apt install ansible-core` or `pipx install ansible-core`, and add it to the PATH",
+    );
+  }
+  const common = ssh.arguments.map(quoteShell).join(" ");
+  // Only extra variables override the inventory. Ansible also names its shared connections after this user and port.
+  const variables = JSON.stringify({
+    ansible_user: ssh.user,
+    ansible_port: ssh.port,
+    ansible_become: declared?.sudo === undefined ? undefined : ssh.sudo,
+    ansible_ssh_common_args: declared?.jump === undefined ? undefined : common,
+  });
+  return [
+    program,
+    ...(ssh.arguments.length === 0 ? [] : [`--ssh-common-args=${common}`]),
+    ...(ssh.sudo ? ["--become"] : []),
+    ...(variables === "{}" ? [] : ["-e", variables]),
+  ];
+}
+
+/** Adds the sudo password to Ansible's environment. Verifies it first, because Ansible would try it on every host. */
+export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings, shell: Shell): Promise<Shell> {
+  if (!canAnswerSudo(ssh, shell)) return shell;
+  const scripts = nodes.map((node) => ({
+    name: node.name,
+    destination: destinationOf(node),
+    interpreter: "sh" as const,
+    script: "true",
+  }));
+  await runOverSsh(scripts, ssh, shell, "Checking sudo");
+  const password = await acceptedPassword(ssh);
+  return password === undefined
+    ? shell
+    : { ...shell, environment: { ...shell.environment, ANSIBLE_BECOME_PASS: password } };
+}
+
+/** Matches the names of the settings that determine how Ansible logs in, or where it writes on a host. */
+const connectionSetting = /^(remote_|private_key|become|ask_|ssh_|host_key|transport|connection_|vault_)/im;
+
+/** Names a setting that only the playbook applies, and without which the restore may not reach the hosts. */
+export function ansibleSetting(output: OutputLocation, { environment, folder }: Shell): string | undefined {
+  const { ANSIBLE_CONFIG: given, HOME: home = "" } = environment;
+  const defaults = ["ansible.cfg", `${home}/.ansible.cfg`, "/etc/ansible/ansible.cfg"];
+  const configuresConnection = (file: string): boolean => {
+    const text = attempt(() => readFileSync(resolve(folder, file), "utf8"), "ENOENT", "ENOTDIR", "EISDIR", "EACCES");
+    return typeof text === "string" && connectionSetting.test(text);
+  };
+  return (
+    inventoryVariables(output).ignored[0]?.what ??
+    Object.keys(environment).find((name) => connectionSetting.test(/^ANSIBLE_(.*)/.exec(name)?.[1] ?? "")) ??
+    (given ? [given, `${given}/ansible.cfg`] : defaults).find(configuresConnection)
+  );
+}
+
+export type PlaybookOutcome = "succeeded" | "failed" | "interrupted";
+
+/** Ansible's exit code after Ctrl-C. */
+const interruptedCode = 99;
+
+/** Waits for the playbook to end, also after a signal. `output` is the stream for the playbook's standard output. */
+export async function runPlaybook(
+  [program = "", ...words]: readonly string[],
+  shell: Shell,
+  output: "results" | "messages",
+): Promise<PlaybookOutcome> {
+  const child = spawn(program, words, {
+    cwd: shell.folder,
+    env: shell.environment,
+    stdio: [0, output === "results" ? 1 : 2, 2],
+  });
+  const forward = (signal: NodeJS.Signals): void => {
+    // A terminal sends Ctrl-C to the playbook too.
+    if (signal !== "SIGINT" || shell.ask === undefined) child.kill(signal);
+  };
+  for (const signal of stopSignals) process.on(signal, forward);
+  try {
+    await once(child, "exit");
+  } finally {
+    for (const signal of stopSignals) process.off(signal, forward);
+  }
+  if (child.exitCode === 0) return "succeeded";
+  return child.killed || child.exitCode === null || child.exitCode === interruptedCode ? "interrupted" : "failed";
+}

@@ -1,0 +1,310 @@
+// What `apply`, `restore` and the maintenance commands have in common: review the hosts, show the plan, ask, run, and update the checkout.
+import type { Analysis } from "../../compiler/analysis.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
+import type { AnsibleParts } from "../../compiler/emit/ansible.ts";
+import { fileDigestsOf } from "../../compiler/emit/service-files.ts";
+import { stopSignals } from "../../compiler/emit/system.ts";
+import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
+import type { CheckedCluster } from "../../compiler/model/cluster.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { ansibleFiles } from "../../compiler/workspace/builtin-targets.ts";
+import { executorProject } from "../deploy/executor-project.ts";
+import { planEvent, type PlanEvent } from "../deploy/apply-json.ts";
+import type { ActionEvent, Decision, EndEvent, StartMessage } from "../deploy/protocol.ts";
+import { planChange } from "../plan/plan.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { printDiagnostics } from "../output/print-diagnostics.ts";
+import type { SshSettings } from "../ssh/settings.ts";
+import { openSessions } from "../ssh/sessions.ts";
+import { printUnknownVersions } from "../output/installed-versions.ts";
+import type { OutputDirectory } from "../output/output-directory.ts";
+import { UsageError, type ExitCode, type Shell } from "../shell.ts";
+import type { Display } from "./display.ts";
+import { Executor, findPrerequisites, type RunResult } from "./executor.ts";
+import { keptTree, Project, type Planned } from "./project.ts";
+import { withTemporaryDirectory } from "./temporary-directory.ts";
+import { inventoryVariables, type Variables } from "./variables.ts";
+
+export interface DeployRequest {
+  /** The name of the command, for advice. */
+  readonly command: string;
+  readonly start: Pick<StartMessage, "operation" | "maintenance" | "nodes" | "variables">;
+  readonly cluster: CheckedCluster;
+  readonly output: OutputDirectory;
+  readonly ssh: SshSettings;
+  readonly display: Display;
+  readonly isDryRun: boolean;
+  /** Undefined if the command must not ask for decisions. */
+  readonly ask: Shell["ask"];
+  /** Runs the checks that compare with the deployed state. */
+  analyze(deployed: ClusterRecord | undefined): Promise<Analysis>;
+  /** Adds the operation's own files to the executor's. */
+  extend?(parts: AnsibleParts): AnsibleParts;
+  /** Returns undefined if the plan may run. `variables` are from `--set` and the operator's decisions. */
+  confirm(plan: PlanEvent, variables: Variables): Promise<Refusal | undefined>;
+}
+
+export interface Refusal {
+  readonly reason: string;
+  readonly exitCode: ExitCode;
+}
+
+export async function deploy(request: DeployRequest, shell: Shell): Promise<ExitCode> {
+  const python = findPrerequisites(shell);
+  if (python instanceof UsageError) throw python;
+  const { variables, notes, ignored } = inventoryVariables(request.output.compiled);
+  for (const note of notes) shell.messages.write(`${visible(note)}\n`);
+  for (const [help, same] of groupBy(ignored, (each) => each.help))
+    shell.messages.write(`warning: ignoring ${visible(formatList(same.map(({ what }) => what)))}\n  ${help}\n`);
+  return withTemporaryDirectory(shell, async (directory) => {
+    const project = new Project(directory, request.output);
+    const executor = new Executor(python, openSessions(request.ssh, shell), shell);
+    try {
+      return await new Deployment(request, { shell, project, executor, defaults: variables }).run();
+    } finally {
+      request.display.status("");
+      await executor.close();
+    }
+  });
+}
+
+export function endEvent(outcome: EndEvent["outcome"], ...summary: readonly string[]): EndEvent {
+  return { type: "end", outcome, summary, decisions: [] };
+}
+
+export const invalidCluster = endEvent("refused", "Nothing was changed: the cluster file has errors.");
+
+const withoutHosts = endEvent(
+  "finished",
+  "No changes: neither the cluster file nor a state file lists a host.",
+  "If services of this cluster still run, declare their nodes without a role, and run `mesosc apply` again.",
+);
+
+export async function answersYes(ask: NonNullable<Shell["ask"]>, question: string): Promise<boolean> {
+  return /^y(es)?$/i.test((await ask(`${visible(question)} [y/N] `)).trim());
+}
+
+interface Context {
+  readonly shell: Shell;
+  readonly project: Project;
+  readonly executor: Executor;
+  /** The variables in group_vars/. */
+  readonly defaults: Variables;
+}
+
+interface Attempt {
+  readonly end: EndEvent;
+  /** By default, the outcome determines it. */
+  readonly exitCode?: ExitCode;
+}
+
+const healthLabel = "Current state of";
+/** Each review can discover hosts that only the next one reads. test/simulation/apply.py has a model of this loop. */
+const maxReviews = 5;
+/** A wrapper such as npx forwards the Ctrl-C that the terminal has already sent. */
+const repeatedSignalMilliseconds = 1000;
+
+class Deployment {
+  readonly #request: DeployRequest;
+  readonly #context: Context;
+  readonly #variables: Record<string, string>;
+  #planned: (Planned & { readonly state: string }) | undefined;
+  #printed: Analysis | undefined;
+  #interruptedAt: number | undefined;
+
+  constructor(request: DeployRequest, context: Context) {
+    this.#request = request;
+    this.#context = context;
+    this.#variables = { ...request.start.variables };
+  }
+
+  /** A decision changes the plan, so everything starts over. */
+  async run(): Promise<ExitCode> {
+    for (;;) {
+      const { end, exitCode = hasSucceeded(end) ? 0 : 1 } = await this.#attempt();
+      this.#request.display.show(end);
+      const decision = await this.#decide(end.decisions);
+      if (decision === undefined) return exitCode;
+      this.#variables[decision.variable] = decision.value;
+      this.#context.shell.messages.write("\n");
+    }
+  }
+
+  async #attempt(): Promise<Attempt> {
+    const { cluster, display, isDryRun, output, start } = this.#request;
+    const { shell, project } = this.#context;
+    if (cluster.nodes.length === 0 && !project.deployed()?.nodes.length) return { end: withoutHosts };
+    const result = await this.#review();
+    const { analysis, previous } = await this.#plan();
+    // The other operations have their own steps, and a restore may downgrade or replace all servers.
+    const change = start.operation === "rollout" ? previous : undefined;
+    if (start.operation === "rollout" && analysis !== this.#printed) printDiagnostics(shell, analysis);
+    this.#printed = analysis;
+    if (analysis.checked === undefined) return { end: withLines(invalidCluster, connectionLines(result)) };
+    if (change !== undefined)
+      shell.messages.write(
+        printUnknownVersions(change.record, analysis.targets, `mesosc plan --from ${output.folder}`),
+      );
+
+    const { review, end } = result;
+    if (review === undefined) return { end: this.#explained(result, []) };
+    const plan = planEvent(cluster.name, review, change?.plan, connectionLines(result));
+    display.show(plan);
+    if (end.outcome !== "finished") return { end: this.#explained(result, review.health) };
+    if (plan.steps.length === 0) return { end: withLines(end, isDryRun ? [] : await this.#save()) };
+    if (isDryRun) return { end: endEvent("finished", "This was a dry run: nothing was changed.") };
+    const refusal = await this.#request.confirm(plan, this.#variables);
+    if (refusal !== undefined)
+      return { end: endEvent("refused", `Nothing was changed: ${refusal.reason}.`), exitCode: refusal.exitCode };
+    return { end: await this.#execute(review.approval) };
+  }
+
+  /** A review refreshes the copy of the state file from the hosts. If that changes it, the plan was based on an outdated state. */
+  async #review(): Promise<RunResult> {
+    const { display } = this.#request;
+    const { project } = this.#context;
+    try {
+      display.status(`Reading ${pluralize(this.#request.cluster.nodes.length, "host")}…`);
+      for (let count = 0; count < maxReviews; count++) {
+        const { cluster, analysis, previous, state } = await this.#plan();
+        const parts = executorProject(cluster, ansibleFiles(), previous, analysis);
+        await project.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
+        const result = await this.#start();
+        const isInSync = result.end.outcome === "finished" && result.review?.steps.length === 0;
+        if (isInSync || project.stateText() === state) return result;
+      }
+      const end = endEvent(
+        "refused",
+        "Nothing was changed: the hosts' records keep changing, as during another rollout.",
+      );
+      return { review: undefined, end, failures: new Map() };
+    } finally {
+      display.status("");
+    }
+  }
+
+  /** Errors don't prevent a review, because they may result from an outdated state file. */
+  async #plan(): Promise<Planned & { readonly state: string }> {
+    const { project } = this.#context;
+    const { cluster } = this.#request;
+    const state = project.stateText();
+    if (this.#planned?.state === state) return this.#planned;
+    const record = project.deployed();
+    const analysis = await this.#request.analyze(record);
+    const previous = record && {
+      record,
+      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, form) =>
+        fileDigestsOf(each, node, form, keptTree),
+      ),
+    };
+    this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };
+    return this.#planned;
+  }
+
+  #start(approval?: string, onAction: (event: ActionEvent) => void = () => undefined): Promise<RunResult> {
+    const { executor, project, defaults } = this.#context;
+    const start = {
+      ...this.#request.start,
+      project: project.directory,
+      parallel: this.#request.ssh.parallel,
+      variables: { ...defaults, ...this.#variables },
+    };
+    const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
+    const { display, ssh } = this.#request;
+    const onSilence = (hosts: readonly string[]): void =>
+      display.status(
+        `Waiting for ${visible(joinNames(hosts))}. The limit for a login is ${ssh.deadline} s (--deadline)…`,
+      );
+    return executor.run({ type: "start", ...start, ...approved }, { onAction, onSilence });
+  }
+
+  async #execute(approval: string): Promise<EndEvent> {
+    const { display } = this.#request;
+    const progress = { hasBegun: false };
+    const onSignal = (signal: NodeJS.Signals): void => this.#interrupt(signal);
+    for (const signal of stopSignals) process.on(signal, onSignal);
+    try {
+      display.status("Taking the lock…");
+      const result = await this.#start(approval, (event) => {
+        progress.hasBegun ||= event.phase === "step";
+        if (progress.hasBegun && this.#deploysFiles) this.#context.project.saveProgress();
+        display.show(event);
+      });
+      display.status("");
+      const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
+      if (end.outcome !== "failed" && end.outcome !== "refused") return end;
+      const health = end.outcome === "failed" ? await this.#healthAfter(end) : result.review?.health;
+      return this.#explained({ ...result, end }, health ?? []);
+    } finally {
+      for (const signal of stopSignals) process.off(signal, onSignal);
+    }
+  }
+
+  /** The executor reports the health only after a failed step for a service. */
+  async #healthAfter({ summary }: EndEvent): Promise<readonly string[]> {
+    if (summary.some((line) => line.startsWith(healthLabel))) return [];
+    this.#request.display.status("Reading the state of the cluster…");
+    return (await this.#start()).review?.health ?? ["the cluster: unknown; `mesosc status --ssh` reads it"];
+  }
+
+  #interrupt(signal: NodeJS.Signals): void {
+    const { executor, shell } = this.#context;
+    if (this.#interruptedAt === undefined) {
+      this.#interruptedAt = Date.now();
+      executor.interrupt();
+      this.#request.display.status("");
+      shell.messages.write("Finishing the current action, and releasing the lock. To abort, press Ctrl-C again.\n");
+    } else if (signal === "SIGINT" && Date.now() - this.#interruptedAt > repeatedSignalMilliseconds) {
+      void executor.close();
+    }
+  }
+
+  get #deploysFiles(): boolean {
+    return this.#request.start.operation !== "maintenance";
+  }
+
+  /** Returns warnings. */
+  async #save(): Promise<readonly string[]> {
+    if (!this.#deploysFiles) return [];
+    const { project, shell } = this.#context;
+    return [...project.saveState(), ...(await project.saveOutput(await this.#plan(), shell))];
+  }
+
+  /** Completes the cause of a failure with the state of the cluster and the next command. */
+  #explained(result: RunResult, health: readonly string[]): EndEvent {
+    const again = `Next: resolve the problem above, and run the same \`mesosc ${this.#request.command}\` command again.`;
+    // The executor names the next command itself if the same one can't succeed.
+    const next = result.end.summary.find((line) => line.startsWith("Next: "));
+    return withLines({ ...result.end, summary: result.end.summary.filter((line) => line !== next) }, [
+      ...connectionLines(result),
+      ...health.map((line) => `${healthLabel} ${line}`),
+      next ?? again,
+    ]);
+  }
+
+  /** The decisions can be alternatives, so the first yes ends the questions. */
+  async #decide(decisions: readonly Decision[]): Promise<Decision | undefined> {
+    const { ask } = this.#request;
+    if (ask === undefined || this.#interruptedAt !== undefined) return undefined;
+    for (const decision of decisions.filter(({ variable, value }) => this.#variables[variable] !== value))
+      if (await answersYes(ask, decision.question)) return decision;
+    return undefined;
+  }
+}
+
+function hasSucceeded({ outcome }: EndEvent): boolean {
+  return outcome === "finished" || outcome === "paused";
+}
+
+function withLines(end: EndEvent, lines: readonly string[]): EndEvent {
+  return { ...end, summary: [...end.summary, ...lines] };
+}
+
+function connectionLines({ failures }: RunResult): readonly string[] {
+  const byReason = groupBy([...failures], ([, reason]) => reason);
+  return [...byReason].map(([reason, same]) => {
+    const hosts = same.map(([host]) => host).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+    return `SSH to ${joinNames(hosts)} failed: ${reason}`;
+  });
+}

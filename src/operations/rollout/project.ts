@@ -1,0 +1,164 @@
+// The executor's files and a copy of the state file, in a temporary directory. Only the `save` methods change the checkout.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Analysis } from "../../compiler/analysis.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { ansibleOutput, type AnsibleParts } from "../../compiler/emit/ansible.ts";
+import {
+  createKey,
+  digestWith,
+  readAliases,
+  readKey,
+  saveKey,
+  secretDigests,
+  type DigestAliases,
+} from "../../compiler/emit/digest.ts";
+import { entryOf } from "../../compiler/emit/manifest.ts";
+import { KEY, STATE_SUFFIX, type Digest, type Output } from "../../compiler/emit/output.ts";
+import { treeOf } from "../../compiler/emit/service-files.ts";
+import { readState } from "../../compiler/emit/state-file.ts";
+import { systemReason } from "../../compiler/emit/system-reason.ts";
+import { attempt, errnoOf } from "../../compiler/emit/system.ts";
+import { replaceFile } from "../../compiler/emit/whole-file.ts";
+import { generate } from "../../compiler/generate/generate.ts";
+import type { ClusterTrees, NodeTree } from "../../compiler/generate/tree.ts";
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { deployedRecord } from "../../compiler/record/state-file.ts";
+import { serviceLines } from "../../compiler/record/stored.ts";
+import type { PreviousState } from "../deploy/executor-project.ts";
+import { withoutComments } from "../deploy/without-comments.ts";
+import { memoize } from "../../support/memoize.ts";
+import { recordSources } from "../output/sources.ts";
+import { deployedBaseline, outputIn, type OutputDirectory } from "../output/output-directory.ts";
+import { writeOutput } from "../output/write-output.ts";
+import type { Shell } from "../shell.ts";
+
+/** A cluster, and its comparison with the deployed state. */
+export interface Planned {
+  readonly cluster: CheckedCluster;
+  readonly analysis: Analysis;
+  readonly previous: PreviousState | undefined;
+}
+
+const keptTrees = memoize((cluster: CheckedCluster) => memoize((node: Node) => treeOf(cluster, node)));
+
+/** The plan, the hosts and the output directory need the same files. Nodes share most of them, so keeping them takes little memory. */
+export function keptTree(cluster: CheckedCluster, node: Node): NodeTree {
+  return keptTrees(cluster)(node);
+}
+
+function treesOf(cluster: CheckedCluster): ClusterTrees {
+  return { ...generate(cluster), nodes: () => cluster.nodes.map((node) => keptTree(cluster, node)) };
+}
+
+function shortened(file: Output): Output {
+  return /^tasks\/.*\.sh$/.test(file.path) ? { ...file, content: withoutComments(file.content.toString()) } : file;
+}
+
+export class Project {
+  readonly directory: string;
+  readonly #output: OutputDirectory;
+  readonly #key: string;
+  readonly #digest: Digest;
+  readonly #mayUseKey: boolean;
+  readonly #aliases: DigestAliases;
+  #usesKey = false;
+  #savedText: string;
+  #savedTime = 0n;
+
+  constructor(temporary: string, output: OutputDirectory) {
+    this.directory = join(temporary, "out");
+    this.#output = output;
+    // Only its owner can read the key. For other users, the hosts compare the secrets.
+    const key = attempt(() => readKey(output.compiled), "EACCES");
+    this.#key = typeof key === "string" ? key : createKey();
+    this.#mayUseKey = typeof key !== "object";
+    this.#aliases = this.#mayUseKey ? readAliases(output.compiled) : {};
+    this.#digest = (content, secret) => {
+      this.#usesKey ||= secret;
+      return digestWith(this.#key)(content, secret);
+    };
+    this.#savedText = output.state.map(({ text }) => `${text}\n`).join("");
+    const baseline = deployedBaseline(output);
+    const text = this.#savedText || (baseline === undefined ? "" : serviceLines(baseline, secretDigests(this.#digest)));
+    writeFileSync(this.directory + STATE_SUFFIX, text);
+  }
+
+  stateText(): string {
+    return readFileSync(this.directory + STATE_SUFFIX, "utf8");
+  }
+
+  deployed(): ClusterRecord | undefined {
+    const location = { root: this.directory, shown: this.#output.compiled.shown };
+    return deployedRecord(readState(location, secretDigests(this.#digest)));
+  }
+
+  /** Omits the daemons' files, because the scripts contain them, and the executor, which runs in place. */
+  async write({ cluster, analysis }: Omit<Planned, "previous">, parts: AnsibleParts): Promise<void> {
+    rmSync(this.directory, { recursive: true, force: true });
+    this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(shortened));
+    recordSources(this.directory, analysis, this.#aliases);
+    const output = ansibleOutput(treesOf(cluster), parts);
+    for (const tree of output.trees.nodes()) {
+      const { outputs } = await output.format(tree, this.#digest);
+      this.#writeFiles(outputs.filter(({ path }) => /^[^/]+\/(\.services|etc\/mesosc)\//.test(path)));
+    }
+  }
+
+  /** Returns warnings. The hosts keep their own records, so a read-only checkout doesn't stop a rollout. */
+  saveState(): readonly string[] {
+    const { root, shown } = this.#output.compiled;
+    try {
+      if (this.#usesKey && this.#mayUseKey) saveKey(this.#output.compiled, this.#key);
+      const text = this.stateText();
+      if (text === this.#savedText) return [];
+      mkdirSync(dirname(root), { recursive: true });
+      replaceFile(root + STATE_SUFFIX, text);
+      this.#savedText = text;
+      return [];
+    } catch (error) {
+      const errno = errnoOf(error);
+      if (errno === undefined) throw error;
+      const file = shown + STATE_SUFFIX;
+      return [`Warning: ${file} can't be written (${systemReason(errno)}), so \`mesosc plan\` won't see this run.`];
+    }
+  }
+
+  /** Cheap enough to follow every action on thousands of hosts. */
+  saveProgress(): void {
+    const { mtimeNs } = statSync(this.directory + STATE_SUFFIX, { bigint: true });
+    if (mtimeNs !== this.#savedTime) this.saveState();
+    this.#savedTime = mtimeNs;
+  }
+
+  /** Compiles to the output directory in the format that it has, so that no stale playbook remains. Returns warnings. */
+  async saveOutput({ cluster, analysis, previous }: Planned, shell: Shell): Promise<readonly string[]> {
+    const { directory, compiled } = this.#output;
+    const { manifest, root, shown } = compiled;
+    // A directory with only the user's files, such as group_vars/, has nothing that could be stale.
+    if (manifest === undefined && existsSync(root) && readdirSync(root).some((name) => name !== KEY)) return [];
+    const [first] = manifest?.lines() ?? [];
+    const isTar = first !== undefined && entryOf(...first)?.["tar"] !== undefined;
+    const format = manifest?.common ? "ansible" : isTar ? "tar" : "tree";
+    const files = outputIn(format, treesOf(cluster), cluster, previous, analysis);
+    // The cluster was renamed.
+    const mode = manifest !== undefined && manifest.cluster !== cluster.name ? "force" : "careful";
+    const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
+    if (
+      (await writeOutput(quiet, { cluster: files, directory, keyFile: compiled.keyFile, nodes: undefined }, mode)) === 0
+    ) {
+      if (format === "ansible") recordSources(root, analysis, this.#aliases);
+      return [];
+    }
+    return [`Warning: ${visible(shown)}/ couldn't be updated. Don't deploy from it until you have compiled again.`];
+  }
+
+  #writeFiles(files: readonly Output[]): void {
+    for (const { path, content } of files) {
+      const file = join(this.directory, path);
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, content, { mode: 0o600 });
+    }
+  }
+}

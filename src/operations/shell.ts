@@ -1,0 +1,44 @@
+// Everything a command can access outside of its arguments, so that tests can replace it.
+import { nearest } from "../compiler/diagnostics/nearest.ts";
+import type { Palette } from "../compiler/diagnostics/palette.ts";
+import { didYouMean } from "../compiler/diagnostics/wording.ts";
+
+/** 0: success. 1: errors or differences found. 2: usage error, I/O error or a bug in mesosc. */
+export type ExitCode = 0 | 1 | 2;
+
+export interface Stream {
+  write(text: string): void;
+  /** Colored if the stream is a terminal that supports color. */
+  readonly palette: Palette;
+  readonly terminal: "terminal" | "no terminal";
+}
+
+export interface Shell {
+  /** Standard output. */
+  readonly results: Stream;
+  /** Standard error. */
+  readonly messages: Stream;
+  /** The absolute path of the working directory. */
+  readonly folder: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readStandardInput(): string;
+  /** Asks a question, and returns the answer. Absent unless standard input and standard error are terminals. */
+  readonly ask?: ((question: string) => Promise<string>) | undefined;
+  /** Like `ask`, without echo. Messages are delayed until the answer is complete. */
+  readonly askSecret?: ((question: string) => Promise<string>) | undefined;
+}
+
+/** A mistake in the command line or a problem with a file; ends the command with a message and exit code 2. */
+export class UsageError extends Error {
+  /** Printed on an indented line below the message. */
+  readonly help: string | undefined;
+  constructor(message: string, help?: string) {
+    super(message);
+    this.help = help;
+  }
+}
+
+/** The error for an unknown name. Suggests the closest known name, and falls back to `otherwise`. */
+export function unknownName(message: string, name: string, known: Iterable<string>, otherwise?: string): UsageError {
+  return new UsageError(message, didYouMean(nearest(name, known), otherwise));
+}

@@ -1,0 +1,136 @@
+// Runs one script on each of many hosts in parallel.
+import type { Writable } from "node:stream";
+import { visible } from "../../compiler/diagnostics/visible.ts";
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import type { Node } from "../../compiler/model/cluster.ts";
+import { maxArchiveSize } from "../../support/limits.ts";
+import { reveal, type Text } from "../../support/secret.ts";
+import type { Shell } from "../shell.ts";
+import { lostConnection, type Failure } from "./failure.ts";
+import type { SshSettings } from "./settings.ts";
+import { logIn, startMarker, type RemoteHost } from "./login.ts";
+
+export interface RemoteScript extends RemoteHost {
+  readonly interpreter: "sh" | "bash";
+  /** Sent on standard input, so it can contain secrets. */
+  readonly script: Text;
+  /** Receives the output as it arrives, instead of `stdout`. Its size is unlimited, and each chunk restarts the deadline. */
+  readonly receive?: (bytes: Buffer) => void;
+}
+
+/** The script ran to its end, with any exit code. */
+export interface RemoteOutput {
+  readonly kind: "output";
+  readonly name: string;
+  readonly stdout: Buffer;
+  readonly stderr: string;
+  readonly exitCode: number;
+  /** The local times between which the script ran, in milliseconds since 1970. */
+  readonly sentAt: number;
+  readonly receivedAt: number;
+}
+
+/** The script didn't start or didn't finish, so nothing is known about the host. */
+export interface RemoteFailure extends Failure {
+  readonly kind: "failure";
+  readonly name: string;
+}
+
+export type RemoteResult = RemoteOutput | RemoteFailure;
+
+/** Connects to the same address as the playbook's inventory. */
+export function destinationOf({ name, address }: Node): string {
+  return address?.text ?? name;
+}
+
+/** Returns the results in the order of `scripts`. `activity` labels the progress line, as in "Checking hosts". */
+export function runOverSsh(
+  scripts: readonly RemoteScript[],
+  settings: SshSettings,
+  shell: Shell,
+  activity: string,
+): Promise<readonly RemoteResult[]> {
+  return onEachHost(scripts, (script) => runScript(script, settings, shell), settings, shell, activity);
+}
+
+/** Like `runOverSsh`, for any action. */
+export async function onEachHost<Host extends RemoteHost, Result>(
+  hosts: readonly Host[],
+  act: (host: Host) => Promise<Result>,
+  settings: SshSettings,
+  shell: Shell,
+  activity: string,
+): Promise<readonly Result[]> {
+  const results: Result[] = [];
+  const running = new Set<string>();
+  let finished = 0;
+  const showLine = (line: string): void => {
+    // Returns to the start of the line, and erases it. Wrapping is off meanwhile, so that a long line is cut.
+    if (shell.messages.terminal === "terminal") shell.messages.write(`\r\u001b[K\u001b[?7l${line}\u001b[?7h`);
+  };
+  const showProgress = (): void =>
+    showLine(`${activity}: ${finished} of ${hosts.length} done, waiting for ${visible(formatList([...running]))}`);
+
+  // The workers share this iterator, so each host has one turn.
+  const queue = hosts.entries();
+  const work = async (): Promise<void> => {
+    for (const [index, host] of queue) {
+      running.add(host.name);
+      showProgress();
+      results[index] = await act(host);
+      running.delete(host.name);
+      finished++;
+      if (running.size > 0) showProgress();
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: Math.min(settings.parallel, hosts.length) }, work));
+  } finally {
+    showLine("");
+  }
+  return results;
+}
+
+/** The exit code with which `ssh` reports its own errors. */
+const sshError = 255;
+
+export async function runScript(remote: RemoteScript, settings: SshSettings, shell: Shell): Promise<RemoteResult> {
+  const { name, script, receive } = remote;
+  const { deadline } = settings;
+  let sentAt = 0;
+  const begin = (input: Writable): void => {
+    sentAt = Date.now();
+    // The shell parses the whole group first, so it can't run half a script, and no command can read the script as its input.
+    input.end(`{ echo '${startMarker}'\n${reveal(script)}\n} </dev/null\n`);
+  };
+  const ssh = await logIn({ ...remote, seconds: deadline, begin }, settings, shell);
+  if ("reason" in ssh) return remoteFailure(remote, ssh);
+
+  const chunks: Buffer[] = [];
+  let size = 0;
+  ssh.stream((bytes) => {
+    if (receive !== undefined) {
+      ssh.setDeadline(deadline);
+      return receive(bytes);
+    }
+    chunks.push(bytes);
+    size += bytes.length;
+    if (size > maxArchiveSize) ssh.end();
+  }, startMarker);
+  await ssh.untilEnd();
+
+  const { stderr, exitCode, hasTimedOut } = ssh;
+  if (size > maxArchiveSize) return remoteFailure(remote, outputTooLarge);
+  if (hasTimedOut)
+    return remoteFailure(remote, { reason: `the script didn't finish within ${deadline} s`, help: "raise --deadline" });
+  if (exitCode === undefined || exitCode === sshError) return remoteFailure(remote, lostConnection(stderr));
+  return { kind: "output", name, stdout: Buffer.concat(chunks), stderr, exitCode, sentAt, receivedAt: Date.now() };
+}
+
+export function remoteFailure({ name }: RemoteHost, { reason, help }: Failure): RemoteFailure {
+  return { kind: "failure", name, reason, help };
+}
+
+export const outputTooLarge: Failure = { reason: `its output exceeds ${maxArchiveSize / 1e6} MB`, help: undefined };
+
+export const rootHelp = "add --sudo, or use --ssh-user root";
