@@ -210,6 +210,6 @@ ${definitions
 
 export const formatFiles = {
   "src/compiler/record/readers.generated.ts": () => typescriptReaders(definitionsOf(recordTypes)),
-  [`${executor}/state/readers_generated.py`]: () => pythonReaders(definitionsOf(recordTypes)),
-  [`${executor}/inputs_generated.py`]: () => pythonTypes(definitionsOf(inputTypes)),
+  [`${executor}/inputs/readers_generated.py`]: () => pythonReaders(definitionsOf(recordTypes)),
+  [`${executor}/inputs/types_generated.py`]: () => pythonTypes(definitionsOf(inputTypes)),
 };

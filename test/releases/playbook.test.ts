@@ -16,7 +16,7 @@ import { releasesWith, root } from "./releases.ts";
 function python(code: string, given: unknown): readonly string[] {
   const prelude = `import json, sys
 sys.path.insert(0, sys.argv[1])
-from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.base.errors import RolloutError
 given = json.load(sys.stdin)
 def refusal(function, *values):
     try: function(*values)
@@ -34,7 +34,7 @@ describe.skipIf(lacks("python3"))("the playbook", () => {
     (_, release) => {
       const { playbook, set } = release.json("variables.json") as Readonly<Record<"playbook" | "set", string[]>>;
       expect(playbook.length).toBeGreaterThan(0);
-      const code = `from mesosc_rollout.options import PREFIX, UNPREFIXED, VARIABLES, check_names
+      const code = `from mesosc_rollout.base.options import PREFIX, UNPREFIXED, VARIABLES, check_names
 for name in given:
     short = name.removeprefix(PREFIX)
     if short not in (UNPREFIXED if short == name else VARIABLES): print(name, "is ignored")
@@ -73,7 +73,7 @@ ensemble main on z1 { # mesosc: allow ensemble-single a test
     const texts = edits.map((edit) => edit(text));
     expect(texts).not.toContain(text);
     const code = `from pathlib import Path
-from mesosc_rollout.state.checkout import Checkout
+from mesosc_rollout.inputs.checkout import Checkout
 for text in given["texts"]:
     Path(given["folder"], given["file"]).write_bytes(text.encode())
     print(bool(refusal(Checkout(Path(given["folder"], "out")).require_compiled)))`;

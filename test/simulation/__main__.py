@@ -17,8 +17,9 @@ from typing import Any
 
 sys.path.append(str(Path(__file__).parents[2] / "targets/runtime/executor"))
 
-from mesosc_rollout.hosts import findings, host
-from mesosc_rollout.state.records import Record
+from mesosc_rollout.facts import findings
+from mesosc_rollout.inputs.records import Record
+from mesosc_rollout.run import host
 
 from .campaign import Campaign
 from .compiler import ask_parent

@@ -9,8 +9,8 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from mesosc_rollout.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, offer, render
-from mesosc_rollout.options import PUBLIC, VARIABLES, Options
+from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, offer, render
+from mesosc_rollout.base.options import PUBLIC, VARIABLES, Options
 
 RUNTIME = Path(__file__).parents[2] / "targets/runtime"
 SOURCES = [file.read_text() for file in (RUNTIME / "executor").rglob("*.py") if file.name != "advice.py"]

@@ -11,16 +11,16 @@ from functools import cache
 from typing import Any
 
 from mesosc_rollout import playbook, tasks
-from mesosc_rollout.advice import PLAYBOOK, Advice, advice_in, render
-from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.hosts.host import Host
-from mesosc_rollout.hosts.lock import Holder
-from mesosc_rollout.inputs_generated import Maintenance
-from mesosc_rollout.options import Options
-from mesosc_rollout.run import Run, Scope
+from mesosc_rollout.base.advice import PLAYBOOK, Advice, advice_in, render
+from mesosc_rollout.base.options import Options
+from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.inputs.types_generated import Maintenance
+from mesosc_rollout.run.connection import Command, Reply
+from mesosc_rollout.run.host import Host
+from mesosc_rollout.run.run import Run, Scope
+from mesosc_rollout.run.task import Result, Task
 from mesosc_rollout.steps import tarballs
-from mesosc_rollout.store import MemoryStore
-from mesosc_rollout.task import Result, Task
 
 from .clock import Fork, Waiter
 from .compiler import LoadedProject

@@ -7,14 +7,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from unittest.mock import ANY
 
-from mesosc_rollout.advice import Advice
-from mesosc_rollout.hosts.lock import Holder
-from mesosc_rollout.inputs_generated import ReviewEvent
-from mesosc_rollout.rollout import roll_out
-from mesosc_rollout.run import ROLLBACK, Scope
-from mesosc_rollout.runner import INTERNAL_ERROR, Event, Runner
+from mesosc_rollout.base.advice import Advice
+from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.inputs.types_generated import ReviewEvent
+from mesosc_rollout.loop import roll_out
+from mesosc_rollout.run.run import ROLLBACK, Scope
+from mesosc_rollout.stages.runner import INTERNAL_ERROR, Event, Runner
 from mesosc_rollout.steps.forecast import with_forecast
-from mesosc_rollout.store import MemoryStore
 
 from .ansible import Flags, Invocation
 from .compiler import CompileError, LoadedProject

@@ -10,7 +10,7 @@ from itertools import zip_longest
 from pathlib import Path
 from unittest.mock import patch
 
-from mesosc_rollout.runner import Runner
+from mesosc_rollout.stages.runner import Runner
 
 from .faults import FROM_THE_START, INTERRUPTION, OF_ONE_HOST, WITHOUT_VICTIM
 from .mesos_faults import kinds_at

@@ -14,10 +14,10 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from mesosc_rollout.hosts.scripts import node_file
-from mesosc_rollout.plan import Plan
-from mesosc_rollout.project import Project
-from mesosc_rollout.state.records import Record
+from mesosc_rollout.inputs.plan import Plan
+from mesosc_rollout.inputs.project import Project
+from mesosc_rollout.inputs.records import Record
+from mesosc_rollout.inputs.scripts import node_file
 
 
 class CompileError(Exception):

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.state.records import Record
+from mesosc_rollout.inputs.records import Record
 
 from .host import Data, Host, Service
 from .mesos_faults import MESOS_FAULTS

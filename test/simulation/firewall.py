@@ -43,7 +43,7 @@ def check(session: Session) -> None:
     if not any(map(is_restricted, world.hosts.values())):
         return
     _shut_out_masters(session)
-    reached = map(world.host, session.run.store.get("survey", "value").reached)
+    reached = map(world.host, session.run.store.get("ownership", "value").reached)
     servers = {host.address: host.services["zookeeper"] for host in reached if "zookeeper" in host.services}
     running = {address: each for address, each in servers.items() if each.pid and each.deployed}
     for source in running.values():

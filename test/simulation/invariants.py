@@ -5,10 +5,10 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.hosts.connection import Reply
-from mesosc_rollout.hosts.findings import parse_requirements
-from mesosc_rollout.plan import Step
-from mesosc_rollout.state.records import differences
+from mesosc_rollout.facts.findings import parse_requirements
+from mesosc_rollout.inputs.plan import Step
+from mesosc_rollout.inputs.records import differences
+from mesosc_rollout.run.connection import Reply
 
 from . import firewall
 from .commands import is_uninstalled

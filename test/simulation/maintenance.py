@@ -6,10 +6,10 @@ import random
 from dataclasses import replace
 from unittest.mock import patch
 
-from mesosc_rollout.inputs_generated import Maintenance, ReviewEvent
-from mesosc_rollout.maintenance import progress, stopped
-from mesosc_rollout.plan import Plan
-from mesosc_rollout.runner import Event
+from mesosc_rollout.inputs.plan import Plan
+from mesosc_rollout.inputs.types_generated import Maintenance, ReviewEvent
+from mesosc_rollout.run import restart_progress, stopped
+from mesosc_rollout.stages.runner import Event
 
 from .ansible import Flags
 from .apply import READING, Apply
@@ -40,7 +40,7 @@ _REBOOT = "maintain zookeeper: restart --run --reboot"
 MAINTENANCE_RULES: dict[str, tuple[Disable, Witness]] = {
     "quorum": (MUTATIONS["quorum_remains"], Witness(_REBOOT, ("z3 is-stopped before the cycle of zookeeper on z2",))),
     "resume": (
-        lambda: patch.object(progress, "RESUME_SECONDS", 0),
+        lambda: patch.object(restart_progress, "RESUME_SECONDS", 0),
         Witness(_REBOOT, ("controller-is-killed before the cycle of zookeeper on z3",)),
     ),
     "skip": (lambda: patch.object(stopped, "members", lambda *_: []), Witness("maintain zookeeper: stop z1", ())),

@@ -31,7 +31,7 @@ class MaintenanceShell(RestoreShell):
         yield Stage("running")
         yield COMMAND_SECONDS
         if self.command.input == b"false":
-            raise ExitError(3, "The command has failed with exit status 1.")
+            raise ExitError(4, "The command has failed with exit status 1.")
         self.record_progress("ran")
         self.host.commands_run += 1
 

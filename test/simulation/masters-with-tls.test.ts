@@ -7,8 +7,8 @@ import { lacks } from "../helpers/needs.ts";
 const watch = (probes: unknown, changed: string): string => `
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from mesosc_rollout.hosts.report import Report
-from mesosc_rollout.store import FileStore
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.base.store import FileStore
 from mesosc_rollout.mesos.watch import Watch
 with TemporaryDirectory() as directory:
     run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
@@ -45,12 +45,12 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
   ])("a %s beside a master that isn't ready and one that is %s passes the gate: %s", async (action, status, passes) => {
     const script = `
 from dataclasses import fields
-from mesosc_rollout.gate import Turn, quorum_remains
-from mesosc_rollout.hosts.report import Report
-from mesosc_rollout.plan import Step
+from mesosc_rollout.decisions.gate import Turn, quorum_remains
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.inputs.plan import Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
-    step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", first_data_id="",
-    group=Fake(voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(stranded=(), differ_from=lambda _: False),
+    step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", owner="",
+    group=Fake(name="m", voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(stranded=(), differ_from=lambda _: False),
     reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);
@@ -64,8 +64,8 @@ result = quorum_remains(Turn(**turn)) is None`;
     ["each", "", null],
   ])("a restart (%s) beside a peer that reports `%s`", async (wait, fact, expected) => {
     const script = `
-from mesosc_rollout.gate import host_can_rejoin
-from mesosc_rollout.hosts.report import parse_report
+from mesosc_rollout.decisions.gate import host_can_rejoin
+from mesosc_rollout.facts.report import parse_report
 report = parse_report("master", [f"report master {each}" for each in ("status working", *"${fact}".split(","), "end")], 0)
 step = Fake(service="master", wait="${wait}", connects_to_peers=True, kind=Fake(grows=False))
 result = host_can_rejoin(Fake(step=step, present=Fake(differ_from=lambda _: False), hosts="a", group=Fake(voters="ab"), report=lambda _: report, healthy=lambda *_, without: ["b"]))`;

@@ -6,19 +6,21 @@ import { lacks } from "../helpers/needs.ts";
 /** The masters restart at second 10. Before that, they list the agents on `a` and `b`, and Marathon on `f`. */
 const cluster = `
 from dataclasses import replace
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.report import Report
-from mesosc_rollout.mesos import goal as goals, skipped
-from mesosc_rollout.mesos.roster import Agent, Framework, Roster
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.mesos import goal as goals
+from mesosc_rollout.mesos import skipped
+from mesosc_rollout.facts.roster import Agent, Framework, Roster
 from mesosc_rollout.mesos.watch import stays
-from mesosc_rollout.run import Done, Run, Scope
-from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.run.run import Done, Run, Scope
+from mesosc_rollout.base.store import MemoryStore
 def group(name, members, voters="", registers=False, registers_as=""):
     return Fake(**locals(), service=name, backoff=0, deadline=0, stable_seconds=0)
 groups = {"m": group("m", "m", "m"), "agent": group("agent", "ab", registers=True), "f": group("f", "f", registers_as="marathon")}
 plan = Fake(groups=[*groups.values()], group=groups.get, masters=groups["m"], nodes="mabf", address=str, may_disconnect=False)
 run = Run(Fake(plan=plan), MemoryStore(), Fake(variable=lambda _: None, sleep=lambda _: None), None, Scope())
-run.survey.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))], reached=frozenset("mab")))
+run.survey.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))]))
+run.cluster.ownership = Fake(reached=frozenset("mab"))
 run.done(0).put(Done(10, "m"), "m")
 goals.schedule = Fake(pending_groups=lambda _: ())
 def roster(time, hosts):
@@ -26,7 +28,7 @@ def roster(time, hosts):
     return Roster(time, "m", time, agents, frameworks=(Framework("marathon", "", "f"),) * ("f" in hosts), active_agents=len(agents))
 run.roster.put(roster(0, "abf"))
 def goal(b="working", f=Report("working")):
-    run.health.put({("a", "agent"): Report("working", identity="A"), ("b", "agent"): Report(b, identity="B"), ("f", "f"): f})
+    run.cluster.note_reports({("a", "agent"): Report("working", identity="A"), ("b", "agent"): Report(b, identity="B"), ("f", "f"): f})
     return goals.goal_after(run, 0, 300, is_last=False)
 def task(*dead):
     return Fake(run=run, host=Fake(unanswered=lambda _: dead))
@@ -80,7 +82,7 @@ result = outcome(goal(), roster(60, "af"))`;
     const script = `
 result = outcome(goal(), roster(21, "af"), "b:1")
 try:
-    goals.require_no_cut_off_agents(run, run.health.get())
+    goals.require_no_cut_off_agents(run, run.cluster.reports)
 except RolloutError as error:
     result = str(error)`;
     expect(await decide(script)).toContain("The agents on b are running");
@@ -104,12 +106,12 @@ result = [hosts and sorted(hosts) for hosts in (skipped._hosts_in_use(task(), vi
 
 test.skipIf(lacks("python3"))("the canary of the agents has to keep its registration", async () => {
   const outcomes = await executorResult(`
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.report import Report
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.facts.report import Report
 from mesosc_rollout.mesos.registration import await_registered
-from mesosc_rollout.mesos.roster import Agent, Roster
-from mesosc_rollout.run import Done, Run, Scope
-from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.facts.roster import Agent, Roster
+from mesosc_rollout.run.run import Done, Run, Scope
+from mesosc_rollout.base.store import MemoryStore
 def outcome(registered):
     clock = [0]
     controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)

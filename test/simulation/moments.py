@@ -9,9 +9,9 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 
 from mesosc_rollout import tasks
-from mesosc_rollout.hosts.connection import Command
-from mesosc_rollout.run import ROLLBACK, Run
-from mesosc_rollout.state.records import BUNDLE
+from mesosc_rollout.inputs.records import BUNDLE
+from mesosc_rollout.run.connection import Command
+from mesosc_rollout.run.run import ROLLBACK, Run
 
 START = "at the start"
 """Before the first run."""

@@ -7,13 +7,14 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
 from unittest.mock import patch
 
-from mesosc_rollout import gate, review, tasks
-from mesosc_rollout.hosts import host
-from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.mesos import drain, goal, registration, relocation, skipped
-from mesosc_rollout.steps import backups, checkpoint, firewall, schedule, turn
-from mesosc_rollout.survey import preflight, prepare, progress, start_tasks
-from mesosc_rollout.task import Call
+from mesosc_rollout import tasks
+from mesosc_rollout.decisions import backups, firewall, gate, progress
+from mesosc_rollout.mesos import goal, registration, skipped
+from mesosc_rollout.rollout import rollout_survey
+from mesosc_rollout.run import host, preflight, review, schedule
+from mesosc_rollout.run.connection import Command, Reply
+from mesosc_rollout.run.task import Call
+from mesosc_rollout.steps import batch, checkpoint, drain, prepare, relocation
 
 from .campaign import Campaign
 from .scenario import Scenario
@@ -52,7 +53,7 @@ def _without_imports(self: host.Host, original=host.Host._common) -> dict[str, s
     return {**original(self), "imported": ""}
 
 
-def _without_second_probes(self: turn.Batch, original=turn.Batch.calls) -> list[Call]:
+def _without_second_probes(self: batch.Batch, original=batch.Batch.calls) -> list[Call]:
     calls = original(self)
     stops = [index for index, call in enumerate(calls) if call.do == "stop_for_resync"]
     return [*calls[: stops[-1] + 1], calls[-1]] if stops else calls
@@ -63,10 +64,10 @@ def _with_all_sources(self, rules, original=firewall.FirewallSurvey._during_step
     return original(self, rules)
 
 
-def _accept_drift(project, group, name, facts, original=progress._progress):
-    unchecked = patch.object(type(project), "plan", replace(project.plan, is_known=False))
-    with unchecked:
-        return original(project, group, name, facts)
+def _accept_drift(member, original=progress._progress):
+    project = member.cluster.project
+    with patch.object(type(project), "plan", replace(project.plan, is_known=False)):
+        return original(member)
 
 
 MUTATIONS: dict[str, Disable] = {
@@ -86,7 +87,7 @@ MUTATIONS: dict[str, Disable] = {
     "losses_are_recorded": lambda: patch.object(relocation, "_write_record", lambda _: None),
     "permit": lambda: patch.object(host.Host, "disrupt", _disrupt_without_permit),
     "handover": lambda: patch.object(host.Host, "_common", _without_imports),
-    "leavers_are_down": lambda: patch.object(start_tasks, "_require_leavers_down", lambda *_: None),
+    "leavers_are_down": lambda: patch.object(rollout_survey, "_require_leavers_down", lambda *_: None),
     "drift": lambda: patch.object(progress, "_progress", _accept_drift),
     "preflight": lambda: patch.object(preflight.Preflight, "refusal", lambda _: []),
     "host_is_ready": lambda: patch.object(preflight, "require_ready", lambda _: None),
@@ -94,7 +95,7 @@ MUTATIONS: dict[str, Disable] = {
     "backup": lambda: patch.object(backups.BackupSurvey, "_risk_to", lambda *_: ""),
     "backup_is_kept": lambda: patch.object(backups.BackupSurvey, "_is_kept", lambda *_: False),
     "firewall_opens": lambda: patch.object(firewall.FirewallSurvey, "staged", lambda _, changes: changes),
-    "probes_after_stop": lambda: patch.object(turn.Batch, "calls", _without_second_probes),
+    "probes_after_stop": lambda: patch.object(batch.Batch, "calls", _without_second_probes),
     "review_is_complete": lambda: patch.object(review, "_bundle_entries", lambda *_, **__: []),
     "approval": lambda: patch.object(review, "_approval", lambda *_: ""),
     "consent": lambda: patch.object(review, "_consents", lambda *_: []),

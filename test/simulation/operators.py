@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 
-from mesosc_rollout.advice import Advice
-from mesosc_rollout.hosts.lock import Holder
+from mesosc_rollout.base.advice import Advice
+from mesosc_rollout.facts.lock import Holder
 
 from . import procedures
 from .ansible import Flags, Invocation

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.repairs import first_data_id
+from mesosc_rollout.cluster.data_order import first_data_id
 
 from . import compiler
 from .host import Data, Host, Service

@@ -85,11 +85,11 @@ describe.skipIf(lacks("python3"))("after replacements have crashed", () => {
 
 /** The agent A is drained at second 100. `before` and `after` return the tasks at a time, from `task(ID, NAME, AGENT)`. */
 const drain = `
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.mesos import relocation
-from mesosc_rollout.mesos.roster import parse_roster
-from mesosc_rollout.run import Run, Scope
-from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.steps import relocation
+from mesosc_rollout.facts.roster import parse_roster
+from mesosc_rollout.run.run import Run, Scope
+from mesosc_rollout.base.store import MemoryStore
 clock = Fake()
 def sleep(seconds):
     clock.now += seconds

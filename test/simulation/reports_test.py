@@ -2,20 +2,46 @@
 
 from __future__ import annotations
 
+import json
 import unittest
+from pathlib import Path
 from types import SimpleNamespace
 
-from mesosc_rollout.hosts.report import Report
-from mesosc_rollout.repairs import caught_up_hosts
-from mesosc_rollout.review import health_lines
-from mesosc_rollout.run import Scope
+from mesosc_rollout.cluster.data_order import DataOrder, first_data_id
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.inputs.plan import Group
+from mesosc_rollout.run.review import health_lines
+from mesosc_rollout.run.run import Scope
+
+
+def order_of(reports: dict[str, Report]) -> DataOrder:
+    return DataOrder("c 1", Group("main", voters=tuple(reports)), reports)
+
+
+def stopped_with(*copies: str) -> DataOrder:
+    """Each copy is `ID EPOCH`, as in fixtures/data-order.json."""
+    ids = {"own": first_data_id("c 1", "main", ()), "own2": first_data_id("c 1", "main", ["other"]), "-": ""}
+    reports = [
+        Report("stopped", data_id=ids.get(name, name), epoch=int(epoch)) for name, epoch in map(str.split, copies)
+    ]
+    return order_of(dict(zip("abcde", reports)))
 
 
 class Reports(unittest.TestCase):
+    def test_copies_have_the_standings_that_a_restore_gives_them(self) -> None:
+        for case in json.loads((Path(__file__).parents[2] / "fixtures/data-order.json").read_text()):
+            with self.subTest(case["name"]):
+                order = stopped_with(*case["copies"])
+                self.assertEqual(" ".join(map(order.standing, order.reports)), case.get("executor", case["standings"]))
+
+    def test_older_data_is_only_replaceable_if_a_majority_has_the_restore(self) -> None:
+        self.assertEqual(stopped_with("restore-9 10", "restore-9 10", "own 2").replaceable, ["c"])
+        self.assertEqual(stopped_with("restore-9 10", "x 2", "x 2").replaceable, [])
+
     def test_only_the_latest_restore_counts_even_if_its_servers_are_down(self) -> None:
         reports = {"a": Report("leading", data_id="restore-9", epoch=10), "b": Report("working", data_id="x", epoch=10)}
-        self.assertEqual(caught_up_hosts(reports), ["b"])
-        self.assertEqual(caught_up_hosts({**reports, "c": Report("stopped", data_id="restore-20", epoch=21)}), [])
+        self.assertEqual(order_of(reports).caught_up, ["b"])
+        self.assertEqual(order_of({**reports, "c": Report("stopped", data_id="restore-20", epoch=21)}).caught_up, [])
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
         group = SimpleNamespace(service="zookeeper", members=("a", "b"), before=(), retained="")

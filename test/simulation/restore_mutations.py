@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from unittest.mock import patch
 
-from mesosc_rollout.restore import after_restore, restore_tasks, undo
+from mesosc_rollout.restore import restore_tasks, undo
 from mesosc_rollout.restore.old_servers import OldServers
 from mesosc_rollout.restore.restore_survey import RestoreSurvey
+from mesosc_rollout.stages import survey
 
 from .mutations import Disable, Witness, returning
 from .restore_commands import RestoreShell
@@ -33,7 +34,7 @@ RULES: dict[str, tuple[Disable, Witness]] = {
         Witness(SAME, ("s2 lacks-software",)),
     ),
     "rollout_refuses": (
-        returning(after_restore, "require_finished"),
+        returning(survey, "require_finished_restores"),
         Witness(SAME, ("killed-at-first-stop",), "rollout", "one-fork"),
     ),
     "undo": (returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
@@ -45,5 +46,5 @@ RULES: dict[str, tuple[Disable, Witness]] = {
         lambda: patch.object(RestoreSurvey, "phases", lambda *_: {}),
         Witness(SAME, ("backup-is-corrupt", "controller-is-killed after the restore_revert on s1 in the undo")),
     ),
-    "resync": (returning(after_restore, "mark_late_members"), Witness(SAME, ("s3 dies",))),
+    "resync": (returning(survey, "mark_late_members"), Witness(SAME, ("s3 dies",))),
 }

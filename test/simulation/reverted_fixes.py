@@ -9,16 +9,18 @@ from contextlib import ExitStack, contextmanager
 from unittest.mock import patch
 from weakref import WeakSet
 
-from mesosc_rollout import finish_tasks, gate, repairs
-from mesosc_rollout.hosts.host import Host
-from mesosc_rollout.mesos import drain, registration
-from mesosc_rollout.run import Scope
-from mesosc_rollout.state import deployed
-from mesosc_rollout.steps import backups, checkpoint, step_tasks
-from mesosc_rollout.survey import ownership, prepare, progress, start_tasks
-from mesosc_rollout.survey.returning_data import ReturningData
-from mesosc_rollout.survey.survey import Survey
-from mesosc_rollout.task import Result
+from mesosc_rollout.cluster import ownership
+from mesosc_rollout.cluster.membership import Membership
+from mesosc_rollout.decisions import backups, gate, progress
+from mesosc_rollout.decisions.remaining_steps import Survey
+from mesosc_rollout.decisions.returning_data import ReturningData
+from mesosc_rollout.mesos import registration
+from mesosc_rollout.rollout import host_records, rollout_survey
+from mesosc_rollout.run import state_sync
+from mesosc_rollout.run.host import Host
+from mesosc_rollout.run.run import Scope
+from mesosc_rollout.run.task import Result
+from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
 
 from .ansible import Connection, Invocation
 from .campaign import Campaign
@@ -58,9 +60,9 @@ def _all_of(*parts: Disable) -> Disable:
 
 FIXES: dict[str, Disable] = {
     "missed_phase": _edited(gate._advice_to_start, "is_waiting and turn.step.files"),
-    "unreachable_changed_member": _edited(backups.BackupSurvey._begun.func, "not members <= self.facts.keys()"),
+    "unreachable_changed_member": _edited(backups.BackupSurvey._begun.func, "not members <= self.cluster.facts.keys()"),
     "port_owner": _all_of(MUTATIONS["port_is_owned"], _edited(gate.relapse, "if now.intruder", "if False")),
-    "unrecorded_leavers": returning(start_tasks, "_unrecorded_leavers", []),
+    "unrecorded_leavers": returning(rollout_survey, "_unrecorded_leavers", []),
     "unidentified_data": _edited(gate.members_share_one_history, 'report.status == "unknown"'),
     "leading_master": lambda: patch.object(checkpoint.Checkpoint, "watch", None),
     "registration_deadline": MUTATIONS["registration_deadline"],
@@ -84,10 +86,8 @@ FIXES: dict[str, Disable] = {
     "own_data": returning(checkpoint, "_require_own_data"),
     "reinstalled_server": _edited(Survey._to_change, "len(members) > 2 and members[1] > phase"),
     "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
-    "paused_membership_change": _edited(
-        finish_tasks._still_departed, "unfinished.update(rollout.ownership.departed)", "pass"
-    ),
-    "no_start_of_foreign_data": _edited(gate._advice_to_start, "turn.leaving and list(turn.data_ids) == stopped"),
+    "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),
+    "no_start_of_foreign_data": _edited(gate._advice_to_start, "turn.leaving and list(turn.order.ids) == stopped"),
     "only_agent": _edited(checkpoint.Checkpoint._checks_for_step, "own.voters and len(agents) == 1"),
     "paused_master": _edited(Shell.do_pause, "self.service.is_paused = True", "pass"),
     "resync_in_phase": _edited(Survey._with_repairs, "is_full else self._to_resync(group)", "is_full else []"),
@@ -96,9 +96,9 @@ FIXES: dict[str, Disable] = {
     "returning_servers": returning(ReturningData, "_require_own_data"),
     "unreachable_new_server": _edited(prepare.prepare, " or node[1] in earlier", ""),
     "later_restart": _edited(gate.downtime_will_end, "not step.ends_healthy and turn.healthy(group.voters)"),
-    "stranded_voter": _edited(repairs.Members.of, 'host in waiting and role == "voter"'),
-    "caught_up_server": returning(gate, "caught_up_hosts", []),
-    "imported_records": _edited(deployed._imported_in_restore, "any(each.is_unfinished for each in found)"),
+    "stranded_voter": _edited(Membership.of, 'host in waiting and role == "voter"'),
+    "caught_up_server": lambda: patch.object(gate.Turn, "caught_up", []),
+    "imported_records": _edited(state_sync._imported_in_restore, "any(each.is_unfinished for each in found)"),
 }
 """By the name that regressions.ts uses."""
 

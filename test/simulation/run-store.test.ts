@@ -9,7 +9,7 @@ import { executorResult } from "./executor.ts";
 const writer = `
 import sys
 from pathlib import Path
-from mesosc_rollout.store import FileStore
+from mesosc_rollout.base.store import FileStore
 store = FileStore(Path(sys.argv[1]))
 for _ in range(2000):
     store.put("roster", "value", "view")
@@ -25,8 +25,8 @@ test.skipIf(lacks("python3"))("several hosts can write the same key at the same 
 test.skipIf(lacks("python3"))("a run keeps its lock if the controller's host name changes", async () => {
   const script = `
 from unittest.mock import patch
-from mesosc_rollout.hosts.lock import Holder
-from mesosc_rollout.store import MemoryStore
+from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.base.store import MemoryStore
 store = MemoryStore()
 first = Holder.of_run(store, 1, "run")
 with patch("socket.gethostname", lambda: "renamed"):

@@ -27,8 +27,8 @@ async function compiled(): Promise<string> {
 function assembled(out: string, node: string): Promise<unknown> {
   return executorResult(`from hashlib import sha256
 from pathlib import Path
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.connection import Command, shell_input
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.run.connection import Command, shell_input
 read = lambda path: Path(${JSON.stringify(out)}, path).read_bytes()
 try:
     result = []
@@ -57,7 +57,7 @@ describe.skipIf(lacks("python3"))("the scripts of many agents", () => {
   test("have complete records", async () => {
     const out = await compiled();
     expect(statSync(join(out, "a14/.services/records")).size).toBeLessThan(500);
-    const records = await executorResult(`from mesosc_rollout.project import Project
+    const records = await executorResult(`from mesosc_rollout.inputs.project import Project
 project = Project(${JSON.stringify(out)})
 result = [project.record("a13", "mesos-slave").service["options"]["port"], list(project.bundles("a14"))]`);
     expect(records).toEqual(["5151", ["bundle@c-firewall"]]);

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from mesosc_rollout.survey.returning_data import ReturningData
+from mesosc_rollout.decisions.returning_data import ReturningData
 
 from . import procedures
 from .ansible import Flags, Invocation

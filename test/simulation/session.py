@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.errors import UnreachableError
-from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.plan import Step
+from mesosc_rollout.base.errors import UnreachableError
+from mesosc_rollout.inputs.plan import Step
+from mesosc_rollout.run.connection import Command, Reply
 
 from .clock import Waiter
 from .commands import DISRUPTIVE, Stage

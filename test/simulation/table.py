@@ -12,9 +12,9 @@ from tempfile import TemporaryDirectory
 from typing import Any
 from unittest.mock import patch
 
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.state import state_file
-from mesosc_rollout.state.records import Record
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.inputs import state_file
+from mesosc_rollout.inputs.records import Record
 
 from . import firewall
 from .ansible import Flags, Invocation

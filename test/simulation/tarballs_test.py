@@ -14,7 +14,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.steps.tarballs import fetch
 
 

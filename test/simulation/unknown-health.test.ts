@@ -6,11 +6,19 @@ import { lacks } from "../helpers/needs.ts";
 /** The result of `decide` for each status of the server z1. */
 const outcomes = (decide: string): Promise<unknown> =>
   executorResult(`
-from mesosc_rollout.steps.backups import BackupSurvey
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.facts import parse_facts
-from mesosc_rollout.hosts.report import Report
+from mesosc_rollout.decisions.backups import BackupSurvey
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.cluster.cluster import Cluster
+from mesosc_rollout.facts.facts import Facts, parse_facts
+from mesosc_rollout.inputs.records import Record
+from mesosc_rollout.facts.report import Report
 from mesosc_rollout.restore.restore_survey import RestoreSurvey
+def cluster_of(facts, **plan):
+    cluster = Cluster(Fake(plan=Fake(nodes=["z1"], **plan), record=lambda *_: Record({}, {})), None, MemoryStore())
+    cluster.gathered.put(facts, "z1")
+    cluster.complete(Fake())
+    return cluster
 def decide(report):${decide}
 def outcome(status):
     try:
@@ -48,7 +56,7 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
 
   test("a refusal doesn't suggest a restore for servers that only reject the credentials", async () => {
     const decide = `
-    from mesosc_rollout import gate
+    from mesosc_rollout.decisions import gate
     group = Fake(voters=["z1"], is_registrar=False, service="zookeeper")
     turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), present=None, report=lambda _: report)
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
@@ -58,8 +66,8 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
   test("a rerun keeps the backup of an earlier run only if the ensemble is known not to serve", async () => {
     const decide = `
     backup = Fake(service="zookeeper", host="z1", change="c", time=0, origin="")
-    facts = {"z1": Fake(files={"zookeeper": "changed"}, reports={"zookeeper": report}, backups=[backup])}
-    survey = BackupSurvey(Fake(plan=Fake(change="c"), record=lambda *_: None), facts, (), None, (), 0)
+    facts = Facts(files={"zookeeper": "changed"}, reports={"zookeeper": report}, backups=[backup])
+    survey = BackupSurvey(cluster_of(facts, change="c"), (), (), 0)
     vars(survey)["_begun"] = None
     return survey._is_kept(Fake(service="zookeeper", members=["z1"]))`;
     expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: false, refused: false });
@@ -82,9 +90,8 @@ describe.skipIf(lacks("python3"))("an unreadable record", () => {
     ["same", "True", ""],
   ])("with %s files and is_known=%s, the reason for a backup is `%s`", async (files, isKnown, reason) => {
     const decide = `
-    facts = {"z1": parse_facts("z1", ["${files} zk", "end"], 0)}
-    project = Fake(plan=Fake(is_known=${isKnown}), record=lambda *_: Fake())
-    survey = BackupSurvey(project, facts, [Fake(group="main", hosts=["z1"])], None, (), 0)
+    cluster = cluster_of(parse_facts("z1", ["${files} zk", "end"], 0), is_known=${isKnown})
+    survey = BackupSurvey(cluster, [Fake(group="main", hosts=["z1"])], (), 0)
     return survey._risk_of(Fake(name="main", service="zk", risk="data-move"))`;
     expect(await outcomes(decide)).toMatchObject({ working: reason });
   });

@@ -5,8 +5,8 @@ from __future__ import annotations
 import unittest
 from types import SimpleNamespace
 
+from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.restore import unloadable
-from mesosc_rollout.store import MemoryStore
 
 
 def advice(**hosts: dict[int, str]) -> str | None:
@@ -42,4 +42,4 @@ class NextBestArchive(unittest.TestCase):
 
     def test_may_not_exist(self) -> None:
         self.assertIn("no other archive", str(advice(a={30: "unknown"}, b={})))
-        self.assertIsNone(advice())
+        self.assertEqual(advice(), "")

@@ -1,4 +1,4 @@
-// Stores the playbook's files for many similar nodes as their differences from one node. mesosc_rollout/hosts/scripts.py reads them.
+// Stores the playbook's files for many similar nodes as their differences from one node. mesosc_rollout/inputs/scripts.py reads them.
 import { sha256 } from "./digest.ts";
 import type { Output } from "./output.ts";
 

@@ -16,7 +16,7 @@ export function libraryDraft(name: string, code: string, member: Member, service
   return createDraft(metadata, () => code);
 }
 
-/** Makes a script self-contained. mesosc_rollout/hosts/scripts.py and collect.sh cut scripts at the same comment. */
+/** Makes a script self-contained. mesosc_rollout/inputs/scripts.py and collect.sh cut scripts at the same comment. */
 export function withLibrary(script: string, code: string): string {
   return `${script.slice(0, script.lastIndexOf("\n# The library "))}\n${code}`;
 }

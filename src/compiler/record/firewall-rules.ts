@@ -1,5 +1,5 @@
 // The rules of a firewall as the settings of its bundle: `main peers` is `2888/tcp from 10.0.0.1-10.0.0.3`.
-// The playbook reads the same notation (mesosc_rollout/steps/firewall_rules.py).
+// The playbook reads the same notation (mesosc_rollout/inputs/firewall_rules.py).
 import { tryTo } from "../../support/try-to.ts";
 import { mergeAddresses } from "../catalog/address-ranges.ts";
 import type { BundleRecord, RecordText } from "./record.ts";

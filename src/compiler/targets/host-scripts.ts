@@ -82,7 +82,7 @@ ${branches.join("")}esac
 ${joinParts(backup.after, read)}`;
 }
 
-/** Omits the parts' declarations of variables (docs/internals/playbook.md). If a part opens with `#!`, its first comment opens the script. */
+/** Omits the parts' declarations of variables (docs/internals/host-scripts.md). If a part opens with `#!`, its first comment opens the script. */
 function joinParts(names: readonly string[], read: Read): string {
   const parts = names.map((part) => read(part).replaceAll(/^#: .*\n/gm, ""));
   const opening = /^#!.*\n(?:#.*\n)*/;

@@ -1,4 +1,4 @@
-// The parts of `plan.json` from which mesosc_rollout/steps/backups.py decides which backups a run takes.
+// The parts of `plan.json` from which mesosc_rollout/decisions/backups.py decides which backups a run takes.
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";
 import type { Plan } from "../plan/plan.ts";

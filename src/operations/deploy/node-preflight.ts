@@ -1,4 +1,4 @@
-// The file with which the executor runs preflight on a node. mesosc_rollout/hosts/findings.py reads its first line.
+// The file with which the executor runs preflight on a node. mesosc_rollout/facts/findings.py reads its first line.
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { joinTexts, Secret, type Text } from "../../support/secret.ts";
 import { requirementJson } from "../preflight/requirement-json.ts";

@@ -164,6 +164,12 @@ export interface EndEvent {
   readonly outcome: "finished" | "paused" | "interrupted" | "refused" | "outdated" | "failed";
   /** Lines for the operator: the cause of a failure, what was done, the state of the cluster, and warnings. */
   readonly summary: readonly string[];
+  /** The lines of the summary that say why the run has failed. */
+  readonly causes: readonly string[];
+  /** A line for each service, if the cluster was read after a failure, an interruption or a maintenance. */
+  readonly health: readonly string[];
+  /** What the operator has to do after a failure, or "". */
+  readonly next: string;
   /** The questions whose answers would let the run continue. */
   readonly decisions: readonly Decision[];
 }

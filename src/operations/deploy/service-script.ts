@@ -20,7 +20,7 @@ import {
 } from "../../compiler/record/record.ts";
 import { factsOf } from "./service-facts.ts";
 
-/** The executor replaces this line with the file when it sends the script (mesosc_rollout/hosts/scripts.py). */
+/** The executor replaces this line with the file when it sends the script (mesosc_rollout/inputs/scripts.py). */
 const commonCode = '. "${0%.services/*}../tasks/host.sh"\n';
 
 /** The scripts of a node's services and bundles. */

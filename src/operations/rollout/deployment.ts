@@ -21,7 +21,7 @@ import { printUnknownVersions } from "../output/installed-versions.ts";
 import type { OutputDirectory } from "../output/output-directory.ts";
 import { UsageError, type ExitCode, type Shell } from "../shell.ts";
 import type { Display } from "./display.ts";
-import { Executor, findPrerequisites, type RunResult } from "./executor.ts";
+import { endEvent, Executor, findPrerequisites, type RunResult } from "./executor.ts";
 import { keptTree, Project, type Planned } from "./project.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 import { inventoryVariables, type Variables } from "./variables.ts";
@@ -69,10 +69,6 @@ export async function deploy(request: DeployRequest, shell: Shell): Promise<Exit
   });
 }
 
-export function endEvent(outcome: EndEvent["outcome"], ...summary: readonly string[]): EndEvent {
-  return { type: "end", outcome, summary, decisions: [] };
-}
-
 export const invalidCluster = endEvent("refused", "Nothing was changed: the cluster file has errors.");
 
 const withoutHosts = endEvent(
@@ -99,7 +95,6 @@ interface Attempt {
   readonly exitCode?: ExitCode;
 }
 
-const healthLabel = "Current state of";
 /** Each review can discover hosts that only the next one reads. test/simulation/apply.py has a model of this loop. */
 const maxReviews = 5;
 /** A wrapper such as npx forwards the Ctrl-C that the terminal has already sent. */
@@ -233,8 +228,8 @@ class Deployment {
       });
       display.status("");
       const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
-      if (end.outcome !== "failed" && end.outcome !== "refused") return end;
-      const health = end.outcome === "failed" ? await this.#healthAfter(end) : result.review?.health;
+      if (end.outcome !== "failed" && end.outcome !== "refused" && end.next === "") return end;
+      const health = end.outcome === "refused" ? result.review?.health : await this.#healthAfter(end);
       return this.#explained({ ...result, end }, health ?? []);
     } finally {
       for (const signal of stopSignals) process.off(signal, onSignal);
@@ -242,8 +237,8 @@ class Deployment {
   }
 
   /** The executor reports the health only after a failed step for a service. */
-  async #healthAfter({ summary }: EndEvent): Promise<readonly string[]> {
-    if (summary.some((line) => line.startsWith(healthLabel))) return [];
+  async #healthAfter({ health, outcome }: EndEvent): Promise<readonly string[]> {
+    if (health.length > 0 || outcome !== "failed") return [];
     this.#request.display.status("Reading the state of the cluster…");
     return (await this.#start()).review?.health ?? ["the cluster: unknown; `mesosc status --ssh` reads it"];
   }
@@ -273,14 +268,11 @@ class Deployment {
 
   /** Completes the cause of a failure with the state of the cluster and the next command. */
   #explained(result: RunResult, health: readonly string[]): EndEvent {
-    const again = `Next: resolve the problem above, and run the same \`mesosc ${this.#request.command}\` command again.`;
-    // The executor names the next command itself if the same one can't succeed.
-    const next = result.end.summary.find((line) => line.startsWith("Next: "));
-    return withLines({ ...result.end, summary: result.end.summary.filter((line) => line !== next) }, [
-      ...connectionLines(result),
-      ...health.map((line) => `${healthLabel} ${line}`),
-      next ?? again,
-    ]);
+    const { end } = result;
+    const next =
+      end.next || `resolve the problem above, and run the same \`mesosc ${this.#request.command}\` command again.`;
+    const lines = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`), `Next: ${next}`];
+    return withLines({ ...end, health: [...end.health, ...health], next }, lines);
   }
 
   /** The decisions can be alternatives, so the first yes ends the questions. */

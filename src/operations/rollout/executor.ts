@@ -51,6 +51,12 @@ export function findPrerequisites(shell: Shell): string | UsageError {
   return new UsageError(`cannot find Python 3.${oldestMinor} or later${found}`, help);
 }
 
+/** An end that doesn't come from the executor. */
+export function endEvent(outcome: EndEvent["outcome"], ...summary: readonly string[]): EndEvent {
+  const causes = outcome === "finished" ? [] : summary;
+  return { type: "end", outcome, summary, causes, health: [], next: "", decisions: [] };
+}
+
 export interface RunResult {
   readonly review: ReviewEvent | undefined;
   readonly end: EndEvent;
@@ -160,6 +166,6 @@ export class Executor {
     const lock = "A host may still be finishing its action. The next run from this controller takes over the lock.";
     const crash = `The executor has ended unexpectedly (${signalCode ?? `exit code ${exitCode}`}).`;
     const summary = killed ? ["Aborted.", lock] : [crash, ...this.#stderr.split("\n").filter(Boolean).slice(-10), lock];
-    return { type: "end", outcome: killed ? "interrupted" : "failed", summary, decisions: [] };
+    return endEvent(killed ? "interrupted" : "failed", ...summary);
   }
 }

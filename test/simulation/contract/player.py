@@ -11,12 +11,12 @@ from pathlib import Path
 from string import Template
 from typing import NamedTuple, Protocol
 
-from mesosc_rollout.hosts.connection import Command, Reply
-from mesosc_rollout.hosts.host import PREFLIGHT
-from mesosc_rollout.hosts.report import words_after
-from mesosc_rollout.hosts.scripts import ANY_SERVICE, backup_script
-from mesosc_rollout.mesos.roster import Roster, parse_roster
-from mesosc_rollout.steps.firewall_rules import parse_rules, temporary_file
+from mesosc_rollout.facts.report import words_after
+from mesosc_rollout.facts.roster import Roster, parse_roster
+from mesosc_rollout.inputs.firewall_rules import parse_rules, temporary_file
+from mesosc_rollout.inputs.scripts import ANY_SERVICE, backup_script
+from mesosc_rollout.run.connection import Command, Reply
+from mesosc_rollout.run.host import PREFLIGHT
 
 from ..commands import DISRUPTIVE
 from ..compiler import Compiled, compile_in

@@ -138,7 +138,7 @@ test("the index, and so the website, lists each page exactly once", () => {
   expect(listed.filter((file) => file.startsWith("docs/")).sort()).toEqual(pages.toSorted());
 });
 
-test.each(["docs/internals/playbook.md", "docs/internals/records.md"])(
+test.each(["docs/internals/executor.md", "docs/internals/host-scripts.md", "docs/internals/records.md"])(
   "the source files that %s names exist",
   (page) => {
     const paths = read(page).match(/(?<=`)(?:src|targets|test)\/[\w./-]+(?=`)/g) ?? [];

@@ -1,4 +1,4 @@
-// Each host script declares the variables that it shares, and each input has a source. See "Variables" in docs/internals/playbook.md.
+// Each host script declares the variables that it shares, and each input has a source. See "Variables" in docs/internals/host-scripts.md.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

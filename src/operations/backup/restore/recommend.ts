@@ -38,7 +38,10 @@ export interface Recommendation<Found extends Copy = Copy> {
   readonly recommended: RankedCopy<Found> | undefined;
 }
 
-/** Transaction IDs order the copies of one history, also across restores, because each restore begins a later epoch. */
+/**
+ * Transaction IDs order the copies of one history, also across restores, because each restore begins a later epoch.
+ * The executor ranks the members' data by the same rules (fixtures/data-order.json).
+ */
 export function recommend<Found extends Copy>(found: readonly Found[]): Recommendation<Found> {
   const originOf = originsIn(found);
   const copies = found.map((copy) => ({ ...copy, origin: originOf(copy) })).toSorted(newestFirst);
@@ -95,6 +98,9 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
     const isUnmanaged = copy.isUnmanaged === true || strays.has(copy);
     if (dataId !== undefined && ids.includes(dataId)) return ids.length === 1 ? "own" : "unknown";
     if (zxid !== undefined && epochOf(zxid) < restoreEpoch && !isUnmanaged) return "replaced";
+    // It has missed the restore, and followed the restored servers since.
+    const isFormerId = copy.hasOwnId === true || restoreEpochOf(dataId) > 0;
+    if (isFormerId && restoreEpochOf(dataId) < restoreEpoch && epochOf(zxid ?? 0n) >= restoreEpoch) return "own";
     if (dataId !== undefined) return ids.length === 0 ? "unknown" : "foreign";
     if (trusted.some((each) => contradicts(each, copy) || contradicts(copy, each))) return "foreign";
     // A new member moves the data of an earlier service aside, which has no ID.

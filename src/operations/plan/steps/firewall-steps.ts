@@ -1,5 +1,5 @@
 // The steps that open ports before all other steps, and close ports after them.
-// The playbook derives the same two steps from the hosts (mesosc_rollout/steps/firewall.py), so that it needs no state file.
+// The playbook derives the same two steps from the hosts (mesosc_rollout/decisions/firewall.py), so that it needs no state file.
 import { membersOn, type Cluster } from "../../../compiler/model/cluster.ts";
 import { covers, isFirewall, temporaryRules } from "../../../compiler/record/firewall-rules.ts";
 import { memoizeText } from "../../../support/memoize.ts";

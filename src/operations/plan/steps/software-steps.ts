@@ -1,5 +1,5 @@
 // The steps that install the software of new and upgraded services, with `install = true`.
-// A rollout derives the same steps from preflight (mesosc_rollout/survey/software.py), and omits the software that a host has.
+// A rollout derives the same steps from preflight (mesosc_rollout/run/software.py), and omits the software that a host has.
 import type { Cluster, Member } from "../../../compiler/model/cluster.ts";
 import { daemonSoftware, hasPackageSource, javaPackageOf } from "../../../compiler/model/software.ts";
 import { groupBy } from "../../../support/group-by.ts";

@@ -24,19 +24,26 @@ from shlex import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
 
-from mesosc_rollout.errors import RolloutError, UnreachableError
-from mesosc_rollout.hosts.connection import REPEATABLE, Command, Reply, shell_input
-from mesosc_rollout.hosts.findings import Results
-from mesosc_rollout.hosts.host import COMMAND_SECONDS, Host
-from mesosc_rollout.hosts.lock import Holder
-from mesosc_rollout.hosts.scripts import Read
-from mesosc_rollout.inputs_generated import ActionEvent, ReplyMessage, RunInput, RunRequest, StartMessage, UploadRequest
-from mesosc_rollout.project import Project
-from mesosc_rollout.rollout import roll_out
-from mesosc_rollout.run import Run, Scope
-from mesosc_rollout.runner import Event, Runner
-from mesosc_rollout.store import MemoryStore
-from mesosc_rollout.task import Result, Task
+from mesosc_rollout.base.errors import RolloutError, UnreachableError
+from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.facts.findings import Results
+from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.inputs.project import Project
+from mesosc_rollout.inputs.scripts import Read
+from mesosc_rollout.inputs.types_generated import (
+    ActionEvent,
+    ReplyMessage,
+    RunInput,
+    RunRequest,
+    StartMessage,
+    UploadRequest,
+)
+from mesosc_rollout.loop import roll_out
+from mesosc_rollout.run.connection import REPEATABLE, Command, Reply, shell_input
+from mesosc_rollout.run.host import COMMAND_SECONDS, Host
+from mesosc_rollout.run.run import Run, Scope
+from mesosc_rollout.run.task import Result, Task
+from mesosc_rollout.stages.runner import Event, Runner
 from mesosc_rollout.tasks import perform
 
 

@@ -1,17 +1,17 @@
-"""The lookups that give the plays of rollout.yml and restore.yml their hosts. rollout.py calls the same functions."""
+"""The lookups that give the plays of rollout.yml and restore.yml their hosts. loop.py calls the same functions."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from . import finish_tasks
 from .restore import restore_tasks, undo
-from .run import Run, Scope
-from .steps import boot, bundle_tasks, recovery, schedule, software_tasks, step_tasks
+from .run import schedule
+from .run.run import Run, Scope
+from .run.task import Call
+from .stages import gather, release
+from .steps import boot, bundle_tasks, prepare, recovery, software_tasks, step_tasks
+from .steps.batch import Batch
 from .steps.checkpoint import Checkpoint
-from .steps.turn import Batch
-from .survey import prepare, start_tasks
-from .task import Call
 
 
 def scope_of(variable: Callable[[str], object], is_in_limit: Callable[[str], bool]) -> Scope:
@@ -39,8 +39,8 @@ def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:
 
 
 LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
-    "departed_hosts": lambda run, _: start_tasks.departed_hosts(run),
-    "gather_calls": lambda run, _: _calls(start_tasks.gather_calls(run)),
+    "departed_hosts": lambda run, _: gather.departed_hosts(run),
+    "gather_calls": lambda run, _: _calls(gather.gather_calls(run)),
     "prepare_hosts": lambda run, _: prepare.hosts(run),
     "fetching_hosts": lambda run, _: software_tasks.fetching_hosts(run),
     "installing_hosts": lambda run, _: software_tasks.hosts(run),
@@ -59,5 +59,5 @@ LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
     "restore_hosts": restore_tasks.hosts,
     "undo_hosts": undo.hosts,
     "bundle_hosts": lambda run, _: bundle_tasks.hosts(run),
-    "release_calls": lambda run, _: _calls(finish_tasks.release_calls(run)),
+    "release_calls": lambda run, _: _calls(release.release_calls(run)),
 }

@@ -2,25 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from functools import partial
 
-from . import finish_tasks
-from .errors import RolloutError, UnreachableError
-from .maintenance import actions, finish, survey
-from .mesos import drain, registration, relocation, skipped
+from .base.errors import RolloutError, UnreachableError
+from .inputs.types_generated import StartMessageOperation
+from .maintenance import actions, maintenance_summary, maintenance_survey
+from .mesos import registration, skipped
 from .restore import restore_summary, restore_survey, restore_tasks, undo
-from .steps import boot, bundle_tasks, checkpoint, recovery, software_tasks, step_tasks, turn
-from .survey import preflight, prepare, start_tasks
-from .task import Result, Task
+from .rollout import host_records, rollout_summary, rollout_survey
+from .run import preflight
+from .run.run import Run
+from .run.task import Result, Task
+from .stages import gather, release, summary, survey
+from .stages.summary import Account
+from .steps import (
+    batch,
+    boot,
+    bundle_tasks,
+    checkpoint,
+    drain,
+    prepare,
+    recovery,
+    relocation,
+    software_tasks,
+    step_tasks,
+)
 
 Function = Callable[[Task], Result]
 
 BEFORE_STEPS: dict[str, Function] = {
-    "gather": start_tasks.gather,
-    "gather_late": start_tasks.gather_late,
+    "gather": gather.gather,
+    "gather_late": gather.gather_late,
     "find_registered": skipped.find_registered,
     "preflight": preflight.check,
-    "survey": start_tasks.survey,
     "fetch_tarballs": software_tasks.fetch,
     "prepare": prepare.prepare,
     "add_software": software_tasks.add,
@@ -28,7 +43,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "enable": boot.enable,
 }
 IN_STEPS: dict[str, Function] = {
-    "probe": turn.probe,
+    "probe": batch.probe,
     "read_clock": registration.read_clock,
     "await_registered": registration.await_registered,
     "await_relocation": relocation.await_relocation,
@@ -60,28 +75,36 @@ AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
 AT_THE_END: dict[str, Function] = {
     "check_rollback": recovery.check,
     "watch_rollback": recovery.watch,
-    "release": finish_tasks.release,
-    "note_release": finish_tasks.note_release,
-    "report": finish_tasks.report,
+    "note_release": release.note_release,
 }
 TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
 RESTORE_STEPS: dict[str, Function] = {"restore": restore_tasks.act, "undo": undo.act}
 """These decide themselves which failures halt them."""
-IN_RESTORE: dict[str, Function] = {
-    **TASKS,
-    "gather": restore_survey.gather,
-    "gather_late": lambda task: restore_survey.gather(task, has_seen_others=True),
-    "survey": restore_survey.survey,
-    **RESTORE_STEPS,
-    "release": restore_tasks.release,
-    "report": restore_summary.report,
+
+
+def _operation(
+    determine_steps: Callable[[Run], Result], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Account]
+) -> dict[str, Function]:
+    return {
+        "survey": partial(survey.survey, determine_steps),
+        "release": partial(release.release, close),
+        "report": partial(summary.report, describe),
+    }
+
+
+OPERATIONS: dict[StartMessageOperation, dict[str, Function]] = {
+    "rollout": _operation(rollout_survey.determine_steps, host_records.close, rollout_summary.describe),
+    "maintenance": _operation(
+        maintenance_survey.determine_steps, maintenance_summary.close, maintenance_summary.describe
+    ),
+    "restore": {
+        **_operation(restore_survey.determine_steps, restore_tasks.close, restore_summary.describe),
+        "gather": restore_survey.gather_and_probe,
+        "gather_late": partial(restore_survey.gather_and_probe, has_seen_others=True),
+        **RESTORE_STEPS,
+    },
 }
-IN_MAINTENANCE: dict[str, Function] = {
-    **TASKS,
-    "survey": survey.survey,
-    "release": finish.release,
-    "report": finish.report,
-}
+"""What each operation adds to TASKS."""
 
 
 def perform(name: str, task: Task) -> Result:
@@ -91,12 +114,11 @@ def perform(name: str, task: Task) -> Result:
     the release of the lock.
     """
     run, host = task.run, task.host.name
-    can_be_halted = name not in AT_THE_END and name not in RESTORE_STEPS
+    can_be_halted = name not in (*AT_THE_END, *RESTORE_STEPS, "release", "report")
     if can_be_halted and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
         return {}
-    is_restore = run.scope.is_restore
     try:
-        return (IN_RESTORE if is_restore else IN_MAINTENANCE if run.scope.maintenance else TASKS)[name](task)
+        return (OPERATIONS[run.scope.operation].get(name) or TASKS[name])(task)
     except UnreachableError as error:
         run.may_have_changed.put(True)
         failure = RolloutError(
@@ -110,5 +132,5 @@ def perform(name: str, task: Task) -> Result:
         return {"failed": True, "msg": str(failure).splitlines()}
     step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
     run.fail(host, failure, step)
-    title = f"FAILED. The {'restore' if is_restore else 'rollout'} stops; its summary has the details."
+    title = f"FAILED. The {'restore' if run.scope.is_restore else 'rollout'} stops; its summary has the details."
     return {"msg": [title, str(failure).partition("\n")[0]]}

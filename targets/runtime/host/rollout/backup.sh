@@ -3,7 +3,7 @@
 #   backup_reason=upgrade   the risk, as in the archive's name
 #   backup_id=…             the host keeps an archive that has this ID, and takes no other
 #   backup_version=…        the deployed version
-#   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/steps/backups.py
+#   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/decisions/backups.py
 #   last_backups='a b'      the services that are removed. The project has no script for them, so the deployed one runs.
 #
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.

@@ -46,7 +46,7 @@ shown_lines() {
 }
 
 # Prints `drift VISIBILITY STAMP FOUND DEPLOYED NEW PATH` for each file that has changed since the last rollout, and then `end`.
-# Each version is `-` if it doesn't exist, or `=` and its Base64, including secrets. mesosc_rollout/hosts/drift.py reads them.
+# Each version is `-` if it doesn't exist, or `=` and its Base64, including secrets. mesosc_rollout/facts/drift.py reads them.
 drift() {
   local path paths deployed=$records/$service.tar
   if [ -e "$deployed" ] && [ -e "$records/$service.files" ] && [ ! -e "$records/$service.change/former.tar" ] &&

@@ -35,7 +35,7 @@ as_deployed() {
   if is_imported; then as_imported "$@"; else with_facts "$records/$service.facts" "$@"; fi
 }
 
-# Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/hosts/facts.py reads them.
+# Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/facts/facts.py reads them.
 #   problem TEXT                    the facts can't be gathered
 #   locked TIME HOLDER AGE          another run has the lock, and renewed it this many seconds ago
 #   released HOLDER                 that run has ended, but may have left its lock on another host

@@ -1,4 +1,4 @@
-# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/state/deployment.py reads them.
+# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/deployment.py reads them.
 #: environment deployment
 #: reads records
 

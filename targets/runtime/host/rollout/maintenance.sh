@@ -3,7 +3,7 @@
 # /var/lib/mesosc has:
 #
 #   SERVICE.stopped   `TIME USER REASON` while the service is out of service
-#   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/maintenance/progress.py
+#   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/run/restart_progress.py
 #   maintenance.log   the output of the operator's last command
 #: environment absence new_record progress server_line stopped_by
 #: reads outcome reached records service
@@ -46,7 +46,7 @@ run_command() {
   if [ $status = 0 ]; then record_progress ran; return; fi
   echo "The command has failed with exit status $status."
   explain_if_any "The end of $records/maintenance.log:" "$(tail -n 20 maintenance.log | cut -c 1-300)"
-  exit 3
+  exit 4
 }
 
 retire_agent() {

@@ -2,7 +2,7 @@
 #: reads address leads members_frameworks members_leader members_pages port records refusals request tls_endpoint works
 #: sets address answer port possible_tls_endpoint tls_endpoint
 
-# Prints the leader's view of the cluster for mesosc_rollout/mesos/roster.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
+# Prints the leader's view of the cluster for mesosc_rollout/facts/roster.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
 #
 #   leader ADDRESS:PORT      it has recovered the registry
 #   clock SECONDS            its time
@@ -106,7 +106,7 @@ request_drains() {
   done
 }
 
-# Stores standard input for the master $1: the tasks that have to return after a drain (mesosc_rollout/mesos/relocation.py).
+# Stores standard input for the master $1: the tasks that have to return after a drain (mesosc_rollout/steps/relocation.py).
 note_displaced() {
   local line
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }

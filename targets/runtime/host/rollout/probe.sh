@@ -1,4 +1,4 @@
-# Reports on a service for the gate and for the health checks between steps. mesosc_rollout/hosts/report.py reads the lines.
+# Reports on a service for the gate and for the health checks between steps. mesosc_rollout/facts/report.py reads the lines.
 #
 #   patience=30   wait this many seconds until it is healthy
 #   proves=True   a standby also has to reach its leader

@@ -26,7 +26,7 @@ test.skipIf(lacks("namespaces", "iproute2", "python3"))(
   async () => {
     const lines = (await printedBy(steps)).split("\n");
     expect([lines[0], lines.at(-1)]).toEqual(["drifted a", "end"]);
-    const script = `from mesosc_rollout.hosts.drift import parse_drift
+    const script = `from mesosc_rollout.facts.drift import parse_drift
 result = {each.path[7:]: each.changes for each in parse_drift("a", ${JSON.stringify(lines)}, ["tickTime"])}`;
     expect(await executorResult(script)).toEqual({
       adopted: [],

@@ -28,7 +28,7 @@ interface Roster {
 
 const parser = `
 import dataclasses, json, sys
-from mesosc_rollout.mesos.roster import parse_roster
+from mesosc_rollout.facts.roster import parse_roster
 print(json.dumps(dataclasses.asdict(parse_roster(sys.stdin.read().splitlines(), 0)), default=list))`;
 
 /** Runs the script, and parses its output with the executor's code. */

@@ -1,4 +1,5 @@
 // Which copy `mesosc restore` recommends.
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { recommend, type Copy } from "../../../../src/operations/backup/restore/recommend.ts";
 
@@ -77,4 +78,22 @@ test.each<[string, readonly Copy[], string | undefined]>([
   ["nothing without copies", [], undefined],
 ])("recommends %s", (_, copies, expected) => {
   expect(recommend(copies).recommended?.host).toBe(expected);
+});
+
+/** A copy is `ID EPOCH`. test/simulation/reports_test.py has the same cases for the executor. */
+const sharedCases = JSON.parse(readFileSync("fixtures/data-order.json", "utf8")) as readonly {
+  readonly name: string;
+  readonly copies: readonly string[];
+  readonly standings: string;
+}[];
+
+test.each(sharedCases)("orders the servers' data as the executor does: $name", ({ copies, standings }) => {
+  const found = copies.map((text, index) => {
+    const [id = "", epoch] = text.split(" ");
+    const identity = id === "-" ? {} : { dataId: id, hasOwnId: id.startsWith("own") };
+    return copy(`z${index}`, "server", [Number(epoch), 1, Number(epoch)], identity);
+  });
+  const names = { own: "current", replaced: "older", foreign: "foreign", unknown: "unknown" };
+  const ranked = recommend(found).copies.toSorted((left, right) => left.host.localeCompare(right.host));
+  expect(ranked.map(({ origin }) => names[origin]).join(" ")).toBe(standings);
 });

@@ -13,10 +13,10 @@ sys.path.append(str(Path(__file__).parent))
 
 from mesosc_ansible.connection import AnsibleConnection
 from mesosc_ansible.controller import AnsibleController, current_run
-from mesosc_rollout.advice import PLAYBOOK, render
-from mesosc_rollout.hosts.host import Host
-from mesosc_rollout.options import Options
-from mesosc_rollout.task import Task
+from mesosc_rollout.base.advice import PLAYBOOK, render
+from mesosc_rollout.base.options import Options
+from mesosc_rollout.run.host import Host
+from mesosc_rollout.run.task import Task
 from mesosc_rollout.tasks import perform
 
 

@@ -15,10 +15,10 @@ from ansible import context
 sys.path.append(str(Path(__file__).parent.parent / "action_plugins"))
 
 from mesosc_ansible.controller import AnsibleController, current_run
-from mesosc_rollout.advice import PLAYBOOK, render
-from mesosc_rollout.errors import RolloutError
+from mesosc_rollout.base.advice import PLAYBOOK, render
+from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.playbook import LOOKUPS
-from mesosc_rollout.run import Run
+from mesosc_rollout.run.run import Run
 
 
 class LookupModule(LookupBase):  # type: ignore[misc]

@@ -1,4 +1,4 @@
-"""What a host does in its turn. tasks/maintenance.sh has the commands."""
+"""What a host does in its turn. host/rollout/maintenance.sh has the commands."""
 
 from __future__ import annotations
 
@@ -7,21 +7,19 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from .. import gate
-from ..advice import flag
-from ..errors import RolloutError, UnreachableError
-from ..hosts.connection import Command, Reply
-from ..hosts.report import parse_report
-from ..hosts.scripts import ANY_SERVICE
+from ..base.advice import flag
+from ..base.errors import RolloutError, UnreachableError
+from ..decisions import gate
+from ..facts.report import parse_report
+from ..inputs.scripts import ANY_SERVICE
 from ..mesos import registration
-from ..run import Done
-from ..state import history
+from ..run import history, preflight, restart_progress
+from ..run.connection import UNHEALTHY, Command, Reply
+from ..run.run import Done
+from ..run.task import Result, Task
+from ..steps.batch import Batch
 from ..steps.step_tasks import STOP_SECONDS, retirement
-from ..steps.turn import Batch
-from ..survey import preflight
-from ..task import Result, Task
-from . import progress
-from .survey import drop_unrelated_findings
+from .maintenance_survey import drop_unrelated_findings
 
 
 def pass_gates(task: Task) -> Result:
@@ -41,7 +39,7 @@ def retire_agents(task: Task) -> Result:
 def run_command(task: Task) -> Result:
     run, host = task.run, task.host
     permit, began, timeout = _permit(task, _batches(task)), run.controller.now(), run.options.run_timeout
-    variables, line = progress.current(run).variables(run), run.maintenance["run"].encode()
+    variables, line = restart_progress.current(run).variables(run), run.maintenance["run"].encode()
     try:
         _disrupt(task, permit, Command(ANY_SERVICE, ("run_command",), variables, timeout, line))
     except UnreachableError as error:
@@ -60,12 +58,12 @@ def reboot_host(task: Task) -> Result:
     run, host, batches = task.run, task.host, _batches(task)
     permit, began, timeout = _permit(task, batches), run.controller.now(), run.options.reboot_timeout
     services = [each.step.service for each in reversed(batches)]
-    mark, boot = progress.current(run).mark(run.facts.get(host.name)), permit.expires[0]
+    mark, boot = restart_progress.current(run).mark(run.cluster.facts_of(host.name)), permit.expires[0]
     if mark.phase == "rebooting" and mark.boot != boot:
         return {"changed": True, "msg": ["has rebooted at the request of an earlier run"]}
     # The shutdown may end the connection before the reply.
     with suppress(UnreachableError):
-        variables = progress.current(run).variables(run)
+        variables = restart_progress.current(run).variables(run)
         _disrupt(task, permit, Command(ANY_SERVICE, ("reboot_host", *services), variables, timeout))
     state = ""
     for _ in run.polls(timeout - (run.controller.now() - began)):
@@ -74,9 +72,9 @@ def reboot_host(task: Task) -> Result:
             return {"changed": True, "msg": [f"has rebooted after {run.controller.now() - began:.1f} s"]}
         state = "it still has the same boot ID" if report.is_reached else report.error
     raise RolloutError(
-        f"{host.name} hasn't returned from its reboot after {timeout} s ([[variable reboot_timeout]]): {state}\n"
-        f"Next: check the console of {host.name}. When it is back, [[again]], which doesn't reboot it twice. "
-        f"If the cluster can spare it, add {flag('down', host.name)} to continue without it."
+        f"{host.name} hasn't returned from its reboot after {timeout} s ([[variable reboot_timeout]]): {state}",
+        next_step=f"check the console of {host.name}. When it is back, [[again]], which doesn't reboot it twice. "
+        f"If the cluster can spare it, add {flag('down', host.name)} to continue without it.",
     )
 
 
@@ -103,7 +101,7 @@ def stop_service(task: Task) -> Result:
 
 def note_begun(task: Task) -> Result:
     """Every host records the ID of the restart, because the first one to reboot may stay down."""
-    variables = progress.current(task.run).variables(task.run, "*")
+    variables = restart_progress.current(task.run).variables(task.run, "*")
     _checked(task, task.host.call("", "note_progress", "begun", variables=variables))
     return {}
 
@@ -111,7 +109,10 @@ def note_begun(task: Task) -> Result:
 def note_done(task: Task) -> Result:
     run = task.run
     service = "" if run.maintenance["run"] or run.maintenance["reboots"] else run.step(task.step).service
-    _checked(task, task.host.call("", "note_progress", "done", variables=progress.current(run).variables(run, service)))
+    _checked(
+        task,
+        task.host.call("", "note_progress", "done", variables=restart_progress.current(run).variables(run, service)),
+    )
     run.controller.sleep(run.options.pause)
     return {}
 
@@ -163,11 +164,11 @@ def _checked(task: Task, reply: Reply) -> Reply:
     if reply.status == 0:
         return reply
     run, host = task.run, task.host.name
-    lines = [f"{host}: " + ("\n".join(reply.lines) or f"exit status {reply.status}")]
-    facts = run.facts.get(host)
-    if " is not healthy. " in lines[0] and facts and facts.files.get(run.step(task.step).service) != "same":
-        lines.append("Next: [[rollout]], because its files are out of date. Then [[again]].")
-    raise RolloutError("\n".join(lines))
+    is_outdated = (
+        reply.status == UNHEALTHY and run.cluster.facts_of(host).files.get(run.step(task.step).service) != "same"
+    )
+    next_step = "[[rollout]], because its files are out of date. Then [[again]]." if is_outdated else ""
+    raise RolloutError(f"{host}: " + ("\n".join(reply.lines) or f"exit status {reply.status}"), next_step=next_step)
 
 
 def _finish(task: Task, began: float, reply: Reply) -> Result:

@@ -7,16 +7,14 @@ from dataclasses import replace
 from functools import partial
 from itertools import repeat
 
-from .. import review
-from ..hosts.report import Report
-from ..plan import Step
-from ..run import Run
-from ..runner import Runner
-from ..steps import schedule
-from ..steps.turn import Batch
-from ..task import Call
-from ..wording import listed
-from . import progress
+from ..base.wording import listed
+from ..facts.report import Report
+from ..inputs.plan import Step
+from ..run import restart_progress, review, schedule
+from ..run.run import Run
+from ..run.task import Call
+from ..stages.runner import Runner
+from ..steps.batch import Batch
 
 
 def take_all(runner: Runner, check_health: Callable[[Runner, int], None]) -> None:
@@ -53,13 +51,13 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
     reports: dict[str, list[Report]] = {}
     for step in own:
         for host in step.hosts:
-            reports.setdefault(host, []).append(run.report(host, step.service) or Report("unknown"))
+            reports.setdefault(host, []).append(run.cluster.report(host, step.service))
 
     def rank(host: str) -> tuple[int, int]:
         health = min({False: 0, None: 1, True: 2}[each.is_serving] for each in reports[host])
         return health, sum(each.is_leader for each in reports[host])
 
-    batch = {host for host in reports if progress.has_rebooted(run, host)} or {
+    batch = {host for host in reports if restart_progress.has_rebooted(run, host)} or {
         *sorted(reports, key=rank)[: next(sizes)]
     }
     now = [replace(each, hosts=tuple(host for host in each.hosts if host in batch)) for each in own]
@@ -92,10 +90,10 @@ class _Turn:
 
     def _maintain_hosts(self) -> None:
         run = self.runner.run()
-        request, has_rebooted = run.maintenance, progress.has_rebooted(run, self.hosts[0])
+        request, has_rebooted = run.maintenance, restart_progress.has_rebooted(run, self.hosts[0])
         if not has_rebooted:
             self._drain()
-            phases = {host: progress.current(run).mark(run.facts.get(host)).phase for host in self.hosts}
+            phases = {host: restart_progress.current(run).mark(run.cluster.facts_of(host)).phase for host in self.hosts}
             due = tuple(host for host, phase in phases.items() if request["run"] and phase in ("", "running"))
             self._act("run_command", "run the command on", due, self._probe_all)
         if not request["reboots"]:
@@ -146,12 +144,12 @@ class _Turn:
 
 def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:
     """The health checks require whatever was healthy before. That excludes a stopped service, and the former ID of an agent."""
-    health, retired = dict(run.health.get() or {}), set()
+    health, retired = dict(run.cluster.reports), set()
     for index, step in steps.items():
         for host, done in run.done(index).all().items():
             before, now = health[host, step.service], done.report or Report("unknown")
             retired.update({before.identity} - {now.identity})
             health[host, step.service] = now
-    run.health.put(health)
+    run.cluster.note_reports(health)
     if roster := run.roster.get():
         run.roster.put(replace(roster, agents={key: each for key, each in roster.agents.items() if key not in retired}))

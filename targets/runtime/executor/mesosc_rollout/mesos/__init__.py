@@ -1,1 +1,1 @@
-"""Verifying a Mesos cluster through its leading master, and draining agents."""
+"""Verifying a Mesos cluster through its leading master."""

@@ -6,15 +6,15 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from ..errors import RolloutError
-from ..hosts.report import Report
-from ..plan import Group
-from ..run import Run
-from ..steps import schedule
-from ..store import Table
-from ..task import Task
-from ..wording import listed
-from .roster import Roster
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..facts.report import Report
+from ..facts.roster import Roster
+from ..inputs.plan import Group
+from ..run import schedule
+from ..run.run import Run
+from ..run.task import Task
 
 FAILOVER_SECONDS = 15
 """How long to wait for a leader if none is required. Its list of agents is the baseline for the next step."""
@@ -108,7 +108,7 @@ def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
     missing = {
         before[identity].endpoint: identity
         for identity, host in goal.agents.items()
-        if identity in before and identity not in present and (present or host not in run.rollout.reached)
+        if identity in before and identity not in present and (present or host not in run.cluster.reached)
     }
     found = [missing[each] for each in task.host.unanswered(list(filter(None, missing))) if each in missing]
     for identity in found:
@@ -214,13 +214,13 @@ class _Requirements:
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
         """The agents that were registered before a step, and their number. Without a settled leader, the healthy ones count."""
         run, before = self.run, self.before
-        healthy = _healthy_agents(run, groups, run.rollout.reached)
+        healthy = _healthy_agents(run, groups, run.cluster.reached)
         if before is None:
             return healthy, len(healthy)
         services = {host: group.service for group in groups for host in group.members}
         others = services.keys() - set(healthy.values())
         agents = {identity: host for identity, host in healthy.items() if identity in before.recovering}
-        stored = {report.identity: host for host in others if (report := run.report(host, services[host]))}
+        stored = {report.identity: host for host in others if (report := run.cluster.probed(host, services[host]))}
         for identity, agent in before.agents.items():
             own = (host for host in others if agent.runs_on(host, run.plan.address(host)))
             host = healthy.get(identity) or stored.get(identity) or next(own, "")
@@ -231,22 +231,23 @@ class _Requirements:
     def doubtful_hosts(self) -> frozenset[str]:
         run = self.run
         groups = [group for group in run.plan.groups if group.registers and self.affects_all]
-        reports = {host: run.report(host, group.service) for group in groups for host in group.members}
+        reports = {host: run.cluster.probed(host, group.service) for group in groups for host in group.members}
         silent = frozenset(host for host, report in reports.items() if report and report.status == "unknown")
         # An earlier step may have restarted it.
         return silent.difference(_healthy_agents(run, groups, silent).values())
 
     def is_doubtful(self, framework: Group) -> bool:
         service = framework.service
-        reports = [self.run.report(host, service) for host in framework.members if not self._was_down(host, service)]
-        return self.affects_all and all(each is None or each.status in ("unknown", "unreachable") for each in reports)
+        reports = [
+            self.run.cluster.report(host, service) for host in framework.members if not self._was_down(host, service)
+        ]
+        return self.affects_all and all(each.status in ("unknown", "unreachable") for each in reports)
 
     def _was_down(self, host: str, service: str) -> bool:
         """Whether a service is known to have been down before the step, although the leader may not have noticed that yet."""
-        report = self.run.report(host, service)
+        report = self.run.cluster.probed(host, service)
         if report is None or not report.is_reached:
-            down = self.run.options.names("down")
-            return host in down or self.run.plan.address(host) in down
+            return self.run.cluster.is_down(host)
         # After a rollback, the latest report may show the damage that the step did.
         return report.is_serving is False and report.time <= self.first_change
 
@@ -271,9 +272,10 @@ class _Requirements:
 
 def _may_run(run: Run, group: Group) -> bool:
     """If all members are down, their own health checks report that sooner."""
-    selected = run.rollout.reached.intersection(run.rollout.selected)
-    reports = [run.report(host, group.service) for host in group.members if host in selected]
-    return any(each is None or each.is_serving is not False for each in reports)
+    selected = run.cluster.reached.intersection(run.rollout.selected)
+    return any(
+        run.cluster.report(host, group.service).is_serving is not False for host in group.members if host in selected
+    )
 
 
 def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
@@ -290,7 +292,7 @@ def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) ->
     """The hosts of the cluster file's agents, by ID."""
     agents = {}
     for group in groups:
-        reports = {host: run.report(host, group.service) for host in group.members if host in hosts}
+        reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in hosts}
         for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
             reports.update({host: done.report for host, done in run.done(index).all().items()})
         agents.update(

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..advice import offer
-from ..errors import RolloutError
-from ..plan import Step
-from ..restore import lost_majority
-from ..run import Done, Run
-from ..steps import schedule
-from ..store import Table
-from ..task import Call, Result, Task
-from ..wording import listed
-from . import lost_logs
-from .roster import NoRoster, Roster
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..cluster import lost_logs, lost_majority
+from ..facts.roster import NoRoster, Roster
+from ..inputs.plan import Step
+from ..run import schedule
+from ..run.run import Done, Run
+from ..run.task import Call, Result, Task
 
 REGISTRATION_SECONDS = 10
 """The minimum time that a healthy agent gets to register."""
@@ -28,10 +27,8 @@ def registrar_for(run: Run, step: Step) -> str:
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
-    reports = {host: run.report(host, masters.service) for host in masters.members}
-    healthy = [host for host, report in reports.items() if report and report.is_serving]
     # If all of them are unreachable, the query fails before an agent restarts.
-    return next(iter([*healthy, *masters.members]), "")
+    return next(iter([*run.cluster.serving(masters.service, masters.members), *masters.members]), "")
 
 
 def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
@@ -63,8 +60,7 @@ def _recoveries(run: Run) -> list[str]:
     """The masters can't lead without ZooKeeper, so its advice comes first."""
     advice = []
     for group in [group for group in run.plan.groups if group.voters]:
-        healthy = [host for host in group.voters if (report := run.report(host, group.service)) and report.is_serving]
-        if len(healthy) < group.quorum:
+        if len(run.cluster.serving(group.service, group.voters)) < group.quorum:
             advice.append((lost_logs if group.is_registrar else lost_majority).POSSIBLE_LOSS)
     return advice[:1]
 

@@ -5,24 +5,24 @@ The plan updates them before the masters or ZooKeeper stop accepting their previ
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
-from ..advice import offer
-from ..errors import RolloutError
-from ..plan import Step
-from ..run import Run
-from ..steps.firewall import is_firewall
-from ..store import Table
-from ..task import Call, Result, Task
-from ..wording import listed
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions.firewall import is_firewall
+from ..facts.roster import NoRoster, Roster
+from ..inputs.plan import Step
+from ..run.run import Run
+from ..run.task import Call, Result, Task
 from .goal import FAILOVER_SECONDS
-from .roster import NoRoster, Roster
 
 
 def calls(run: Run) -> list[Call]:
     """After the hosts of the play have gathered their facts. Which steps remain isn't known yet."""
-    facts, masters = run.facts.all(), run.plan.masters
+    facts, masters = run.cluster.gathered.all(), run.plan.masters
     if run.scope.is_restore or not _candidates(run):
         return []
     possible = [host for host in masters.before if host not in facts or not facts[host].unreachable]
@@ -43,12 +43,10 @@ def find_registered(task: Task) -> Result:
     return {}
 
 
-def check(run: Run, steps: Sequence[Step], reached: Collection[str]) -> list[str]:
+def check(run: Run, steps: Sequence[Step]) -> list[str]:
     """Raises RolloutError if a step may lock out a service that is in use, and returns warnings about the others."""
-    threats, in_use = _threats(run, steps, reached), _in_use(run).get()
-    confirmed = set(run.options.names("down"))
-    unconfirmed = [host for host in threats if confirmed.isdisjoint((host, run.plan.address(host)))]
-    hosts = [host for host in unconfirmed if in_use is None or host in in_use]
+    threats, in_use = _threats(run, steps), _in_use(run).get()
+    hosts = [host for host in threats if not run.cluster.is_down(host) and (in_use is None or host in in_use)]
     if hosts:
         state = "may still run tasks" if in_use is None else "is still registered with the masters"
         raise RolloutError(
@@ -62,9 +60,9 @@ def check(run: Run, steps: Sequence[Step], reached: Collection[str]) -> list[str
     return [warning] if threats else []
 
 
-def _threats(run: Run, steps: Sequence[Step], reached: Collection[str]) -> dict[str, Step]:
+def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     """For each skipped agent and framework, the last step that may depend on its new settings."""
-    plan, found = run.plan, {}
+    plan, reached, found = run.plan, run.cluster.facts, {}
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
     for index, step in enumerate(steps):
@@ -81,15 +79,14 @@ def _threats(run: Run, steps: Sequence[Step], reached: Collection[str]) -> dict[
 
 
 def _candidates(run: Run) -> list[str]:
-    reached = {host for host, facts in run.facts.all().items() if not facts.unreachable}
-    return list(_threats(run, [replace(step, hosts=step.nodes) for step in run.plan.steps], reached))
+    return list(_threats(run, [replace(step, hosts=step.nodes) for step in run.plan.steps]))
 
 
 def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     """None if that is unknown: a service matches no node, an agent hasn't registered with a new leader, or `acls` hide a framework."""
     run = task.run
     names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
-    reports = [report for facts in run.facts.all().values() for report in facts.reports.values()]
+    reports = [report for facts in run.cluster.gathered.all().values() for report in facts.reports.values()]
     known, candidates = {each.identity for each in reports}, _candidates(run)
     agents = [each for identity, each in roster.agents.items() if each.is_present and identity not in known]
     dead = task.host.unanswered([each.endpoint for each in agents if each.endpoint])

@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from ..hosts.report import Report
-from ..run import Run
-from ..steps import schedule
-from ..store import Table
-from ..task import Task
+from ..base.store import Table
+from ..cluster.cluster import Reports
+from ..facts.report import Report
+from ..facts.roster import NoRoster, Roster
+from ..run import schedule
+from ..run.run import Run
+from ..run.task import Task
 from .goal import FAILOVER_SECONDS, Goal, Shortfall, warn_of_uncounted_agents, without_failed_agents
-from .roster import NoRoster, Roster
 
 STALL_SECONDS = 10
 """An elected master that takes this long to recover the registry has probably lost a request; see `Watch._has_stalled`."""
@@ -37,7 +38,7 @@ def watchers(run: Run) -> list[str]:
     if masters.service in run.options.names("unchecked"):
         return []
     joining = schedule.joining_hosts(run, masters.name) if run.plan.is_known else frozenset()
-    return [host for host in masters.members if host in run.rollout.reached and host not in joining]
+    return [host for host in masters.members if host in run.cluster.reached and host not in joining]
 
 
 def stalled_masters(run: Run, index: int) -> Table[bool]:
@@ -154,7 +155,7 @@ def stays(task: Task, goal: Goal, first: Roster) -> list[str]:
     return problems
 
 
-def with_framework_leaders(run: Run, health: Mapping[tuple[str, str], Report]) -> dict[tuple[str, str], Report]:
+def with_framework_leaders(run: Run, health: Reports) -> Reports:
     """All instances of a framework give the same answers, so only the masters know which one leads."""
     roster, marked = run.roster.get(), dict(health)
     for group in [group for group in run.plan.groups if group.registers_as]:

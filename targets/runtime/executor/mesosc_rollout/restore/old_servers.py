@@ -4,27 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..advice import offer
-from ..errors import RolloutError
-from ..hosts.facts import Facts
-from ..options import UNKNOWN
-from ..run import Run
-from ..state import state_file
-from ..state.records import Record
-from ..survey.ownership import Ownership
-from ..wording import listed
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.options import UNKNOWN
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..inputs.records import Record
 from .restore_plan import RestorePlan
 
 
 class OldServers:
-    """`facts` has the hosts that were reached. Hosts that aren't nodes are named by their address."""
+    """Hosts that aren't nodes are named by their address."""
 
-    def __init__(self, run: Run, plan: RestorePlan, facts: Mapping[str, Facts], ownership: Ownership) -> None:
-        self.run, self.plan, self.facts, self.ownership = run, plan, facts, ownership
-        self._nodes = {address: name for name, address in run.plan.nodes.items()}
-        self._state = state_file.read(state_file.path_for(run.project.directory))
+    def __init__(self, cluster: Cluster, plan: RestorePlan) -> None:
+        self.cluster, self.plan, self.facts, self.ownership = cluster, plan, cluster.facts, cluster.ownership
+        self._nodes = {address: name for name, address in cluster.plan.nodes.items()}
+        self._state = cluster.project.read_state()
         self._retired = {record.address for record in self._state if "ended" in record.fields and _is_server(record)}
-        self._is_clone = plan.origin != (run.plan.cluster, plan.ensemble)
+        self._is_clone = plan.origin != (cluster.plan.cluster, plan.ensemble)
         known = self._known_records()
         roles = {plan.ensemble, *self._former_names(known)}
         self.records = [(host, record) for host, record in known if _role(record) in roles]
@@ -46,11 +43,15 @@ class OldServers:
         foreign = {host for host, record in self.records if (host, record.name) in self.ownership.foreign}
         hosts = dict.fromkeys([*self.plan.services, *(host for host, _ in self.records)])
         hosts.update(dict.fromkeys(host for host in named if host not in self._retired))
-        return [host for host in hosts if (host not in self.facts or host in foreign) and not self._is("gone", host)]
+        return [
+            host for host in hosts if (host not in self.facts or host in foreign) and not self.cluster.is_gone(host)
+        ]
 
     def require_known(self) -> None:
         """Without any record, the servers that wrote the backup could be running anywhere. A clone has no such servers."""
-        if not (self.records or self._retired or self._is_clone or self._was_removed() or self._is("gone", UNKNOWN)):
+        if not (
+            self.records or self._retired or self._is_clone or self._was_removed() or self.cluster.is_gone(UNKNOWN)
+        ):
             raise RolloutError(
                 f"Neither the hosts nor the state file lists the old servers of {self.plan.ensemble}, so the restore can't "
                 "stop them. If you have a state file that lists them, put it back. If no old server "
@@ -64,7 +65,7 @@ class OldServers:
         """
         quorums = [facts.ended.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
         is_complete = all(host in self.facts for host in self.ownership.departed)
-        return any(quorums) and is_complete and self.plan.node in self.run.plan.nodes
+        return any(quorums) and is_complete and self.plan.node in self.cluster.plan.nodes
 
     def require_no_quorum(self) -> None:
         """The new epoch only protects the data where a restored server takes part in the election."""
@@ -94,7 +95,7 @@ class OldServers:
 
     def _risk_of_return(self, host: str) -> str:
         node, service = next(iter(self.plan.services.items()))
-        planned = self.run.project.record(node, service)
+        planned = self.cluster.project.record(node, service)
         old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
         has_other_voters = planned and any(_voter_entries(record) != _voter_entries(planned) for record in old)
         if host not in self.plan.services:
@@ -108,23 +109,18 @@ class OldServers:
         return f"lead, and update {listed(others)} from its old logs" if others else ""
 
     def require_declared_down(self) -> None:
-        hosts = [host for host in self.out_of_reach() if not self._is("down", host)]
+        hosts = [host for host in self.out_of_reach() if not self.cluster.is_down(host)]
         if hosts:
             raise RolloutError(
                 f"{listed(hosts)} can't be reached, and may still have the old data of {self.plan.ensemble}. "
                 f"Repair the connection. To restore the ensemble without that, add {offer('down', *hosts)}"
             )
 
-    def _is(self, variable: str, host: str) -> bool:
-        return not {host, self.run.plan.address(host)}.isdisjoint(self.run.options.names(variable))
-
     def _known_records(self) -> list[tuple[str, Record]]:
         """A host's own record replaces the one in the state file."""
         found: list[tuple[str, Record | None]] = []
         for host, service in self.ownership.own:
-            facts = self.facts[host]
-            planned = self.run.project.record(host, service) if facts.files.get(service) == "same" else None
-            found += [(host, facts.records.get(service, planned)), (host, facts.pending.get(service))]
+            found += [(host, self.cluster.recorded(host, service)), (host, self.facts[host].pending.get(service))]
         for record in self._state:
             host = self._nodes.get(record.address, record.address)
             if (host, record.name) not in self.ownership.own and "ended" not in record.fields:
@@ -133,8 +129,8 @@ class OldServers:
 
     def _former_names(self, known: list[tuple[str, Record]]) -> set[str]:
         """The ensemble may have been renamed. Raises RolloutError if a server's data belongs to one that still exists."""
-        project = self.run.project
-        planned = [project.record(host, group.service) for group in self.run.plan.groups for host in group.members]
+        project = self.cluster.project
+        planned = [project.record(host, group.service) for group in self.cluster.plan.groups for host in group.members]
         others = {_role(record) for record in planned if record} - {self.plan.ensemble}
         own = [(host, record) for host, record in known if self.plan.services.get(host) == record.name]
         for host, record in own:
@@ -166,8 +162,7 @@ def _options(record: Record) -> Mapping[str, object]:
 
 
 def _voter_entries(record: Record) -> list[tuple[str, str]]:
-    entries = [(name, value) for name, value in _options(record).items() if name.startswith("server.")]
-    return sorted((name, _address(value)) for name, value in entries if ":observer" not in str(value))
+    return sorted((name, _address(value)) for name, value in record.voters.items())
 
 
 def _own_entry(record: Record) -> tuple[str, str]:

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 
-from ..errors import RolloutError
-from ..inputs_generated import RestoreClient, RestoreFile, RestoreStep
-from ..run import Run
+from ..base.errors import RolloutError
+from ..inputs.types_generated import RestoreClient, RestoreFile, RestoreStep
+from ..run.run import Run
 
 RUN_AGAIN = "Run `mesosc restore` again."
 

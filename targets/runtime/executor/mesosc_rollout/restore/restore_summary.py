@@ -4,35 +4,42 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from .. import finish_tasks, review
-from ..advice import flag
-from ..run import Run
+from ..base.advice import flag
+from ..base.errors import RolloutError
+from ..base.wording import START_AT_THE_TOP, listed
+from ..decisions.bundles import describe_done
+from ..run import review
+from ..run.run import Run
+from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
 from ..steps import software_tasks
-from ..steps.bundles import describe_done
-from ..summary import elapsed_seconds, failure_lines, replaced_lines, warning_lines
-from ..task import Result, Task
-from ..wording import listed
 from . import start_failures, undo, undo_summary, unloadable
 from .restore_survey import Restore, restores
 from .restore_tasks import SUMMARIZED, final_reports, finished, is_abandoned, moved_aside
 
 
-def report(task: Task) -> Result:
-    run, result, restore = task.run, finish_tasks.report(task), restores(task.run).get()
-    if restore is None or (run.has_failed and run.scope.is_review):
-        return {"failed": True, "msg": failure_lines(run)}
-    would_change = run.is_check_mode and bool(review.entries(run))
-    return {"failed": result["failed"], "changed": would_change, "msg": [*_outcome(run, restore), *warning_lines(run)]}
+def describe(run: Run) -> Account:
+    restore = restores(run).get()
+    if restore is None:
+        raise RolloutError(START_AT_THE_TOP)
+    if run.has_failed:
+        account = _failure(run, restore)
+        title = f"The restore has failed after {elapsed_seconds(run)} s."
+        return account._replace(lines=[title, *failure_lines(run), *account.lines])
+    return Account(_outcome(run, restore), would_change=run.is_check_mode and bool(review.entries(run)))
+
+
+def _failure(run: Run, restore: Restore) -> Account:
+    if undo.is_decided(run, restore):
+        return undo_summary.undone(run, restore)
+    alternative = unloadable.advice(run, restore.plan.time)
+    advice = undo_summary.not_undone(run, restore) or Account(
+        [] if alternative else [_advice(run, restore)], alternative
+    )
+    return advice._replace(lines=[*start_failures.describe(run), *_changes(run), *advice.lines])
 
 
 def _outcome(run: Run, restore: Restore) -> list[str]:
     plan = restore.plan
-    if run.has_failed:
-        title = f"The restore has failed after {elapsed_seconds(run)} s."
-        if undo.is_decided(run, restore):
-            return [title, *failure_lines(run), *undo_summary.undone(run, restore)]
-        advice = undo_summary.not_undone(run, restore) or [unloadable.advice(run, plan.time) or _advice(run, restore)]
-        return [title, *failure_lines(run), *start_failures.describe(run), *_changes(run), *advice]
     if restore.is_undoing:
         return review.lines(run, "Would do")
     if not restore.before("finished"):
@@ -49,9 +56,8 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
         reminders = [] if restore.before("finished") else _next_steps(restore)
         return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]
     reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
-    before = {key: each for key, each in (run.health.get() or {}).items() if plan.services.get(key[0]) == key[1]}
-    run.health.put({**before, **reports})
-    return [title, *_changes(run), *review.health_lines(run), *_next_steps(restore)]
+    before = {key: each for key, each in run.cluster.reports.items() if plan.services.get(key[0]) == key[1]}
+    return [title, *_changes(run), *review.health_lines(run, {**before, **reports}), *_next_steps(restore)]
 
 
 def _changes(run: Run) -> list[str]:

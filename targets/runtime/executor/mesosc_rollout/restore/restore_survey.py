@@ -1,30 +1,31 @@
-"""Decides whether a restore begins or resumes, and which hosts take part. It owes the guarantees in tasks/commands.sh."""
+"""Decides whether a restore begins or resumes, and which hosts take part. It owes the guarantees in host/rollout/commands.sh."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from .. import review
-from ..advice import offer
-from ..errors import RolloutError
-from ..hosts.facts import Facts
-from ..hosts.report import Report
-from ..inputs_generated import Consent
-from ..maintenance import stopped
-from ..plan import Step
-from ..run import Rollout, Run
-from ..state.records import differences
-from ..steps.bundles import bundle_changes
-from ..steps.firewall import FirewallSurvey, is_firewall
-from ..store import Table
-from ..survey import preflight, start_tasks
-from ..survey.preflight import Preflight
-from ..task import Result, Task
-from ..wording import listed
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..cluster.data_order import restored_data_id
+from ..decisions.bundles import bundle_changes
+from ..decisions.firewall import FirewallSurvey, is_firewall
+from ..facts.facts import Facts
+from ..facts.report import Report
+from ..facts.restore_progress import UNDO_PHASES, RestoreProgress
+from ..inputs.plan import Step
+from ..inputs.records import differences
+from ..inputs.types_generated import Consent
+from ..run import preflight, review, stopped
+from ..run.preflight import Preflight
+from ..run.run import Rollout, Run
+from ..run.task import Result, Task
+from ..stages.gather import gather
+from ..stages.survey import departed_warnings, rollout_of
 from .old_servers import OldServers
 from .restore_plan import Archive, RestorePlan, read_restore_plan
-from .restores import UNDO_PHASES, RestoreProgress, data_id_for
 
 YEAR_2020 = 1_577_836_800
 NO_DATA = ("lost", "none")
@@ -85,27 +86,23 @@ def restores(run: Run) -> Table[Restore]:
     return Table(run.store, "restore")
 
 
-def gather(task: Task, *, has_seen_others: bool = False) -> Result:
+def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
     """Also probes the servers, because the facts have no report for a host without records."""
     run, host = task.run, task.host
-    result = start_tasks.gather(task, has_seen_others=has_seen_others)
-    facts, service = run.facts.get(host.name), read_restore_plan(run).services.get(host.name)
-    if facts is None or facts.unreachable:
+    result = gather(task, has_seen_others=has_seen_others)
+    facts, service = run.cluster.facts_of(host.name), read_restore_plan(run).services.get(host.name)
+    if facts.unreachable:
         return result
     if service is not None and not facts.problem:
-        run.facts.put(replace(facts, reports={**facts.reports, service: host.probe(service)}), host.name)
+        run.cluster.gathered.put(replace(facts, reports={**facts.reports, service: host.probe(service)}), host.name)
     elif service is None and facts.problem:
         # An agent with a full disk must not prevent a restore.
-        run.facts.put(replace(facts, unreachable=facts.problem), host.name)
+        run.cluster.gathered.put(replace(facts, unreachable=facts.problem), host.name)
     return result
 
 
-def survey(task: Task) -> Result:
-    run = task.run
-    try:
-        restore, rollout = RestoreSurvey(run).result()
-    except RolloutError as error:
-        raise RolloutError(f"{error}\nNothing was changed.") from error
+def determine_steps(run: Run) -> Result:
+    restore, rollout = RestoreSurvey(run).result()
     run.survey.put(rollout)
     restores(run).put(restore)
     review.record(run, list(_entries(run, restore)))
@@ -142,8 +139,7 @@ class RestoreSurvey:
 
     def __init__(self, run: Run) -> None:
         self.run, self.plan = run, read_restore_plan(run)
-        self.facts, self.ownership = start_tasks.inspect_hosts(run)
-        self.old = OldServers(run, self.plan, self.facts, self.ownership)
+        self.facts, self.old = run.cluster.facts, OldServers(run.cluster, self.plan)
         reached = {host: service for host, service in self.plan.services.items() if host in self.facts}
         self.reports = {host: self.facts[host].reports[service] for host, service in reached.items()}
         found = {host: self.facts[host].restores.get(service) for host, service in reached.items()}
@@ -157,12 +153,12 @@ class RestoreSurvey:
         phases = self.phases(epoch)
         undoing = Restore(self.plan, archive, epoch, False, {}, {}, (), phases)
         if undoing.is_undoing:
-            return undoing, start_tasks.rollout_of(self.run, self.facts, self.ownership, (), (), ())
+            return undoing, rollout_of(self.run, (), (), ())
         self.require_known_direction(undoing)
         own = {host: each for host, each in self.progress.items() if each.epoch == epoch}
         has_started = any(each.has_reached("started") for each in own.values())
         servers = {host: own.get(host) for host in self.reports if not self.is_late(host, epoch, has_started)}
-        joined = [host for host, report in self.reports.items() if report.data_id == data_id_for(epoch)]
+        joined = [host for host, report in self.reports.items() if report.data_id == restored_data_id(epoch)]
         left_out = tuple(host for host in self.plan.services if host not in servers and host not in joined)
         restore = Restore(self.plan, archive, epoch, not resumed, servers, self.old.to_retire(), left_out, phases)
         if len(restore.before("finished")) == len(servers):
@@ -285,8 +281,8 @@ class RestoreSurvey:
             if problem is not None:
                 raise RolloutError(problem)
         for host in [*restore.servers, *restore.former]:
-            for obstacle in self.facts[host].obstacles:
-                if obstacle.partition(" ")[0] in restore.services_on(host):
+            for service, obstacle in self.facts[host].obstacles:
+                if service in restore.services_on(host):
                     raise RolloutError(f"{host}: {obstacle}")
 
     def _gets_planned_files(self, restore: Restore, host: str) -> bool:
@@ -306,8 +302,8 @@ class RestoreSurvey:
             )
             steps.append(Step("replace", service=group.service, group=group.name, hosts=hosts, may_install=True))
         # Old and new servers never run together, so no step needs more than each host's own rules.
-        firewalls = FirewallSurvey(run.project, self.facts, self.ownership, ())
-        changes = firewalls.staged(bundle_changes(run.project, self.facts, self.ownership))
+        firewalls = FirewallSurvey(run.cluster, ())
+        changes = firewalls.staged(bundle_changes(run.cluster))
         bundles = [
             each
             for each in changes
@@ -318,13 +314,13 @@ class RestoreSurvey:
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
-        warnings = start_tasks.departed_warnings(self.facts, self.ownership)
+        warnings = departed_warnings(run.cluster, run.cluster.ownership.departed)
         for service in dict.fromkeys(self.plan.services.values()):
             stops = stopped.describe(run, service, restore.hosts("start"))
             warnings += [f"{each} The restore starts it again." for each in stops]
         if pending := dict.fromkeys(each.host for each in changes if is_firewall(each.bundle) and each not in bundles):
             warnings.append(f"A restore closes no ports. [[Rollout]] to update the firewall on {listed(pending)}.")
-        rollout = start_tasks.rollout_of(run, self.facts, self.ownership, steps, warnings, bundles)
+        rollout = rollout_of(run, steps, warnings, bundles)
         return replace(rollout, left_out=tuple((host, self.plan.services[host]) for host in restore.left_out))
 
     def _checked(self, rollout: Rollout) -> Rollout:

@@ -6,24 +6,22 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 
-from .. import finish_tasks
-from ..errors import RolloutError, UnreachableError
-from ..gate import MAX_AGE, Permit
-from ..hosts.connection import Command
-from ..hosts.report import Report, words_after
-from ..hosts.scripts import ANY_SERVICE
-from ..run import Done, Run
+from ..base.errors import RolloutError, UnreachableError
+from ..base.store import Table
+from ..base.wording import START_AT_THE_TOP, listed
+from ..cluster.data_order import restored_data_id
+from ..decisions.gate import MAX_AGE, Permit
+from ..facts.report import Report, words_after
+from ..inputs.scripts import ANY_SERVICE
+from ..rollout import host_records
+from ..run.connection import UNHEALTHY, Command
+from ..run.run import Done, Run
+from ..run.task import Result, Task
 from ..steps import software_tasks
 from ..steps.step_tasks import MOVE_SECONDS, STOP_SECONDS
-from ..store import Table
-from ..task import Result, Task
-from ..wording import START_AT_THE_TOP, listed
 from . import start_failures, unloadable
 from .restore_survey import Restore, host_problem, restores
-from .restores import data_id_for
 
-UNHEALTHY = 3
-"""An exit status of the host commands."""
 OUTCOMES = {
     "stage": "has unpacked the archive",
     "stop": "is stopped",
@@ -113,10 +111,10 @@ def require_earlier_steps(run: Run, restore: Restore, index: int) -> None:
             raise RolloutError(f"{listed(missing)} didn't finish this step: {step['text']}")
 
 
-def release(task: Task) -> Result:
+def close(task: Task) -> list[str]:
     """Retired servers stay in the state file until the restore has succeeded, so that a rerun can tell that they are stopped."""
     restore = restores(task.run).get()
-    if restore and restore.is_undoing and not task.run.is_check_mode and not task.run.has_failed:
+    if restore and restore.is_undoing and not task.run.has_failed:
         task.run.fail(
             task.host.name, RolloutError("In an earlier run, no server started with the restored data."), None
         )
@@ -124,7 +122,7 @@ def release(task: Task) -> Result:
         _record(task.run, 0, host)
     _discard(task)
     _forget_retired(task)
-    return finish_tasks.release(task)
+    return host_records.close(task)
 
 
 def _discard(task: Task) -> None:
@@ -139,7 +137,7 @@ def _discard(task: Task) -> None:
 
 def _forget_retired(task: Task) -> None:
     run, name, restore = task.run, task.host.name, restores(task.run).get()
-    if restore is None or run.has_failed or run.is_check_mode or not restore.before("finished"):
+    if restore is None or run.has_failed or not restore.before("finished"):
         return
     for service in dict.fromkeys([*restore.in_phases("retired").get(name, ()), *restore.former.get(name, ())]):
         with suppress(UnreachableError):
@@ -191,7 +189,7 @@ def _stage(task: Task, restore: Restore) -> list[str]:
 
 def _retire(task: Task, restore: Restore) -> list[str]:
     services = restore.former[task.host.name]
-    words = ("stop", task.run.rollout.ownership.owner, *services)
+    words = ("stop", task.run.cluster.ownership.owner, *services)
     command = Command(ANY_SERVICE, words, {"restore": f"{restore.archive.digest} {restore.epoch}"}, STOP_SECONDS)
     lines = run_command(task, permit_for(task, services[0]), command)
     return [line for line in lines if not line.startswith("kept ")]
@@ -206,7 +204,9 @@ def _swap(task: Task, restore: Restore) -> list[str]:
     if host.name in restore.before("swapped") and software_tasks.is_due_in_step(replace(task, step=steps[0])):
         # The record doesn't show the installed version: a failed upgrade rolls back the files, but not the package.
         software_tasks.install_in_step(replace(task, step=steps[0]), permit_for(task, service))
-    lines = on_server(task, restore, "restore_swap", run.rollout.ownership.owner, data_id=data_id_for(restore.epoch))
+    lines = on_server(
+        task, restore, "restore_swap", run.cluster.ownership.owner, data_id=restored_data_id(restore.epoch)
+    )
     for index in steps:
         _record(run, index, host.name)
     return host.note_replaced(service, lines)

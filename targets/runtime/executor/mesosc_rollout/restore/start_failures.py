@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
-from ..hosts.report import words_after
-from ..run import Run
-from ..store import Table
+from ..base.store import Table
+from ..facts.report import words_after
+from ..run.run import Run
 
 HEAP, DATA = "heap", "data"
 Origin = Literal["restored", "previous"]

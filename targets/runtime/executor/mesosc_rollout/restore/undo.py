@@ -10,15 +10,15 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from ..errors import RolloutError
-from ..gate import relapse
-from ..hosts.connection import Command
-from ..hosts.report import NOT_RUNNING, Report, words_after
-from ..run import Run
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import START_AT_THE_TOP, listed
+from ..decisions.gate import relapse
+from ..facts.report import NOT_RUNNING, Report, words_after
+from ..run.connection import Command
+from ..run.run import Run
+from ..run.task import Result, Task
 from ..steps.step_tasks import STOP_SECONDS
-from ..store import Table
-from ..task import Result, Task
-from ..wording import START_AT_THE_TOP, listed
 from . import start_failures
 from .restore_survey import Restore, restores
 from .restore_tasks import finished, is_halted, on_server, permit_for, run_command
@@ -100,7 +100,7 @@ def remaining(run: Run, restore: Restore) -> list[str]:
 
 def was_down(run: Run, restore: Restore) -> bool:
     """Whether it is known that no server was healthy before the restore."""
-    before = [facts.reports.get(restore.plan.services.get(host, "")) for host, facts in run.facts.all().items()]
+    before = [facts.reports.get(restore.plan.services.get(host, "")) for host, facts in run.cluster.facts.items()]
     is_serving = any(each and each.is_serving is not False for each in before)
     return restore.is_new and not restore.former and not is_serving
 
@@ -201,7 +201,7 @@ def _update_facts(task: Task) -> None:
     """For the state file. A resumed run has gathered the files of the restore."""
     facts, _ = task.host.gather("", with_preflight=False)
     if not (facts.unreachable or facts.problem or facts.lock):
-        task.run.facts.put(facts, task.host.name)
+        task.run.cluster.gathered.put(facts, task.host.name)
 
 
 def _verify(task: Task, restore: Restore) -> list[str]:

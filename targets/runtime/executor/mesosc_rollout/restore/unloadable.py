@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ..run import Run
-from ..store import Table
+from ..base.store import Table
+from ..run.run import Run
 
 
 class Candidate(NamedTuple):
@@ -34,17 +34,17 @@ def note(run: Run, host: str, lines: Sequence[str]) -> list[str]:
     return others
 
 
-def advice(run: Run, time: str) -> str | None:
-    """None unless a server couldn't load the backup from `time`. The operator chose that time, so the closest archive is best."""
+def advice(run: Run, time: str) -> str:
+    """The next step if a server couldn't load the backup from `time`. The operator chose that time, so the closest archive is best."""
     listed = _candidates(run).all().values()
     if not listed:
-        return None
+        return ""
     archives = [each for own in listed for each in own]
     # The other archives of a server with corrupt data probably have the same fault.
     suspects = {each.node for each in archives if each.loadable == "no"}
     usable = [each for each in archives if each.loadable != "no"]
     if not usable:
-        return "Next: the servers have no other archive, so list all copies of the data: mesosc restore"
+        return "the servers have no other archive, so list all copies of the data: mesosc restore"
 
     def rank(each: Candidate) -> tuple[bool, float]:
         distance = abs((_parse(each.time) - _parse(time)).total_seconds())
@@ -54,7 +54,7 @@ def advice(run: Run, time: str) -> str | None:
     state = "is verified" if best.loadable == "yes" else "isn't verified yet"
     later = " (later than this one)" if best.time > time else ""
     command = f"mesosc restore {shlex.quote(best.location)}"
-    return f"Next: use the next best archive, which is from {best.time}{later} and {state}: {command}"
+    return f"use the next best archive, which is from {best.time}{later} and {state}: {command}"
 
 
 def _archives_in(host: str, catalog: Sequence[str], rejected: set[str]) -> Iterator[Candidate]:

@@ -1,1 +1,1 @@
-"""The actions of a rollout, their order, and the health checks between them."""
+"""The actions on hosts, and the health checks between them."""

@@ -7,17 +7,17 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ..advice import offer
-from ..errors import RolloutError
-from ..hosts.connection import Command
-from ..hosts.facts import Backup, parse_backups
-from ..hosts.scripts import ANY_SERVICE, backup_script
-from ..run import Done, Run
-from ..store import Table
-from ..task import Result, Task
-from ..wording import listed
-from . import schedule
-from .backups import RISKS
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions.backups import RISKS
+from ..facts.facts import Backup, parse_backups
+from ..inputs.scripts import ANY_SERVICE, backup_script
+from ..run import schedule
+from ..run.connection import Command
+from ..run.run import Done, Run
+from ..run.task import Result, Task
 
 BACKUP_SECONDS = 3600
 NO_DATA = "There is no data to back up."
@@ -52,10 +52,12 @@ def with_backup(task: Task, command: Command) -> Command:
     """Adds the script and its arguments, if the service has a backup to take on this host."""
     run, host, order = task.run, task.host.name, task.run.rollout.backups
     service = run.step(task.step).service
-    reason, facts = order.reasons.get((host, service)), run.facts.get(host)
-    if reason is None or facts is None:
+    reason = order.reasons.get((host, service))
+    if reason is None:
         return command
-    deployed = facts.records.get(service) or run.project.former_record(host, service)
+    member = run.cluster.member(run.plan.group(run.step(task.step).group), host)
+    # Without a record or a state file, the deployed version is unknown.
+    deployed = member.record if member.recorded or run.plan.is_known else None
     variables = {
         "backup_id": order.id,
         "backup_reason": reason,
@@ -104,8 +106,7 @@ def close(task: Task) -> None:
 
 def closable(run: Run, host: str) -> list[str]:
     """The host's services that have a backup from before a change that is now complete."""
-    facts = run.facts.get(host)
-    backups = [*(facts.backups if facts else ()), *(each for each in _taken(run).all().values() if each.host == host)]
+    backups = [*run.cluster.facts_of(host).backups, *(each for each in _taken(run).all().values() if each.host == host)]
     if not backups or schedule.pending_groups(run):
         return []
     if any(step.unreachable for step in run.rollout.steps if step.starts_service and run.plan.group(step.group).risk):
@@ -140,7 +141,7 @@ def _failed_while_taking(run: Run, backup: Backup) -> bool:
 
 
 def _open(run: Run) -> list[Backup]:
-    earlier = [backup for facts in run.facts.all().values() for backup in facts.backups]
+    earlier = [backup for facts in run.cluster.gathered.all().values() for backup in facts.backups]
     return sorted({*earlier, *_taken(run).all().values()}, key=lambda each: (each.time, each.service, each.host))
 
 

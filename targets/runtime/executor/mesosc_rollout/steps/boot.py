@@ -2,25 +2,21 @@
 
 from __future__ import annotations
 
-from .. import review
-from ..run import Run
-from ..store import Table
-from ..task import Result, Task
-from ..wording import listed
+from ..base.store import Table
+from ..base.wording import listed
+from ..run import review
+from ..run.run import Run
+from ..run.task import Result, Task
 
 
 def plan(run: Run) -> list[review.Entry]:
     started = {(host, step.service) for step in run.rollout.steps if step.starts_service for host in step.hosts}
-    facts, selected = run.facts.all(), set(run.rollout.selected)
+    selected = set(run.rollout.selected)
     found: dict[str, list[str]] = {}
     for group in [group for group in run.plan.groups if {"all", group.service} & set(run.scope.tags)]:
         for host in group.members:
-            if (
-                host in selected
-                and host in facts
-                and group.service in facts[host].disabled
-                and (host, group.service) not in started
-            ):
+            is_disabled = host in selected and group.service in run.cluster.facts_of(host).disabled
+            if is_disabled and (host, group.service) not in started:
                 found.setdefault(group.service, []).append(host)
     return [
         review.Entry("enable", service, tuple(own), f"{service}: enable at boot on {listed(own)}, without a restart")

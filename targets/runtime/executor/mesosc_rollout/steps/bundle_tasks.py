@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ..errors import RolloutError
-from ..hosts.connection import Command
-from ..hosts.host import COMMAND_SECONDS
-from ..run import Run
-from ..state import clients
-from ..task import Result, Task
-from .bundles import BundleChange
-from .firewall import is_firewall
+from ..base.errors import RolloutError
+from ..decisions.bundles import BundleChange
+from ..decisions.firewall import is_firewall
+from ..run import clients
+from ..run.connection import Command
+from ..run.host import COMMAND_SECONDS
+from ..run.run import Run
+from ..run.task import Result, Task
 
 HOOK_SECONDS = 300
-"""A delivery and its rollback run up to five hooks, and tasks/bundles.sh allows a minute for each."""
+"""A delivery and its rollback run up to five hooks, and host/rollout/bundles.sh allows a minute for each."""
 SILENCE_SECONDS = 15
 """How long members take to notice that their packets are dropped. ZooKeeper's usual `syncLimit` is 10 seconds."""
 
@@ -45,7 +45,7 @@ def update(task: Task, *, is_early: bool = False) -> Result:
 
 
 def _apply(task: Task, change: BundleChange) -> Sequence[str]:
-    host, owner = task.host, task.run.rollout.ownership.owner
+    host, owner = task.host, task.run.cluster.ownership.owner
     if change.action in ("remove", "close"):
         name = "remove_bundle" if change.action == "remove" else "close_ports"
         reply = host.call(change.bundle, name, change.bundle, wait=HOOK_SECONDS)
@@ -65,7 +65,7 @@ def _require_healthy(task: Task, change: BundleChange) -> None:
     """Closing ports follows the last health check, and cuts off any member that connects from an undeclared address."""
     run, host = task.run, task.host
     groups = [each for each in run.plan.groups if each.voters and host.name in each.members]
-    groups = [each for each in groups if (was := run.report(host.name, each.service)) and was.is_serving]
+    groups = [each for each in groups if run.cluster.report(host.name, each.service).is_serving]
     if groups:
         run.controller.sleep(SILENCE_SECONDS)
     for group in groups:

@@ -6,23 +6,22 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from .. import review
-from ..advice import flag, offer
-from ..errors import RolloutError
-from ..gate import is_known_relapse, relapse
-from ..hosts.report import Report
-from ..mesos import lost_logs, registration, relocation
+from ..base.advice import flag, offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..cluster import lost_logs, lost_majority
+from ..cluster.data_order import DataOrder
+from ..decisions.gate import is_known_relapse, relapse
+from ..facts.report import Report
+from ..inputs.plan import Group, Step
+from ..mesos import registration
 from ..mesos.goal import Goal, goal_after, require_no_cut_off_agents
 from ..mesos.watch import Watch, stalled_masters, watchers, with_framework_leaders
-from ..plan import Group, Step
-from ..repairs import caught_up_hosts, describe_ids, first_data_id, foreign_hosts
-from ..restore import lost_majority
-from ..run import Run
-from ..state import deployed
-from ..store import Table
-from ..task import Call, Result, Task
-from ..wording import listed
-from . import schedule
+from ..run import review, schedule, state_sync
+from ..run.run import Run
+from ..run.task import Call, Result, Task
+from . import relocation
 from .step_tasks import forget_copied_data
 
 SETTLE_SECONDS = 15
@@ -72,13 +71,13 @@ class Checkpoint:
         if self._is_skipped:
             return {}
         found = {**(self._final_checks() if self._is_last else self._checks_for_order()), **self._checks_for_step()}
-        return {key: check for key, check in found.items() if key[0] in run.rollout.reached}
+        return {key: check for key, check in found.items() if key[0] in run.cluster.reached}
 
     @cached_property
     def watch(self) -> Watch | None:
         """None if the masters needn't be asked."""
         run = self.run
-        if self._is_skipped or not watchers(run) or _lost_logs(run, run.health.get() or {}):
+        if self._is_skipped or not watchers(run) or _lost_logs(run):
             return None
         goal = goal_after(run, self.finished, self._patience_for_mesos(), is_last=self._is_last)
         roster = run.roster.get()
@@ -140,10 +139,6 @@ class Checkpoint:
         """All hosts share one deadline, however few forks there are."""
         return max(SETTLE_SECONDS, self.run.options.timeout - (self.run.controller.now() - (self.last_change or 0)))
 
-    def _was_healthy(self, host: str, group: Group) -> bool:
-        report = self.run.report(host, group.service)
-        return report is not None and report.is_serving is True
-
     def _checks_for_step(self) -> dict[tuple[str, str], Check]:
         """Restarted services must stay healthy, and services that were healthy before the step must recover."""
         run = self.run
@@ -160,8 +155,8 @@ class Checkpoint:
         found = {
             (host, group.service): Check(group.service, patience, is_required=True, may_forward=group.name in pending)
             for group in affected
-            for host in group.members
-            if self._was_healthy(host, group) and not (group is own and host in joining)
+            for host in run.cluster.serving(group.service, group.members)
+            if not (group is own and host in joining)
         }
         agents = [(host, group.service) for group in run.plan.groups if group.registers for host in group.members]
         # Without another agent to compare with, only SSH shows whether its host has died; see `without_failed_agents`.
@@ -184,8 +179,7 @@ class Checkpoint:
         joining = schedule.joining_hosts(run, group.name)
         found = {}
         for host in [host for host in dict.fromkeys([*group.members, *step.hosts]) if host not in joining]:
-            report = run.report(host, step.service)
-            is_settled = report is not None and report.status not in ("starting", "restarting", "unknown")
+            is_settled = run.cluster.report(host, step.service).status not in ("starting", "restarting", "unknown")
             if self.last_change is not None or not is_settled:
                 found[host, step.service] = Check(step.service, self._patience_before(step, host))
         return found
@@ -196,8 +190,7 @@ class Checkpoint:
             return 0
         if self.last_change is None or not step.needs_count or host not in step.needs_of:
             return SETTLE_SECONDS
-        group = self.run.plan.group(step.group)
-        healthy = [each for each in step.needs_of if self._was_healthy(each, group)]
+        healthy = self.run.cluster.serving(step.service, step.needs_of)
         return RECOVERY_SECONDS if host in healthy or len(healthy) <= step.needs_count else SETTLE_SECONDS
 
     def _final_checks(self) -> dict[tuple[str, str], Check]:
@@ -205,7 +198,7 @@ class Checkpoint:
         run, selected = self.run, set(self.run.rollout.selected)
         patience, found = self._patience(), {}
         for group in schedule.finished_groups(run):
-            reports = {host: run.report(host, group.service) for host in group.members if host in selected}
+            reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in selected}
             reports = {host: each for host, each in reports.items() if not (each and each.stop)}
             is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
             for host, report in reports.items():
@@ -278,7 +271,9 @@ def evaluate(task: Task) -> Result:
     results, checks = checkpoint.results.all(), checkpoint.checks
     # A host whose task Ansible itself has failed has no result.
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
-    run.health.put(with_framework_leaders(run, {**(run.health.get() or {}), **reports}))
+    # The goal follows from the health before the step.
+    watch = checkpoint.watch
+    run.cluster.note_reports(with_framework_leaders(run, {**run.cluster.reports, **reports}))
     forget_copied_data(run)
     stalled = sorted(stalled_masters(run, task.step).names())
     for master in stalled:
@@ -293,11 +288,11 @@ def evaluate(task: Task) -> Result:
             report = reports[host, service]
             if is_known_relapse(host, each.after_change, report) or report.status == "forwarding":
                 unhealthy.append(host)
-    findings, blamed = _findings(checkpoint.watch, reports) if checkpoint.watch else ([], [])
+    findings, blamed = _findings(watch, reports) if watch else ([], [])
     for group, members in _ensembles_without_quorum(run):
         if group.service in problems and (loss := lost_majority.certain_loss(group, members)):
             raise RolloutError(loss)
-    if run.plan.masters.service in problems and (loss := _lost_logs(run, run.health.get() or {})):
+    if run.plan.masters.service in problems and (loss := _lost_logs(run)):
         raise RolloutError(loss)
     if problems or findings:
         raise _failure(checkpoint, findings, problems, unhealthy or blamed)
@@ -306,7 +301,7 @@ def evaluate(task: Task) -> Result:
     _require_own_data(run)
     _require_one_leader(run, reports)
     if checkpoint.finished is not None:
-        deployed.save(run)
+        state_sync.save(run)
     notes = [f"The master on {host} timed out recovering the registry, and exited." for host in stalled]
     return {"msg": [" ".join([*notes, "Another master took over."])]} if stalled else {}
 
@@ -330,7 +325,7 @@ def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[
 
 def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]:
     """Each with the reports of the voters that have joined."""
-    health, found = run.health.get() or {}, []
+    health, found = run.cluster.reports, []
     for group in filter(lost_majority.is_ensemble, run.plan.groups):
         hosts = set(group.voters) - schedule.joining_hosts(run, group.name)
         reports = {host: health.get((host, group.service), Report("unreachable")) for host in hosts}
@@ -339,8 +334,8 @@ def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]
     return found
 
 
-def _lost_logs(run: Run, health: Mapping[tuple[str, str], Report]) -> str:
-    masters = run.plan.masters
+def _lost_logs(run: Run) -> str:
+    masters, health = run.plan.masters, run.cluster.reports
     hosts = set(masters.voters) - schedule.joining_hosts(run, masters.name)
     reports = {host: health[host, masters.service] for host in hosts if (host, masters.service) in health}
     return lost_logs.certain_loss(masters, reports)
@@ -383,9 +378,8 @@ def _failure(
 
 
 def _lacks_masters(run: Run) -> bool:
-    masters, health = run.plan.masters, run.health.get() or {}
-    healthy = [host for host in masters.voters if health.get((host, masters.service), Report("unknown")).is_serving]
-    return bool(masters.voters) and len(healthy) < masters.quorum
+    masters = run.plan.masters
+    return bool(masters.voters) and len(run.cluster.serving(masters.service, masters.voters)) < masters.quorum
 
 
 def _require_proven_masters(checkpoint: Checkpoint) -> None:
@@ -401,19 +395,22 @@ def _require_proven_masters(checkpoint: Checkpoint) -> None:
 def _require_own_data(run: Run) -> None:
     """A member that has started with foreign data passes every health check, and no gate follows the last step."""
     for group in [group for group in schedule.finished_groups(run) if group.voters]:
-        found = {host: run.report(host, group.service) for host in group.members}
-        reports = {host: each for host, each in found.items() if each and each.data_id and not each.stop}
-        foreign = foreign_hosts(reports, first_data_id(run.rollout.ownership.owner, group.name, ()))
-        if hosts := [host for host in foreign if host in run.rollout.selected]:
+        members = [each for each in run.cluster.members(group, group.members) if each.report.data_id]
+        order = DataOrder(
+            run.cluster.ownership.owner, group, {each.host: each.report for each in members if not each.report.stop}
+        )
+        # The next rollout resyncs a server that has caught up with a restore.
+        wrong = [host for host in order.replaceable if host not in order.caught_up]
+        if hosts := [host for host in wrong if host in run.rollout.selected]:
+            whose = "the data from before the last restore" if order.restore_epoch else "another cluster's data"
             resync = flag("resync", *(f"{host}:{group.service}" for host in hosts))
             raise RolloutError(
-                f"{group.service} on {listed(hosts)} has another cluster's data. To replace it with that of the others, add {resync}"
+                f"{group.service} on {listed(hosts)} has {whose}. To replace it with that of the others, add {resync}"
             )
-        # The next rollout resyncs a server that has missed a restore.
-        compared = {host: each for host, each in reports.items() if host not in (*foreign, *caught_up_hosts(reports))}
-        if len({each.data_id for each in compared.values()}) > 1 and set(compared) <= set(run.rollout.selected):
+        compared = {host: each for host, each in order.ids.items() if host not in (*wrong, *order.caught_up)}
+        if len(set(compared.values())) > 1 and set(compared) <= set(run.rollout.selected):
             raise RolloutError(
-                f"The members of {group.service} have different data: {describe_ids(compared)}. To compare it, "
+                f"The members of {group.service} have different data: {order.describe()}. To compare it, "
                 f"{'read their logs' if group.is_registrar else '[[restore]]'}. Find the member with the wrong data, "
                 f"and add {flag('resync', f'HOST:{group.service}')}"
             )

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from .. import gate, review
-from ..hosts.facts import Facts
-from ..hosts.report import HEALTHY, NOT_RUNNING, Report
-from ..restore import lost_majority
-from ..run import Rollout, Run
-from . import schedule
-from .turn import Batch
+from ..cluster import lost_majority
+from ..decisions import gate
+from ..facts.report import HEALTHY, NOT_RUNNING, Report
+from ..run import review, schedule
+from ..run.run import Rollout, Run
+from .batch import Batch
 
 LASTING = (*HEALTHY, *NOT_RUNNING)
 """Any other state may end while the real run waits for it."""
@@ -44,7 +43,7 @@ def first_refusal(run: Run, index: int, selected: tuple[str, ...]) -> str | None
     batch = Batch(run.within(replace(run.scope, hosts=hosts, batch=first)), index)
     reports, is_lost = {}, _has_lost_majority(run, index)
     for host in [*first, *batch.others()]:
-        known = _probed(run, host, step.service) if is_lost else run.report(host, step.service)
+        known = _probed(run, host, step.service) if is_lost else run.cluster.probed(host, step.service)
         report = NOT_JOINED if host in batch.joining else known
         if report is None or not (report.status in LASTING or is_lost):
             return None
@@ -62,4 +61,4 @@ def _has_lost_majority(run: Run, index: int) -> bool:
 
 
 def _probed(run: Run, host: str, service: str) -> Report | None:
-    return run.report(host, service) or (run.facts.get(host) or Facts()).unrecorded_members.get(service)
+    return run.cluster.probed(host, service) or run.cluster.facts_of(host).unrecorded_members.get(service)

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ..errors import RolloutError
-from ..gate import relapse
+from ..base.errors import RolloutError
+from ..decisions.gate import relapse
+from ..facts.roster import NoRoster, Roster
 from ..mesos import registration
 from ..mesos.goal import Goal, goal_after, without_failed_agents
-from ..mesos.roster import NoRoster, Roster
 from ..mesos.watch import stays, watchers
-from ..run import Run
-from ..task import Call, Result, Task
-from . import schedule
-from .turn import ELECTION_SECONDS
+from ..run import schedule
+from ..run.run import Run
+from ..run.task import Call, Result, Task
+from .batch import ELECTION_SECONDS
 
 UNHEALTHY = "The cluster is not healthy after the rollback."
 
@@ -26,12 +26,11 @@ def calls(run: Run) -> list[Call]:
     """The calls that follow the checks of the hosts that were rolled back: the other members, and then a master."""
     group = run.plan.group(run.step(_failed_step(run)).group)
     excluded = {*hosts(run), *schedule.joining_hosts(run, group.name)}
-    others = [host for host in group.voters if host not in excluded and _was_healthy(run, host, group.service)]
+    others = [host for host in run.cluster.serving(group.service, group.voters) if host not in excluded]
     # The latest reports may be from the failure, when no master was healthy.
     restored = hosts(run) if group.is_registrar else []
-    masters = sorted(
-        watchers(run), key=lambda host: (host not in restored, not _was_healthy(run, host, run.plan.masters.service))
-    )
+    healthy = run.cluster.serving(run.plan.masters.service, watchers(run))
+    masters = sorted(watchers(run), key=lambda host: (host not in restored, host not in healthy))
     return [*(Call("check_rollback", host) for host in others), *(Call("watch_rollback", host) for host in masters[:1])]
 
 
@@ -71,8 +70,8 @@ def _goal(run: Run) -> Goal:
         # Without a leader before the step, the previous files can't be expected to yield one.
         return goal_after(run, index, run.options.timeout, is_last=False) if run.roster.get() else Goal(None)
     # An agent keeps its tasks only under its previous ID.
-    reports = {host: run.report(host, step.service) for host in hosts(run)}
-    agents = {report.identity: host for host, report in reports.items() if report and report.identity}
+    reports = {host: run.cluster.report(host, step.service) for host in hosts(run)}
+    agents = {report.identity: host for host, report in reports.items() if report.identity}
     return Goal(None, registration.allowance(run, step), requires_leader=bool(agents), agents=agents)
 
 
@@ -89,8 +88,3 @@ def _failed_step(run: Run) -> int:
     if index is None:
         raise RolloutError("No step was rolled back.")
     return index
-
-
-def _was_healthy(run: Run, host: str, service: str) -> bool:
-    report = run.report(host, service)
-    return report is not None and report.is_serving is True

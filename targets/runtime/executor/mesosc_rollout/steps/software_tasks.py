@@ -4,18 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from .. import review
-from ..errors import RolloutError
-from ..gate import Permit
-from ..hosts.connection import Command, Reply
-from ..hosts.host import INSTALL_SECONDS
-from ..hosts.scripts import ANY_SERVICE
-from ..inputs_generated import Software, Tarball
-from ..run import Run
-from ..store import Table
-from ..survey import preflight, software
-from ..task import Result, Task
-from ..wording import listed
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions.gate import Permit
+from ..inputs.scripts import ANY_SERVICE
+from ..inputs.types_generated import Software, Tarball
+from ..run import preflight, review, software
+from ..run.connection import Command, Reply
+from ..run.host import INSTALL_SECONDS
+from ..run.run import Run
+from ..run.task import Result, Task
 from . import tarballs
 
 

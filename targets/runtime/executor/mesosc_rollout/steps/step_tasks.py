@@ -5,21 +5,21 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable
 
-from .. import gate
-from ..advice import offer
-from ..errors import RolloutError
-from ..hosts.connection import Command, Reply
-from ..hosts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
-from ..hosts.scripts import ANY_SERVICE
-from ..kinds import TaskName
-from ..mesos import drain, lost_logs, registration
-from ..restore import lost_majority
-from ..run import Done, Run
-from ..store import Table
-from ..survey import preflight
-from ..task import Result, Task
-from . import backup_tasks, removals, schedule, software_tasks
-from .turn import Batch
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..cluster import lost_logs, lost_majority
+from ..decisions import gate
+from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
+from ..inputs.kinds import TaskName
+from ..inputs.scripts import ANY_SERVICE
+from ..mesos import registration
+from ..run import preflight, removals, schedule
+from ..run.connection import Command, Reply
+from ..run.run import Done, Run
+from ..run.task import Result, Task
+from . import backup_tasks, drain, software_tasks
+from .batch import Batch
 
 STOP_SECONDS = 600
 """The deadline for stopping a service and replacing its files."""
@@ -54,8 +54,8 @@ def intention(run: Run, index: int) -> str:
     step, hosts = batch.step, ", ".join(batch.hosts[:5]) + (", …" if len(batch.hosts) > 5 else "")
     text = step.describe(step.kind.verb, hosts)
     probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
-    known = {host: probes.get(host) or run.report(host, step.service) for host in (*probes, *batch.hosts)}
-    leader = next((host for host, each in known.items() if each and each.is_leader and host not in batch.joining), "")
+    known = {host: probes.get(host) or run.cluster.report(host, step.service) for host in (*probes, *batch.hosts)}
+    leader = next((host for host, each in known.items() if each.is_leader and host not in batch.joining), "")
     if leader:
         text += f" (leader: {leader})"
     if step.starts_service and step.ends_healthy:
@@ -73,6 +73,9 @@ def act(task: Task) -> Result:
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
     done, lines = TASKS[batch.step.kind.task](task, batch, permit)
     run.done(task.step).put(done, task.host.name)
+    if batch.step.starts_service:
+        record = run.project.record(task.host.name, batch.step.service, batch.step.files)
+        run.cluster.note_deployed(task.host.name, batch.step.service, None if batch.step.kind.undoes else record)
     lines = task.host.note_replaced(batch.step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
@@ -138,7 +141,7 @@ Outcome = tuple[Done, list[str]]
 def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     """Puts the new files in place, or those from before the step, and restarts the service."""
     run, host, step = task.run, task.host, batch.step
-    owner, timeout, is_rollback = run.rollout.ownership.owner, run.options.timeout, step.kind.undoes
+    owner, timeout, is_rollback = run.cluster.ownership.owner, run.options.timeout, step.kind.undoes
     variables = {
         "probed": permit.status,
         "tries": str(timeout),
@@ -240,7 +243,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     variables = retirement(task, batch, permit) if step.drains or not step.service else {}
     seconds = STOP_SECONDS + (run.options.drain_timeout if variables else 0)
     variables["last_quorum"] = removals.last_quorum(run, step, host.name)
-    command = Command(ANY_SERVICE, ("stop", run.rollout.ownership.owner, *services), variables, seconds)
+    command = Command(ANY_SERVICE, ("stop", run.cluster.ownership.owner, *services), variables, seconds)
     if saved := removals.backed_up_at_stop(run, step, host.name):
         occasion = backup_tasks.WAS_HEALTHY if permit.status in HEALTHY else backup_tasks.WAS_NOT_HEALTHY
         command = backup_tasks.with_last_backup(run, command, saved, occasion)

@@ -9,8 +9,8 @@ import time
 from pathlib import Path
 from typing import NamedTuple, NoReturn
 
-from ..errors import RolloutError
-from ..inputs_generated import Tarball
+from ..base.errors import RolloutError
+from ..inputs.types_generated import Tarball
 
 SILENT_SECONDS = 60
 DOWNLOAD_SECONDS = 1800

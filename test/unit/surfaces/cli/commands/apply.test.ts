@@ -11,7 +11,7 @@ import type {
   ReviewEvent,
   StartMessage,
 } from "../../../../../src/operations/deploy/protocol.ts";
-import { endEvent } from "../../../../../src/operations/rollout/deployment.ts";
+import { endEvent } from "../../../../../src/operations/rollout/executor.ts";
 import { TextDisplay } from "../../../../../src/operations/rollout/display.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";

@@ -12,8 +12,8 @@ from types import FrameType
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
-from mesosc_rollout.errors import RolloutError, UnreachableError
-from mesosc_rollout.hosts.connection import Command, Reply, shell_input
+from mesosc_rollout.base.errors import RolloutError, UnreachableError
+from mesosc_rollout.run.connection import Command, Reply, shell_input
 
 from .controller import AnsibleController
 

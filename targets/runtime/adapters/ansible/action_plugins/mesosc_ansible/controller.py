@@ -17,12 +17,12 @@ from ansible.template import Templar
 from ansible.utils.display import Display
 
 from ansible import constants
-from mesosc_rollout.errors import RolloutError
-from mesosc_rollout.hosts.lock import Holder
+from mesosc_rollout.base.errors import RolloutError
+from mesosc_rollout.base.store import FileStore
+from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.inputs.project import Project
 from mesosc_rollout.playbook import scope_of
-from mesosc_rollout.project import Project
-from mesosc_rollout.run import Run
-from mesosc_rollout.store import FileStore
+from mesosc_rollout.run.run import Run
 
 
 @dataclass(frozen=True)

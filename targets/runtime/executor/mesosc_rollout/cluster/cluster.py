@@ -1,0 +1,182 @@
+"""The cluster as a run knows it. Only this module decides who is a member, what is deployed, and which hosts are down."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Literal
+
+from ..base.errors import RolloutError
+from ..base.options import Options
+from ..base.store import Store, Table
+from ..base.wording import START_AT_THE_TOP
+from ..facts.facts import Facts
+from ..facts.report import Report
+from ..inputs.plan import Group, Plan
+from ..inputs.project import Project
+from ..inputs.records import Record
+from .ownership import Ownership
+
+Reports = Mapping[tuple[str, str], Report]
+"""By host and service."""
+Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
+
+
+class Cluster:
+    """It is complete once the hosts have been gathered, and each action and health check updates it."""
+
+    def __init__(self, project: Project, options: Options, store: Store) -> None:
+        self.project, self.options = project, options
+        self.gathered: Table[Facts] = Table(store, "facts")
+        self.deployed: Table[Record | None] = Table(store, "deployed")
+        """The records that this run has deployed, by host and service."""
+        self._ownership: Table[Ownership] = Table(store, "ownership")
+        self._reports: Table[Reports] = Table(store, "reports")
+
+    def complete(self, ownership: Ownership) -> None:
+        self._ownership.put(ownership)
+        for name in ("facts", "ownership"):
+            vars(self).pop(name, None)
+        found = {host: {**each.retained, **each.reports} for host, each in self.facts.items()}
+        self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
+
+    def note_reports(self, reports: Reports) -> None:
+        self.reports = {**(self._reports.get() or {}), **reports}
+        self._reports.put(self.reports)
+
+    def note_deployed(self, host: str, service: str, record: Record | None) -> None:
+        """None means that the service has the record again with which the run began."""
+        self.deployed.put(record, f"{host} {service}")
+
+    @property
+    def plan(self) -> Plan:
+        return self.project.plan
+
+    @cached_property
+    def ownership(self) -> Ownership:
+        found = self._ownership.get()
+        if found is None:
+            raise RolloutError(START_AT_THE_TOP)
+        return found
+
+    @cached_property
+    def facts(self) -> dict[str, Facts]:
+        """Of the hosts that have answered: the nodes in the order of the cluster file, and then the departed hosts."""
+        facts = self.gathered.all()
+        return {
+            host: facts[host] for host in [*self.plan.nodes, *facts] if host in facts and not facts[host].unreachable
+        }
+
+    @property
+    def reached(self) -> frozenset[str]:
+        return self.ownership.reached
+
+    def facts_of(self, host: str) -> Facts:
+        """Unlike `facts`, this doesn't read the other hosts."""
+        return self.gathered.get(host) or Facts(unreachable="it wasn't contacted")
+
+    @cached_property
+    def reports(self) -> Reports:
+        """The latest health of each service that was probed."""
+        return self._reports.get() or {}
+
+    def probed(self, host: str, service: str) -> Report | None:
+        return self.reports.get((host, service))
+
+    def report(self, host: str, service: str) -> Report:
+        return self.probed(host, service) or Report("unknown")
+
+    def serving(self, service: str, hosts: Iterable[str]) -> list[str]:
+        """Those on which the service is known to be healthy."""
+        return [host for host in hosts if self.report(host, service).is_serving]
+
+    def is_gone(self, host: str) -> bool:
+        """Whether the operator has declared that the host will never return."""
+        return self._is_declared("gone", host)
+
+    def is_down(self, host: str) -> bool:
+        """Whether the operator has declared that the host is powered off or disconnected."""
+        return self._is_declared("down", host) or self.is_gone(host)
+
+    def member(self, group: Group, host: str) -> Member:
+        return Member(self, group, host, self.facts_of(host))
+
+    def members(self, group: Group, hosts: Iterable[str]) -> list[Member]:
+        return [self.member(group, host) for host in hosts]
+
+    def recorded(self, host: str, service: str) -> Record | None:
+        """The configuration that the host itself has shown. It sends no record that equals the project's."""
+        facts = self.facts_of(host)
+        is_final = facts.files.get(service) == "same"
+        return facts.records.get(service) or (self.project.record(host, service) if is_final else None)
+
+    def _is_declared(self, variable: str, host: str) -> bool:
+        return not {host, self.plan.address(host)}.isdisjoint(self.options.names(variable))
+
+
+@dataclass(frozen=True)
+class Member:
+    """The service of a group on one host. It may be about to join or to leave."""
+
+    cluster: Cluster
+    group: Group
+    host: str
+    facts: Facts
+
+    @property
+    def report(self) -> Report:
+        return self.cluster.report(self.host, self.group.service)
+
+    @property
+    def files(self) -> str:
+        """`same` as in the project, `changed` or `new`. It is `unknown` for a host that wasn't reached, or that leaves."""
+        return self.facts.files.get(self.group.service, "unknown")
+
+    @property
+    def presence(self) -> Presence:
+        """A member without mesosc's files is `imported` if it has run by other means, and `wiped` if its host was reinstalled."""
+        if self.files != "new":
+            return "unknown" if self.files == "unknown" else "deployed"
+        if self.host not in self.group.before or self.planned is None:
+            return "new"
+        former, program = self._former, self.planned.service["program"]
+        has_other_packaging = any(each.service["program"] == program for each in self.facts.records.values())
+        return "imported" if has_other_packaging or (former and "files" not in former.service) else "wiped"
+
+    @property
+    def is_installed(self) -> bool:
+        return self.presence in ("deployed", "imported")
+
+    @property
+    def has_joined(self) -> bool:
+        """The others count on a member that was wiped or can't be reached."""
+        return self.host in self.group.before or self.presence == "deployed"
+
+    @property
+    def planned(self) -> Record | None:
+        return self.cluster.project.record(self.host, self.group.service)
+
+    @property
+    def recorded(self) -> Record | None:
+        return self.cluster.recorded(self.host, self.group.service)
+
+    @property
+    def record(self) -> Record | None:
+        """Its configuration now. Where the host shows none, as for an imported service, the plan supplies it."""
+        changed = self.cluster.deployed.get(f"{self.host} {self.group.service}")
+        return changed or self.recorded or self._former or self.planned
+
+    @property
+    def pending(self) -> Record | None:
+        """The configuration that an interrupted change was deploying."""
+        return self.facts.pending.get(self.group.service)
+
+    @property
+    def voter_lists(self) -> list[Mapping[str, object]]:
+        """After an interrupted change, a server may run with either of two lists."""
+        return [each.voters for each in (self.record if self.has_joined else None, self.pending) if each]
+
+    @property
+    def _former(self) -> Record | None:
+        return self.cluster.project.former_record(self.host, self.group.service)

@@ -1,0 +1,107 @@
+"""Decides which copies of a group's data are current. `mesosc restore` ranks copies by the same rules (fixtures/data-order.json)."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from hashlib import sha256
+from typing import Literal
+
+from ..facts.report import Report
+from ..inputs.plan import Group
+
+Standing = Literal["current", "older", "foreign", "unknown"]
+"""`older` data is from before the latest restore, and `foreign` data has another history."""
+
+
+def first_data_id(owner: str, group: str, founders: Sequence[str]) -> str:
+    """The first half names the group; find-copies.ts derives it too. The second half differs if it starts empty on other hosts."""
+    own, founded = (sha256(" ".join([owner, group, *more]).encode()).hexdigest() for more in ((), founders))
+    return own[:6] + founded[6:12]
+
+
+def restored_data_id(epoch: int) -> str:
+    """Restored data gets a new ID, which later rollouts pass on to new and resynced members."""
+    return f"restore-{epoch}"
+
+
+def _restore_epoch(data_id: str) -> int:
+    """0 for data that was never restored."""
+    match = re.fullmatch(r"restore-(\d+)", data_id)
+    return int(match[1]) if match else 0
+
+
+@dataclass(frozen=True)
+class DataOrder:
+    """`reports` has the copies to compare, by host."""
+
+    owner: str
+    group: Group
+    reports: Mapping[str, Report]
+
+    @cached_property
+    def ids(self) -> dict[str, str]:
+        """By host. Imported data has no ID, and neither has that of an interrupted first start."""
+        return {host: each.data_id for host, each in self.reports.items() if each.data_id}
+
+    @cached_property
+    def current_id(self) -> str:
+        """That of the latest restore, or else the group's own, the majority's, or the leader's. Empty if that is ambiguous."""
+        counts, own = Counter(self.ids.values()), first_data_id(self.owner, self.group.name, ())[:6]
+        candidates = (
+            sorted(filter(_restore_epoch, counts), key=_restore_epoch)[-1:]
+            or [each for each in counts if each.startswith(own)]
+            or [each for each, count in counts.items() if 2 * count > len(self.ids)]
+            or [each for host, each in self.ids.items() if self.reports[host].status == "leading"]
+        )
+        return candidates[0] if len(candidates) == 1 else ""
+
+    @property
+    def restore_epoch(self) -> int:
+        return _restore_epoch(self.current_id)
+
+    def standing(self, host: str) -> Standing:
+        report = self.reports[host]
+        if report.data_id and self.current_id:
+            return "current" if report.data_id == self.current_id else "older" if self.restore_epoch else "foreign"
+        if report.data_id:
+            return "unknown"
+        if 0 < (report.epoch or 0) < self.restore_epoch:
+            return "older"
+        # After a host was reinstalled, its package may have started a standalone server.
+        has_ensemble = self.ids or any(
+            each.status in ("working", "leading", "starting") for each in self.reports.values()
+        )
+        return "foreign" if report.status == "sole" and has_ensemble else "unknown"
+
+    def hosts(self, standing: Standing) -> list[str]:
+        return [host for host in self.reports if self.standing(host) == standing]
+
+    @cached_property
+    def caught_up(self) -> list[str]:
+        """The servers that missed a restore, but serve in one epoch with a restored server. They have its data under their old ID."""
+        serving = {host: each.epoch for host, each in self.reports.items() if each.status in ("working", "leading")}
+        restored = self.hosts("current") if self.restore_epoch else []
+        epochs = {epoch for host, epoch in serving.items() if host in restored and epoch}
+        return [host for host, epoch in serving.items() if host not in restored and epoch in epochs]
+
+    @cached_property
+    def late(self) -> list[str]:
+        """The hosts that missed a restore which a majority has. Even if they serve again, their old logs remain."""
+        voters = {*self.hosts("current"), *self.caught_up}.intersection(self.group.voters)
+        return self.hosts("older") if len(voters) >= self.group.quorum else []
+
+    @property
+    def replaceable(self) -> list[str]:
+        """The hosts whose data is known to be wrong. If the IDs differ and this is empty, it is unknown whose data is right."""
+        return self.hosts("foreign") or self.late
+
+    def is_newest(self, host: str) -> bool:
+        """Whether it has a later restore than the majority, so that a resync could lose the only copy."""
+        return self.standing(host) == "current" and bool(self.hosts("older")) and not self.late
+
+    def describe(self) -> str:
+        return ", ".join(f"{host} has {self.ids[host]}" for host in sorted(self.ids))

@@ -1,0 +1,42 @@
+"""Recognizes a ZooKeeper ensemble that has lost the data of a majority. No rollout can repair that without risking writes."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from ..base.wording import listed
+from ..facts.report import Report
+from ..inputs.plan import Group
+
+WAY_OUT = "[[restore]]. It lists every copy of the data, and recommends the one that loses the fewest writes."
+POSSIBLE_LOSS = f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
+
+
+def is_ensemble(group: Group) -> bool:
+    return bool(group.voters) and not group.is_registrar
+
+
+def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
+    """Empty unless the voters without data are too many for a quorum. `reports` has every member that has joined."""
+    voters = {host: reports[host] for host in group.voters if host in reports}
+    lost = without_data(voters)
+    if not is_ensemble(group) or not lost or 2 * len(lost) < len(voters) or is_served(reports, lost):
+        return ""
+    return (
+        f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "
+        f"If a disk is only missing, put it back. Otherwise, {WAY_OUT}"
+    )
+
+
+def without_data(reports: Mapping[str, Report]) -> list[str]:
+    """After a host was reinstalled, its package may have started a standalone server."""
+    has_id = any(each.data_id for each in reports.values())
+    return [
+        host
+        for host, each in reports.items()
+        if each.data in ("lost", "none") or each.is_corrupt or (each.status == "sole" and has_id and not each.data_id)
+    ]
+
+
+def is_served(reports: Mapping[str, Report], lost: Collection[str]) -> bool:
+    return any(each.is_serving for host, each in reports.items() if host not in lost)

@@ -1,0 +1,67 @@
+"""Who votes in the middle of a membership change, and how to postpone the rest of that change."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass
+from typing import Literal
+
+from ..base.advice import placeholder
+from ..inputs.plan import Group
+from ..inputs.records import Record
+
+
+@dataclass(frozen=True)
+class Membership:
+    """The nodes that are members now, by name. The rest of a membership change is left out."""
+
+    voters: tuple[str, ...] = ()
+    observers: tuple[str, ...] = ()
+    stranded: tuple[str, ...] = ()
+    """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
+
+    @staticmethod
+    def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
+        """`records` are by host. `waiting` has the hosts that are running but not ready."""
+        voters, observers, stranded = [], [], []
+        for host, record in records.items():
+            role = _role_in(record, record)
+            if host in waiting and role == "voter":
+                seen = {_role_in(other, record) for name, other in records.items() if name != host}
+                if seen in ({"observer"}, {"absent"}):
+                    stranded.append(host)
+                    role = seen.pop()
+            if role == "observer":
+                observers.append(node_of(host))
+            elif role != "absent":
+                voters.append(node_of(host))
+        return Membership(tuple(voters), tuple(observers), tuple(stranded))
+
+    def differ_from(self, group: Group) -> bool:
+        return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
+
+    def advice(self, group: Group, repair: str = "") -> str:
+        """A resync or a full restart deploys the files of the cluster file, so they must not begin the next step of the change."""
+        observers = f", and {placeholder('observers', group.service, *self.observers)}" if self.observers else ""
+        return (
+            f"Postpone the rest of the membership change: {placeholder('voters', group.service, *self.voters)}{observers}. "
+            f"Then [[recompile]]{f' with {repair}' if repair else '.'}\nAfter that, undo your edit, and [[recompile]]."
+        )
+
+
+def quorum_in(record: Record) -> int:
+    """0 unless it is a master's."""
+    options = record.service.get("options")
+    quorum = str(options.get("quorum")) if isinstance(options, dict) else ""
+    return int(quorum) if quorum.isdecimal() else 0
+
+
+def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:
+    """What one server's list says about a member. Masters and standalone servers have no list."""
+    options = listing.service.get("options") if listing and listing.voters else None
+    if member is None or not isinstance(options, dict):
+        return "unknown"
+    line = options.get(f"server.{member.service.get('id')}")
+    if line is None:
+        return "unknown" if listing is member else "absent"
+    return "observer" if ":observer" in str(line) else "voter"

@@ -1,0 +1,114 @@
+"""Decides which hosts and services belong to this cluster."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+
+from ..base.advice import offer
+from ..base.options import Options
+from ..facts.facts import Facts
+from ..inputs.plan import Plan
+
+
+@dataclass(frozen=True)
+class Ownership:
+    owner: str
+    """The cluster's name and ID. Two clusters can have one name, so the first rollout gives each an ID."""
+    reached: frozenset[str]
+    """The hosts that have answered, without aliases."""
+    aliases: frozenset[str]
+    """Former addresses that lead to one of the nodes."""
+    own: tuple[tuple[str, str], ...]
+    """The hosts and services that were rolled out for this cluster."""
+    foreign: tuple[tuple[str, str], ...]
+    departed: tuple[str, ...]
+    """The addresses of hosts that are not in the cluster file, and may still have its services, unless they are gone."""
+    removed: frozenset[str]
+    """The addresses of hosts that the plan removes, and that an earlier run has already cleaned up. They aren't contacted."""
+    foreign_bundles: frozenset[tuple[str, str]] = frozenset()
+
+
+def ownership(
+    plan: Plan, facts: Mapping[str, Facts], options: Options, new_id: str, recorded: Collection[str]
+) -> Ownership:
+    """`facts` has the hosts that were reached, and `recorded` the addresses in the state file."""
+    adopt, gone = options.names("adopt"), options.names("gone")
+    machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
+    aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
+    owner = _stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
+    listed = _listed_addresses(plan, facts, owner)
+    # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
+    is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
+    removed = {*plan.left.values()} - {*listed, *recorded, *facts} if is_known else set()
+    # A run connects to the hosts that its nodes list. The list on a host that has left can be older.
+    nodes = {host: each for host, each in facts.items() if host in plan.nodes}
+    contacted = {*_listed_addresses(plan, nodes, owner), *(each for each in listed if each in facts or not is_known)}
+
+    def is_own(host: str, stored: str) -> bool:
+        is_adopted = "all" in adopt or host in adopt
+        return is_adopted or stored == owner or (stored == "" and plan.address(host) in listed)
+
+    services = [(host, *each) for host in facts if host not in aliases for each in facts[host].owners.items()]
+    bundles = [(host, name, each.owner) for host in facts for name, each in facts[host].bundles.items()]
+    return Ownership(
+        owner=owner,
+        reached=frozenset(facts) - aliases,
+        aliases=frozenset(aliases),
+        own=tuple((host, service) for host, service, stored in services if is_own(host, stored)),
+        foreign=tuple((host, service) for host, service, stored in services if not is_own(host, stored)),
+        departed=tuple(sorted({*contacted, *plan.left.values()} - {*plan.nodes.values(), *removed, *gone})),
+        removed=frozenset(removed),
+        foreign_bundles=frozenset((host, name) for host, name, stored in bundles if not is_own(host, stored)),
+    )
+
+
+def conflicts(plan: Plan, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
+    """A message for each service that this cluster requires, and that belongs to another one."""
+    messages = []
+    for host, service in found.foreign:
+        if service in facts[host].files:
+            messages.append(describe_conflict(plan, host, service, facts[host].owners[service]))
+    return messages
+
+
+def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
+    name = owner.partition(" ")[0]
+    other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
+    return (
+        f"{subject} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
+        f"of the two cluster files. If it belongs to {plan.cluster} now, add {offer('adopt', host)}"
+    )
+
+
+def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
+    """The nodes' services count first. If all nodes are new, the cluster is on the hosts that the plan removes."""
+    nodes = [facts[host] for host in plan.nodes if host in facts]
+    removed = [facts[address] for address in plan.left.values() if address in facts]
+    known = {*plan.nodes.values(), *plan.left.values()}
+    for owners in (
+        [owner for each in nodes for owner in each.owners.values()],
+        [owner for each in removed for owner in each.owners.values()],
+        [owner for each in nodes for owner in each.intended],
+        [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
+        # All services were removed. A list with other hosts may be that of a cluster with the same name, which still runs.
+        [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= known],
+    ):
+        counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
+        if counts:
+            return counts.most_common(1)[0][0]
+    return ""
+
+
+def _listed_addresses(plan: Plan, facts: Mapping[str, Facts], owner: str) -> set[str]:
+    listed = {
+        address for each in facts.values() for lists in (each.hosts, each.intended) for address in lists.get(owner, ())
+    }
+    # Early versions of mesosc stored no owner. Their lists are of one cluster if they overlap.
+    nodes = set(plan.nodes.values())
+    unnamed = {each.hosts[""] for each in facts.values() if "" in each.hosts}
+    for addresses in sorted(unnamed, key=lambda each: (-len(each & nodes), sorted(each))):
+        if not listed or listed & addresses:
+            listed |= addresses
+    return listed

@@ -1,0 +1,205 @@
+"""Decides which hosts take a backup before a risky change, and when a rerun keeps the backup of an earlier run.
+
+A configuration doesn't show whether it was backed up, so the hosts list their backups until the rollout is complete.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from hashlib import sha256
+
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.options import Options
+from ..base.wording import listed
+from ..cluster.cluster import Cluster, Member
+from ..facts.facts import Backup, Facts
+from ..inputs.plan import Group, Step
+from ..inputs.records import BUNDLE, SECRET, Record, differences
+
+RISKS = {"upgrade": "upgrade", "data-move": "data move", "membership": "membership change", "manual": "removal"}
+"""By the reason of an archive. Before a removal, that is the one which no version of the backup script prunes."""
+
+
+@dataclass(frozen=True)
+class BackupOrder:
+    """The arguments for the backups of one run."""
+
+    id: str = ""
+    origin: str = ""
+    reasons: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    """By host and service: the keys of RISKS for the backups to take. A master takes its own while a step has stopped it."""
+    stale: frozenset[str] = frozenset()
+    """The hosts that save their data although no member of their ensemble is known to be healthy."""
+
+
+@dataclass(frozen=True)
+class BackupSurvey:
+    """`steps` are those of `Survey`."""
+
+    cluster: Cluster
+    steps: Sequence[Step]
+    selected: Sequence[str]
+    now: float
+
+    def result(self) -> tuple[list[Step], BackupOrder]:
+        """The steps, with hosts for the backups. Raises RolloutError if no host can take a required backup."""
+        plan = self.cluster.plan
+        steps = [self._with_hosts(step) if step.kind.done_when == "backed_up" else step for step in self.steps]
+        reasons = self._masters_backups()
+        stale: set[str] = set()
+        for step in [step for step in steps if step.kind.done_when == "backed_up" and step.hosts and not step.abandons]:
+            group = plan.group(step.group)
+            reasons.update({(host, step.service): self._risk_to(group) for host in step.hosts})
+            stale.update(() if self._serving(group) else step.hosts)
+        if not reasons:
+            return steps, BackupOrder()
+        if self._begun:
+            return steps, BackupOrder(self._begun.id, self._begun.origin, reasons, frozenset(stale))
+        origin = ",".join(sorted(self._state))
+        return steps, BackupOrder(f"{plan.change}.{round(self.now)}", origin, reasons, frozenset(stale))
+
+    def _with_hosts(self, step: Step) -> Step:
+        if step.abandons:
+            stops = [each for each in self.steps if each.group == step.group and each.kind.shrinks]
+            hosts = [host for each in stops for host in each.hosts if self.cluster.plan.node(host) in step.nodes]
+            due = [
+                host
+                for host in hosts
+                if is_due_before_removal(self.cluster.facts[host], host, step.service, self.cluster.options)
+            ]
+            return replace(step, hosts=tuple(due))
+        group = self.cluster.plan.group(step.group)
+        risk = self._risk_to(group)
+        is_returning = any(each.returning for each in self.steps if each.group == group.name)
+        if not risk or is_returning or self._is_kept(group):
+            return step
+        step = replace(step, hosts=tuple(self._hosts_for(step, group)))
+        if self.cluster.plan.is_known:
+            return step
+        return replace(step, text=f"{step.service}: back up {listed(step.hosts)} before the {RISKS[risk]}")
+
+    def _masters_backups(self) -> dict[tuple[str, str], str]:
+        masters = self.cluster.plan.masters
+        hosts = [
+            each.host for each in self._installed(masters, masters.backup_nodes) if not self._is_skipped(each.host)
+        ]
+        risk = self._risk_of(masters) if hosts else ""
+        return {(host, masters.service): risk for host in hosts if risk}
+
+    def _risk_to(self, ensemble: Group) -> str:
+        return next(filter(None, (self._risk_of(self.cluster.plan.group(name)) for name in ensemble.protects)), "")
+
+    def _risk_of(self, group: Group) -> str:
+        """A plan that was carried out earlier can still have steps, which only correct drift."""
+        steps = [step for step in self.steps if step.group == group.name]
+        changes = {name for step in steps for host in step.hosts for name in _changes(self.cluster.member(group, host))}
+        if not changes or self.cluster.plan.is_known:
+            return group.risk if changes else ""
+        if changes & {"release", "packaging"}:
+            return "upgrade"
+        if changes.intersection(group.data_settings):
+            return "data-move"
+        has_data = self._installed(group, group.members)
+        return "membership" if has_data and any(step.hosts and step.changes_membership for step in steps) else ""
+
+    def _is_kept(self, ensemble: Group) -> bool:
+        """Until the change has begun, a new backup is better than an earlier one, because it has the later writes."""
+        backups = [each for each in self._backups if each.service == ensemble.service and each.host in ensemble.members]
+        if self._begun:
+            return any(each.id == self._begun.id for each in backups)
+        members = self._installed(ensemble, ensemble.members)
+        may_serve = any(each.presence == "imported" or each.report.is_serving is not False for each in members)
+        return not may_serve and any(each.change == self.cluster.plan.change for each in backups)
+
+    @cached_property
+    def _backups(self) -> list[Backup]:
+        """Oldest first."""
+        return sorted(
+            (each for facts in self.cluster.facts.values() for each in facts.backups), key=lambda each: each.time
+        )
+
+    @cached_property
+    def _begun(self) -> Backup | None:
+        """The newest backup, if it preceded this change, and a service has changed since, or may have."""
+        plan, newest = self.cluster.plan, self._backups[-1] if self._backups else None
+        if newest is None or newest.change != plan.change:
+            return None
+        origin = set(newest.origin.split(","))
+        members = {host for group in plan.groups if not group.is_batched for host in group.members}
+        if not members <= self.cluster.facts.keys():
+            # A member that was reachable for the backup may have taken the change before it was lost.
+            return None if self._state == origin else newest
+        return None if self._state <= origin else newest
+
+    @cached_property
+    def _state(self) -> set[str]:
+        """Digests of the voters that still have to leave, and of each configuration that a service has or was about to get.
+
+        An unreachable host adds no digest.
+        """
+        plan = self.cluster.plan
+        stops = [step for step in self.steps if step.kind.shrinks and step.changes_membership]
+        state = {_digest(*sorted({plan.address(host) for step in stops for host in (*step.hosts, *step.unreachable)}))}
+        for group in [group for group in plan.groups if not group.is_batched]:
+            for member in self.cluster.members(group, group.members):
+                records = [each for each in (member.recorded, member.pending) if each]
+                state.update(_digest(plan.address(member.host), _settings(each)) for each in records)
+        return state
+
+    def _hosts_for(self, step: Step, group: Group) -> list[str]:
+        """The healthy members, because the others may lack recent writes. If there are none, every member with data."""
+        if "all" in self.cluster.options.names("skip_backup"):
+            return []
+        resynced = {host for each in self.steps if each.group == group.name for host in each.resync}
+        members = [each for each in self._installed(group, step.nodes) if each.host not in resynced]
+        serving = self._serving(group)
+        able = [each.host for each in members if (each.host in serving if serving else each.report.data == "present")]
+        hosts = [host for host in able if not self._is_skipped(host)]
+        if not hosts:
+            raise RolloutError(
+                f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
+                "a server must be reachable, healthy, and not in [[variable skip_backup]]. "
+                f"To continue without a backup, add {offer('skip_backup', 'all')}"
+            )
+        # If --limit excludes them all, the rollout pauses before this step.
+        return [host for host in hosts if host in self.selected] or hosts
+
+    def _installed(self, group: Group, hosts: Sequence[str]) -> list[Member]:
+        return [each for each in self.cluster.members(group, hosts) if each.is_installed]
+
+    def _serving(self, group: Group) -> list[str]:
+        """An imported server has no report yet. If it isn't healthy, its backup fails."""
+        members = self._installed(group, group.members)
+        return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
+
+    def _is_skipped(self, host: str) -> bool:
+        return not {"all", host}.isdisjoint(self.cluster.options.names("skip_backup"))
+
+
+def _changes(member: Member) -> list[str]:
+    planned = member.planned
+    if planned is None or member.files == "new":
+        return ["all settings"]
+    if member.files == "changed" and member.recorded is None:
+        # The deployed version is unknown, so the change may be an upgrade.
+        return ["release"]
+    return [name for record in (member.recorded, member.pending) if record for name in differences(record, planned)]
+
+
+def is_due_before_removal(facts: Facts, host: str, service: str, options: Options) -> bool:
+    """Every member with a backup script saves its data, healthy or not. A rerun does so again, for the later writes."""
+    return f"{BUNDLE}{service}-backup" in facts.bundles and {"all", host}.isdisjoint(options.names("skip_backup"))
+
+
+def _settings(record: Record) -> str:
+    """Leaves out the digests of files and secrets, which depend on the checkout."""
+    settings = {name: value for name, value in record.service.items() if name not in ("files", "role")}
+    return SECRET.sub("", json.dumps(settings, sort_keys=True))
+
+
+def _digest(*words: str) -> str:
+    return sha256(" ".join(words).encode()).hexdigest()[:8]

@@ -1,0 +1,114 @@
+"""Determines which bundles of node-level files a run has to deliver or remove."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..cluster.ownership import describe_conflict
+from ..inputs.kinds import KINDS, Action, Kind
+from ..inputs.plan import Step
+from ..inputs.records import BUNDLE, Record
+
+
+@dataclass(frozen=True)
+class BundleChange:
+    host: str
+    bundle: str
+    """With the prefix `BUNDLE`, or else the service whose scripts are updated."""
+    action: Action
+    service: str
+    """The service that the files work with; empty if there is none."""
+    is_early: bool = False
+    """Whether it precedes the steps; see firewall.py."""
+    blocks_steps: bool = False
+    """Whether the steps need it."""
+    rules: str = ""
+    """A firewall's temporary rules."""
+
+    @property
+    def kind(self) -> Kind:
+        return KINDS[self.action]
+
+    @property
+    def delivers(self) -> bool:
+        return self.kind.delivers
+
+    @property
+    def updates_scripts(self) -> bool:
+        return not self.bundle.startswith(BUNDLE)
+
+    @property
+    def name(self) -> str:
+        return f"{self.bundle}-scripts" if self.updates_scripts else self.bundle[len(BUNDLE) :]
+
+    @property
+    def key(self) -> str:
+        return f"{self.host} {self.bundle} {self.action}"
+
+
+def bundle_changes(cluster: Cluster) -> list[BundleChange]:
+    """The hosts alone decide, so no state file is needed. Raises RolloutError for a bundle of another cluster."""
+    project, facts, ownership, changes = cluster.project, cluster.facts, cluster.ownership, []
+    for host in [host for host in facts if host not in ownership.aliases]:
+        planned, found = project.bundles(host), facts[host].bundles
+        # A new bundle may need the paths of a removed one.
+        for bundle, deployed in found.items():
+            if bundle not in planned and (host, bundle) not in ownership.foreign_bundles:
+                changes.append(BundleChange(host, bundle, "remove", _service_of(deployed.record)))
+        for bundle, record in planned.items():
+            if bundle not in found:
+                changes.append(BundleChange(host, bundle, "install", _service_of(record)))
+            elif (host, bundle) in ownership.foreign_bundles:
+                raise RolloutError(describe_conflict(project.plan, host, bundle[len(BUNDLE) :], found[bundle].owner))
+            elif found[bundle].state != "same" or found[bundle].owner != ownership.owner:
+                action: Action = "repair" if found[bundle].state == "drifted" else "update"
+                changes.append(BundleChange(host, bundle, action, _service_of(record)))
+    return changes
+
+
+def script_updates(cluster: Cluster, steps: Sequence[Step]) -> list[BundleChange]:
+    """A service that a step starts gets its new scripts with its other files."""
+    started = {(host, step.service) for step in steps if step.starts_service for host in step.hosts}
+    return [
+        BundleChange(host, service, "update", service)
+        for host, facts in cluster.facts.items()
+        for service in sorted(facts.old_scripts)
+        if host in cluster.reached and (host, service) not in started
+    ]
+
+
+def describe_planned(changes: Iterable[BundleChange]) -> list[str]:
+    """`zookeeper-backup: update on z1 and z2, without a restart`"""
+    return [f"{each[0].name}: {each[0].kind.verb} on {_hosts(each)}, without a restart" for each in grouped(changes)]
+
+
+def around(
+    steps: Iterable[str], changes: Sequence[BundleChange], describe: Callable[[Iterable[BundleChange]], list[str]]
+) -> list[str]:
+    """The lines of the steps and of the changes, in the order of the run."""
+    early, late = [each for each in changes if each.is_early], [each for each in changes if not each.is_early]
+    return [*describe(early), *steps, *describe(late)]
+
+
+def describe_done(changes: Iterable[BundleChange]) -> list[str]:
+    return [f"{each[0].kind.past} {each[0].name} on {_hosts(each)}." for each in grouped(changes)]
+
+
+def grouped(changes: Iterable[BundleChange]) -> list[list[BundleChange]]:
+    """The same change on several hosts is one step."""
+    steps: dict[tuple[str, str], list[BundleChange]] = {}
+    for change in changes:
+        steps.setdefault((change.bundle, change.action), []).append(change)
+    return list(steps.values())
+
+
+def _hosts(changes: Iterable[BundleChange]) -> str:
+    return listed(each.host for each in changes)
+
+
+def _service_of(record: Record | None) -> str:
+    return str(record.service.get("service", "")) if record else ""

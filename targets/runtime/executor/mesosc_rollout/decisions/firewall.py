@@ -1,0 +1,153 @@
+"""Splits the change of a firewall in two: ports open before the steps, and close after them.
+
+In between, a host admits both the deployed and the new connections. The hosts' facts alone decide, so no state file is needed.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..facts.facts import DeployedBundle
+from ..facts.findings import Finding
+from ..inputs.firewall_rules import (
+    SSH_PORT,
+    SUFFIX,
+    Rule,
+    from_addresses,
+    is_dropped,
+    may_admit,
+    parse_rules,
+    temporary_file,
+    union,
+)
+from ..inputs.plan import Step
+from ..inputs.records import BUNDLE
+from .bundles import BundleChange
+
+
+def is_firewall(bundle: str) -> bool:
+    return bundle.endswith(SUFFIX)
+
+
+class FirewallSurvey:
+    def __init__(self, cluster: Cluster, steps: Sequence[Step]) -> None:
+        project, facts, ownership = cluster.project, cluster.facts, cluster.ownership
+        self.cluster, self.plan, self.facts = cluster, cluster.plan, facts
+        self.planned = {
+            (host, name): parse_rules(record.service.get("settings", {}))
+            for host in self.plan.nodes
+            for name, record in project.bundles(host).items()
+            if is_firewall(name)
+        }
+        self.deployed = {
+            (host, name): _deployed_rules(host, name, bundle)
+            for host in facts
+            for name, bundle in facts[host].bundles.items()
+            if is_firewall(name) and host not in ownership.aliases and (host, name) not in ownership.foreign_bundles
+        }
+        members = {host for group in self.plan.groups for host in group.members}
+        self.unrestricted = members - {host for host, _ in self.planned}
+        reached = {key: rules for key, rules in self.planned.items() if key[0] in facts}
+        self.is_in_transition = any(step.hosts for step in steps) and reached != self.deployed
+        joining = [host for step in steps if step.kind.grows for host in step.hosts]
+        leaving = [host for step in steps if step.kind.shrinks for host in step.hosts]
+        # A host that was down when it was removed still has rules that list it, but the nodes have shut it out since.
+        on_nodes = union(*(rules for (host, _), rules in self.deployed.items() if host in self.plan.nodes))
+        self.everywhere = union({**union(*self.deployed.values()), **on_nodes}, *self.planned.values())
+        departed = [host for host in leaving if host not in self.plan.nodes]
+        self.shut_out = {host for host in departed if on_nodes and not may_admit(on_nodes, host)}
+        meeting = [host for host in leaving if host not in self.shut_out]
+        # These hosts meet only during the rollout, and may have no rules that list them.
+        self.replaced = from_addresses(map(self.plan.address, [*joining, *meeting] if joining and meeting else []))
+        self.leaving = {*leaving, *ownership.departed} - ownership.aliases
+        # A service that restarts without an owner was deployed by other means, or its host was reinstalled. If other hosts
+        # have a firewall, their rules list everyone who connects during the steps, so the difference doesn't matter.
+        restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
+        unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
+        self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
+
+    def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
+        """The clients that are connected to a host, and that its new rules don't admit. Leaving members disconnect anyway."""
+        expected = {self.plan.address(host) for host in self.leaving}
+        # A connection to a host that is down stays listed until it times out.
+        expected.update(self.plan.address(host) for host in self.plan.nodes if self.cluster.is_down(host))
+        expected.update(*(self.facts[host].source_addresses for host in self.leaving if host in self.facts))
+        changing = {(each.host, each.bundle) for each in changes}
+        for (host, bundle), rules in self.planned.items():
+            connections = self.facts[host].connections if (host, bundle) in changing else ()
+            if connections is None:
+                problem = "its connections can't be listed, so the firewall may cut off a client"
+                yield host, _finding("unknown", problem, "check that awk and od work, and that /proc is mounted")
+            cut: dict[str, list[str]] = {}
+            for port, source in connections or ():
+                if is_dropped(rules, port, source) and source not in expected and not self.cluster.is_down(source):
+                    cut.setdefault(source, []).append(str(port))
+            for source, ports in cut.items():
+                problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
+                yield host, _finding(source, problem, "declare that address in a `client`, or disconnect it")
+
+    def _may_be_serving(self, host: str) -> bool:
+        connections = self.facts[host].connections if host in self.facts else None
+        return host in self.plan.imported or connections is None or any(port != SSH_PORT for port, _ in connections)
+
+    def staged(self, changes: Sequence[BundleChange]) -> list[BundleChange]:
+        """Replaces the changes of firewalls, and keeps those of other bundles."""
+        own = {(each.host, each.bundle): each for each in changes if is_firewall(each.bundle)}
+        result = [each for each in changes if not is_firewall(each.bundle)]
+        for host, bundle in {**self.planned, **self.deployed}:
+            if host in self.facts:
+                result += self._stages(host, bundle, own.get((host, bundle)))
+        return result
+
+    def _stages(self, host: str, bundle: str, change: BundleChange | None) -> Iterator[BundleChange]:
+        deployed, planned = self.deployed.get((host, bundle)), self.planned.get((host, bundle))
+        # A host without a firewall admits everything, and so does the union.
+        if change and host in self.unrestricted:
+            yield replace(change, is_early=True, blocks_steps=True)
+            return
+        if change and (host in self.shut_out or (deployed is None and host in self.in_use)):
+            yield change
+            return
+        rules = self._during_steps(union(deployed or {}, planned or {}))
+        has_temporary = deployed is not None and self.facts[host].bundles[bundle].temporary_rules is not None
+        text = temporary_file(bundle[len(BUNDLE) :], rules) if rules != planned or has_temporary else ""
+        opening = BundleChange(host, bundle, "open", "", is_early=True, blocks_steps=rules != deployed, rules=text)
+        if change and planned is not None:
+            yield replace(opening, action=change.action)
+        elif opening.blocks_steps:
+            yield opening
+        if change and planned is None:
+            yield change
+        elif text:
+            yield BundleChange(host, bundle, "close", "", rules=text)
+
+    def _during_steps(self, rules: dict[str, Rule]) -> dict[str, Rule]:
+        """A joining host has no deployed rules, and a leaving host no new ones, so they get the sources from the other hosts."""
+        if not self.is_in_transition:
+            return rules
+        return {
+            name: rule | Rule(sources=self.everywhere[name].sources) | self.replaced for name, rule in rules.items()
+        }
+
+
+def _finding(source: str, problem: str, remedy: str) -> Finding:
+    """Each address has its own code, so that accepting one client doesn't accept another."""
+    code = f"connected:{source}"
+    return Finding(f"{problem} [{code}]", remedy, code, cuts_clients=True)
+
+
+def _deployed_rules(host: str, name: str, bundle: DeployedBundle) -> dict[str, Rule]:
+    try:
+        temporary = {} if bundle.temporary_rules is None else json.loads(bundle.temporary_rules)
+        settings = bundle.record.service.get("settings", {}) if bundle.record else {}
+        return union(parse_rules(settings), parse_rules(temporary))
+    except ValueError as error:
+        raise RolloutError(
+            f"The firewall rules on {host} are damaged ({error}), so the connections that it admits are unknown. "
+            f"Copy /etc/mesosc/{name[len(BUNDLE) :]}.rollout.nft from another host, or delete it."
+        ) from error

@@ -1,0 +1,570 @@
+"""The gate that every disruptive action passes: stopping or restarting a service, moving its data, installing its package.
+
+Each rule returns the reason for refusing the action, or None. Rules rely only on facts that are known and fresh.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import combinations
+
+from ..base.advice import flag, offer, placeholder, start_command
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster import lost_logs, lost_majority
+from ..cluster.data_order import DataOrder
+from ..cluster.membership import Membership
+from ..facts.report import NOT_RUNNING, Report
+from ..inputs.plan import Group, Step
+
+RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA)"
+FINISH_FIRST = "If an interrupted membership change has left no quorum, finish it with its own cluster file first."
+
+MAX_AGE = 45
+"""How many seconds a probe stays valid."""
+
+UNREACHED = Report("unreachable")
+
+
+@dataclass(frozen=True)
+class Permit:
+    """Proof that a host has passed the gate."""
+
+    expires: tuple[str, int]
+    """A boot ID and an uptime of that host. A command that was stuck in the network or in a frozen host is refused."""
+    data_id: str
+    """The ID of the data that the group shares."""
+    is_group_down: bool
+    status: str
+    """The state of the service on that host."""
+
+
+@dataclass(frozen=True)
+class Turn:
+    """The input of the rules."""
+
+    step: Step
+    group: Group
+    batch: tuple[str, ...]
+    """The hosts that take the step now."""
+    hosts: tuple[str, ...]
+    """The hosts of the batch that this verdict applies to."""
+    probes: Sequence[tuple[str, Report]]
+    """The probes of this step, in their order."""
+    reports: Mapping[str, Report]
+    """The latest probe of each host in this turn."""
+    previous: Mapping[str, Report | None]
+    """The hosts that took the step earlier and must still be healthy, with their report at that time."""
+    unfinished: Sequence[str]
+    """The hosts whose turn has passed without a result."""
+    joining: frozenset[str]
+    """The members that haven't joined yet. A service on these hosts was started by its package, or by another cluster."""
+    missing: Sequence[str]
+    """The unreachable members that this membership change requires."""
+    excluded: Sequence[str]
+    """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
+    upcoming: Sequence[str]
+    """The hosts that later steps start to end that downtime."""
+    simultaneous: int
+    """How many hosts have to start together to end that downtime."""
+    leaving: Sequence[str]
+    """The hosts that are members until their turn in this or a later step."""
+    configured_quorum: int
+    """For masters: the setting that applies after this turn."""
+    present: Membership
+    owner: str
+    first_data_id: str
+    """The ID that the group's data gets if no member has one."""
+    forks: int
+    timeout: int
+    now: float
+
+    def report(self, host: str) -> Report:
+        return self.reports.get(host, UNREACHED)
+
+    def describe(self, hosts: Sequence[str]) -> str:
+        return "; ".join(self.report(host).describe(host) for host in hosts)
+
+    def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
+        return [
+            host
+            for host in hosts
+            if host in self.reports and host != without and host not in self.joining and self.report(host).is_serving
+        ]
+
+    def holds_history(self, host: str) -> bool:
+        """Whether the host's data is meant to be the group's."""
+        is_discarded = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
+        return host not in self.joining and host not in self.step.resync and not is_discarded
+
+    @property
+    def order(self) -> DataOrder:
+        return DataOrder(self.owner, self.group, {h: each for h, each in self.reports.items() if self.holds_history(h)})
+
+    @property
+    def foreign(self) -> list[str]:
+        return self.order.replaceable
+
+    @property
+    def caught_up(self) -> list[str]:
+        return DataOrder(self.owner, self.group, self.reports).caught_up
+
+    @property
+    def damaged(self) -> list[str]:
+        """The members that need a resync."""
+        hosts = {*self.foreign, *self.step.resync}.difference(self.previous)
+        for host, report in self.reports.items():
+            if (report.has_lost_data or report.is_corrupt) and host not in self.joining:
+                hosts.add(host)
+        return [host for host in self.group.members if host in hosts]
+
+    @property
+    def resync(self) -> str:
+        """A server with foreign data may be healthy, and `resync` spares that unless it names the service."""
+        foreign = self.foreign
+        names = [f"{host}:{self.step.service}" if host in foreign else host for host in self.damaged]
+        names = [name for name in names if name not in self.step.resync]
+        if not names:
+            return "the same [[variable resync]]"
+        return flag("resync", *names) if foreign else offer("resync", *names)
+
+
+def permit(turn: Turn, host: str) -> Permit:
+    """Raises RolloutError if a rule refuses."""
+    if refusal := refusal_by(RULES, turn):
+        raise RolloutError(
+            f"{refusal}\n{listed(turn.hosts)} {'was' if len(turn.hosts) == 1 else 'were'} not changed.",
+            _relapsed(turn),
+        )
+    boot, uptime = turn.report(host).clock
+    # With fewer forks than hosts, some start when the first ones are healthy.
+    seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
+    is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
+    data_id = next(iter(turn.order.ids.values()), turn.first_data_id)
+    return Permit((boot, uptime + seconds), data_id, is_group_down, turn.report(host).status)
+
+
+def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:
+    """The first refusal. Its own advice may not work during a membership change, or after a majority is lost."""
+    for rule in rules:
+        if (refusal := rule(turn)) is None:
+            continue
+        if not turn.group.voters or rule in (lock_is_held, port_is_owned, facts_are_fresh):
+            return refusal
+        if postponed := _resync_before_membership_change(turn):
+            return postponed
+        members = [host for host in {*turn.group.voters, *turn.step.needs_of} if host not in turn.joining]
+        reports = {host: turn.report(host) for host in members}
+        # A member that rejects the credentials runs, so only its data can be in doubt.
+        running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
+        suspects = [host for host in members if host in turn.damaged or host not in running]
+        has_majority = not members or 2 * len(suspects) < len(members)
+        recovery = lost_logs if turn.group.is_registrar else lost_majority
+        advised = refusal if has_majority else f"{refusal}\n{recovery.POSSIBLE_LOSS}"
+        return recovery.certain_loss(turn.group, reports) or advised
+    return None
+
+
+def lock_is_held(turn: Turn) -> str | None:
+    lost = [host for host, report in turn.reports.items() if report.is_reached and not report.has_lock]
+    return f"This run has lost its lock on {listed(lost)}: another run has taken over." if lost else None
+
+
+def hosts_are_ready(turn: Turn) -> str | None:
+    service = turn.step.service
+    for host in turn.hosts:
+        report = turn.report(host)
+        if report.status in ("unreachable", "busy"):
+            return f"{report.describe(host)}."
+        is_member = turn.step.drains or not turn.step.is_fresh(host)
+        is_rolling = turn.step.starts_service and is_member and not turn.step.is_full_restart
+        if report.status == "refused" and is_rolling:
+            return (
+                f"{service} on {report.describe(host)}, so its health is unknown. "
+                f"If its certificates have expired, {RENEW}. Then [[recompile]], to "
+                f"restart all members at once with {flag('full_restart', service)}. "
+                f"To restart it without health checks, add {offer('unchecked', service)}"
+            )
+    return None
+
+
+def previous_hosts_are_healthy(turn: Turn) -> str | None:
+    if turn.unfinished:
+        return f"{listed(turn.unfinished)} didn't finish this step."
+    for host, then in turn.previous.items():
+        problem = relapse(host, then, turn.report(host))
+        if problem is not None:
+            return f"{turn.step.service} was healthy after its restart, but now {problem}."
+    return None
+
+
+def data_is_in_place(turn: Turn) -> str | None:
+    """A member that had data and has none now is not a new member."""
+    step = turn.step
+    for host in turn.hosts if step.starts_service or step.source else ():
+        report, subject = turn.report(host), f"{step.service} on {host}"
+        if report.data == "unmounted":
+            return f"{subject} keeps its data on {report.data_detail}, which is not mounted. Mount it."
+        if report.data == "unknown":
+            return f"The data of {subject} can't be checked: {report.data_detail}"
+        is_fresh = step.is_fresh(host) or (bool(step.source) and host != step.source)
+        if not is_fresh and report.has_lost_data:
+            return (
+                f"{subject} is a member, but has no data in {report.data_detail}. If its disk is missing, restore it. "
+                f"If the data is lost, add {offer('resync', host)} to copy it from the other members."
+            )
+    return None
+
+
+def no_empty_majority(turn: Turn) -> str | None:
+    """Members without data must not be able to elect a leader, if another member has data."""
+    step, group = turn.step, turn.group
+    synced = {*turn.previous, *turn.caught_up}
+    for host in [host for host in turn.hosts if host in step.resync]:
+        waiting = [each for each in step.resync if each == host or each not in synced]
+        sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
+        if len(turn.healthy(sources)) < group.quorum:
+            also = [
+                f"{each} is in [[variable resync]] too" for each in waiting if each != host and each in group.voters
+            ]
+            found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
+            problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
+            return " ".join([problem, *_advice_for_sources(turn, sources)])
+    fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
+    holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
+    if len(fresh) >= group.quorum and holders:
+        return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. [[Replan]]."
+    return None
+
+
+def port_is_owned(turn: Turn) -> str | None:
+    for host in turn.hosts:
+        if turn.report(host).intruder:
+            return (
+                f"On {host}, {turn.report(host).intruder}, which is not part of the service {turn.step.service}. "
+                "Stop that process, on this host only, and [[again]]."
+            )
+    return None
+
+
+def members_share_one_history(turn: Turn) -> str | None:
+    """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
+    service = turn.step.service
+    if not turn.group.voters:
+        return None
+    advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{service}')}"
+    if not turn.group.is_registrar:
+        advice = f"To compare their data, [[restore]]. {advice}"
+    if turn.foreign:
+        advice = f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
+    ids = turn.order.ids
+    if len(set(ids.values())) > 1:
+        return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
+    leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
+    if len(leaders) > 1 and turn.step.needs_count > 0:
+        return (
+            f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, [[again]]. "
+            f"If both remain leaders, each has its own data. {advice}"
+        )
+    positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
+    for host in [host for host in turn.reports if turn.holds_history(host)]:
+        report = turn.report(host)
+        if report.data != "present" or report.data_id:
+            continue
+        if report.status == "sole" and ids:
+            return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
+        if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
+            return (
+                f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
+                "[[Again]]. If it is this cluster's data and the service hangs, stop the service first."
+            )
+    for (one, earlier), (other, later) in combinations(positions, 2):
+        if later < earlier:
+            return (
+                f"{service} on {one} and {other} don't share their data: {one} was at transaction {earlier:#x}, "
+                f"and then {other} was at {later:#x}. {advice}"
+            )
+    return None
+
+
+def membership_change_reaches_all(turn: Turn) -> str | None:
+    """Members that miss a change of the voters could form a quorum of their own."""
+    step = turn.step
+    if turn.missing:
+        return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
+    others = [host for host in turn.group.voters if host not in turn.batch and host not in turn.joining]
+    absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
+    ends_downtime = step.wait == "together" or (step.starts_service and step.ends_healthy and step.needs_count == 0)
+    if absent and step.changes_membership and ends_downtime:
+        return " ".join(
+            [f"This step can't end without the vote of {listed(absent)}.", *_advice_for_members(turn, absent)]
+        )
+    return _missing_leavers(turn)
+
+
+def _missing_leavers(turn: Turn) -> str | None:
+    """The plan counts on the votes of masters that leave later. Their data can't be checked, so a start isn't advised."""
+    leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
+    down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
+    stops = turn.hosts if turn.step.kind.shrinks else ()
+    is_short = len(turn.present.voters) - len([*down, *stops]) < turn.configured_quorum
+    if down and is_short and turn.step.ends_healthy and (not stops or turn.healthy(stops)):
+        return f"{turn.describe(down)}, and this step can't end without its vote. {turn.present.advice(turn.group)}"
+    return None
+
+
+def quorum_remains(turn: Turn) -> str | None:
+    step, group = turn.step, turn.group
+    if step.kind.leaves_stopped or (step.wait == "together" and not step.changes_membership):
+        return None
+    for host in turn.hosts:
+        healthy = turn.healthy(step.needs_of, without=host)
+        if turn.report(host).is_leader:
+            healthy += [each for each in step.shut_out if turn.report(each).status == "starting"]
+        if len(healthy) >= step.needs_count or _is_expendable(turn, host) or _rolls_back_leaderless_masters(turn):
+            continue
+        others = [each for each in step.needs_of if each != host and each not in healthy]
+        problem = (
+            f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
+            f"but {turn.describe(others)}."
+        )
+        if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
+            return " ".join([problem, *_advice_for_members(turn, others)])
+        if any(turn.report(each).is_serving is None for each in others):
+            return (
+                f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
+                f"If you are sure that {step.service} is down, {flag('full_restart', step.service)} restarts all members at once."
+            )
+        return (
+            f"{problem} With no healthy member, a rolling restart can't help. "
+            f"To restart all members at once, add {offer('full_restart', step.service)}"
+        )
+    return _premature_election(turn)
+
+
+def _premature_election(turn: Turn) -> str | None:
+    """Servers vote for the successor of a replaced server, but can't follow it until they have its address."""
+    step = turn.step
+    if not step.keeps_leader or step.wait != "each" or step.kind.undoes:
+        return None
+    leaders = [host for host in turn.hosts if turn.report(host).is_leader and host not in step.resync]
+    waiting = [host for host in step.hosts if host in turn.group.voters and host not in (*turn.batch, *turn.previous)]
+    if not leaders or not waiting:
+        return None
+    return (
+        f"{listed(leaders)} is the leader of {step.service}, and an election can fail until {listed(waiting)} has the "
+        "address of the new server. [[Again]] for the whole cluster."
+    )
+
+
+def retained_server_can_vote(turn: Turn) -> str | None:
+    """The next run restarts a leaving server that leads, and does without one that is unhealthy."""
+    step, report = turn.step, turn.report(turn.step.retained)
+    if not step.retained:
+        return None
+    if not report.is_serving or report.data != "present" or step.retained in turn.foreign:
+        problem = (
+            f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
+        )
+        return f"{problem}, and this step needs its vote. Repair it, or [[recompile]] to continue with a full restart."
+    if report.is_leader and (step.kind.task == "extend" or (step.starts_service and not step.files)):
+        return f"{step.retained} has become the leader of {step.service}, so a restarted server couldn't rejoin. [[Again]]."
+    return None
+
+
+def downtime_will_end(turn: Turn) -> str | None:
+    """A step with downtime only begins if enough voters can finish it."""
+    step, group = turn.step, turn.group
+    if turn.excluded:
+        return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without [[limit]]."
+    upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
+    for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
+        refusal = rule(upcoming)
+        if refusal is not None:
+            return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
+    if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
+        later = [*(step.hosts if step.starts_service else ()), *turn.upcoming]
+        members = tuple(host for host in later if host not in turn.joining)
+        if refusal := hosts_are_ready(replace(turn, step=replace(step, action="restart"), hosts=members)):
+            return f"This step takes {step.service} down until its members have restarted. {refusal}"
+    if step.changes_membership and set(turn.upcoming).intersection(turn.damaged):
+        return " ".join([f"This step takes {step.service} down.", *_advice_for_members(turn, ())])
+    required = min(group.quorum, turn.simultaneous)
+    if turn.forks < required:
+        return f"{required} members of {step.service} have to start at the same time. [[Forks {required}]]"
+    if step.wait != "together" or not group.voters:
+        return None
+    absent = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
+    absent += [host for host in group.voters if turn.report(host).stop and host not in turn.batch]
+    if len(group.voters) - len(absent) < group.quorum:
+        return f"{step.service} would have no quorum after this step: {turn.describe(absent)}."
+    return None
+
+
+def host_can_rejoin(turn: Turn) -> str | None:
+    """Open connections outlive an expired certificate or a wrong host name. A restart ends them, and a new member has none."""
+    step = turn.step
+    override = f"To skip the health checks, add {offer('unchecked', step.service)}"
+    for host in turn.hosts if step.connects_to_peers else ():
+        report, is_new = turn.report(host), step.kind.grows
+        if report.blocker and not is_new:
+            return (
+                f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}. Correct that. {override}"
+            )
+        peers = turn.healthy(turn.group.voters, without=host)
+        expired = [peer for peer in peers if turn.report(peer).has_expired or peer in report.expired_peers]
+        unread = [peer for peer in peers if turn.report(peer).has_expired is None]
+        blockers = {
+            **{peer: f"openssl can't read the certificate of {peer} to check its expiry" for peer in unread},
+            **{peer: f"the certificate of {peer} has expired" for peer in expired},
+            **report.peer_blockers,
+        }
+        blocked = expired if is_new else [peer for peer in peers if peer in blockers]
+        # A member that is down has nothing to lose, unless it is certain to fail.
+        if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
+            peer, restart = blocked[0], flag("full_restart", step.service)
+            action = f"join {peer}" if is_new else f"rejoin {peer} after a restart"
+            problem = f"{step.service} on {host} couldn't {action}: {blockers[peer]}."
+            if peer not in expired:
+                return f"{problem} If this rollout corrects that, restart all members at once with {restart}"
+            if turn.present.differ_from(turn.group):
+                return f"{problem} To recover, {RENEW}. {turn.present.advice(turn.group, restart)}"
+            return f"{problem} To recover, {RENEW}. Then [[recompile]], to restart all members at once with {restart}"
+    return None
+
+
+def facts_are_fresh(turn: Turn) -> str | None:
+    if turn.step.wait == "together":
+        return None
+    counted = {*turn.healthy(turn.step.needs_of), *(turn.previous if turn.group.voters else ())}
+    stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
+    if not stale:
+        return None
+    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. [[Again]]."
+
+
+RULES: list[Callable[[Turn], str | None]] = [
+    lock_is_held,
+    hosts_are_ready,
+    retained_server_can_vote,
+    previous_hosts_are_healthy,
+    membership_change_reaches_all,
+    port_is_owned,
+    data_is_in_place,
+    members_share_one_history,
+    no_empty_majority,
+    quorum_remains,
+    downtime_will_end,
+    host_can_rejoin,
+    facts_are_fresh,
+]
+FORESEEABLE = (
+    membership_change_reaches_all,
+    port_is_owned,
+    data_is_in_place,
+    no_empty_majority,
+    quorum_remains,
+    downtime_will_end,
+)
+"""The rules that need neither the lock nor consecutive probes. A review applies them too, to warn early."""
+
+
+def relapse(host: str, then: Report | None, now: Report) -> str | None:
+    """Why a service that was healthy after its restart doesn't count as healthy now."""
+    if now.intruder:
+        return f"on {host}, {now.intruder}, which is not part of the service"
+    if not now.is_serving:
+        return now.describe(host)
+    if then is not None and now.has_exited_since(then):
+        return f"{host} has exited and was started again"
+    return None
+
+
+def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
+    return now.is_serving is not None and relapse(host, then, now) is not None
+
+
+def _relapsed(turn: Turn) -> list[str]:
+    return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
+
+
+def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
+    """`hosts` are unhealthy. A damaged member comes first: starting it could spread its data."""
+    if turn.damaged:
+        return [f"{_describe_damage(turn)}. Restore that data, or [[again]] with {turn.resync}"]
+    return _advice_to_start(turn, hosts)
+
+
+def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
+    """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
+    if set(sources).isdisjoint(turn.damaged):
+        return _advice_to_start(turn, sources)
+    unusable = set(turn.damaged).difference(turn.caught_up)
+    has_quorum = len(turn.healthy([host for host in turn.group.voters if host not in unusable])) >= turn.group.quorum
+    return _advice_for_members(turn, sources) if has_quorum else []
+
+
+def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
+    if halted := [host for host in hosts if turn.report(host).stop]:
+        return [f"Run {start_command(turn.step.service, halted)}, and [[again]]."]
+    # An imported server that isn't running counts as new.
+    members = [host for host in hosts if host in turn.group.members and host not in turn.joining]
+    if stopped := [host for host in members if turn.report(host).status in ("stopped", "new")]:
+        if turn.leaving and list(turn.order.ids) == stopped:
+            # Its data can only be compared with that of members.
+            return [turn.present.advice(turn.group)]
+        return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
+    is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
+    if is_waiting and turn.step.changes_membership:
+        return [FINISH_FIRST]
+    if is_waiting and turn.step.files:
+        restart = offer("full_restart", turn.step.service)
+        return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
+    return []
+
+
+def _describe_damage(turn: Turn) -> str:
+    def describe(host: str) -> str:
+        if host in turn.foreign:
+            return f"{host} has different data from the others"
+        if turn.report(host).is_corrupt:
+            return f"{host} has corrupt data"
+        return f"{host} has no data" if turn.report(host).data in ("lost", "none") else f"{host} awaits its resync"
+
+    return "; ".join(map(describe, turn.damaged))
+
+
+def _resync_before_membership_change(turn: Turn) -> str:
+    """Empty if no member is damaged, if this step can resync it, or if the intact members are no majority."""
+    step, group, present, damaged = turn.step, turn.group, turn.present, turn.damaged
+    if not damaged or not present.differ_from(group):
+        return ""
+    sources = [host for host in turn.healthy(group.voters) if host not in damaged]
+    is_possible = step.kind.restarts_in_place and set(damaged) <= set(step.nodes) and len(sources) >= group.quorum
+    is_possible = is_possible and step.ends_healthy and not turn.upcoming
+    is_down = not turn.healthy([host for host in turn.reports if host not in damaged])
+    if is_possible or is_down or 2 * len(set(present.voters).difference(damaged)) <= len(present.voters):
+        return ""
+    return f"The members of {step.service} can't change: {_describe_damage(turn)}. {present.advice(group, turn.resync)}"
+
+
+def _rolls_back_leaderless_masters(turn: Turn) -> bool:
+    """If the new settings keep every master from leading, the elected one is never ready, and there is no service to protect."""
+    is_leaderless = all(turn.report(host).status in ("working", "starting", "restarting") for host in turn.group.voters)
+    return turn.step.kind.undoes and turn.group.is_registrar and is_leaderless
+
+
+def _is_expendable(turn: Turn, host: str) -> bool:
+    """Whether the host is known to serve no clients, so that the step can only help."""
+    step, group, report = turn.step, turn.group, turn.report(host)
+    if host in turn.present.stranded and host not in group.voters:
+        return True
+    if step.kind.shrinks:
+        is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
+        return report.status in NOT_RUNNING or is_outsider
+    # `no_empty_majority` requires the majority for a resync.
+    if (step.changes_membership and host not in step.resync) or report.is_serving is not False:
+        return False
+    # Among members that are all down, it can't become healthy on its own.
+    return step.kind.undoes or len(group.voters) < 2 or bool(turn.healthy(group.voters))

@@ -1,0 +1,51 @@
+"""Adapts a membership change of the masters to the replicated logs that they have."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from ..facts.report import NOT_RUNNING, Report
+from ..inputs.plan import Group, Step
+
+
+def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
+    """A new master copies its log from a quorum. If too few masters stay, that includes those that a later step removes."""
+    result = list(steps)
+    for index, step in enumerate(steps):
+        stops = [each for each in steps[index:] if each.group == group.name and each.kind.shrinks]
+        sources = (*step.needs_of, *(host for each in stops for host in (*each.hosts, *each.unreachable)))
+        quorum = (len(sources) + 1) // 2 + 1
+        if step.group == group.name and step.joins and 0 < step.needs_count < quorum <= len(sources):
+            result[index] = replace(step, needs_of=sources, needs_count=quorum)
+    return result
+
+
+def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str, Report]) -> list[Step]:
+    """Replaces the membership change of masters that are all stopped with a full restart, in which new masters keep their logs.
+
+    Masters have no list of their peers, so only their logs decide who votes. The gate requires a log on each of them.
+    `reports` has an entry for each host that was reached.
+    """
+    places = [index for index, step in enumerate(steps) if step.group == group.name]
+    own = [steps[index] for index in places]
+    starts = [step for step in own if step.starts_service]
+    stops = [step for step in own if step.kind.shrinks and not step.starts_service]
+    is_first_rollout = not stops and all(step.kind.grows for step in starts)
+    is_pending = any(step.changes_membership and step.hosts for step in own)
+    is_down = all(each.status in NOT_RUNNING for each in reports.values()) and set(group.members) <= set(reports)
+    if is_first_rollout or not (starts and is_pending and is_down) or any(step.source in reports for step in own):
+        return list(steps)
+    restart = Step(
+        "restart",
+        service=group.service,
+        group=group.name,
+        hosts=group.members,
+        may_install=any(step.may_install for step in starts),
+        moves_data=any(step.moves_data for step in starts),
+        has_data=True,
+    )
+    # Each step ends with a check for a leader, so the former masters are removed after the restart.
+    skipped = [replace(step, hosts=(), unreachable=()) for step in own if step not in stops]
+    replacements = dict(zip(places, [restart, *stops, *skipped]))
+    return [replacements.get(index, step) for index, step in enumerate(steps)]

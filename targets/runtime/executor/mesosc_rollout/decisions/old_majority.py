@@ -1,0 +1,51 @@
+"""Refuses a membership change that replaces a lost majority of an ensemble, which may have had the last writes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster import lost_majority
+from ..cluster.cluster import Cluster
+from ..inputs.plan import Step
+from ..inputs.records import Record
+
+
+def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
+    """`unrecorded` are the unreachable former hosts whose services are unknown."""
+    facts = cluster.facts
+    for group in filter(lost_majority.is_ensemble, cluster.plan.groups):
+        own = [step for step in steps if step.group == group.name]
+        if not any(step.hosts and step.changes_membership for step in own):
+            continue
+        stops = [step for step in own if step.kind.shrinks and step.changes_membership]
+        joining = [host for step in own if step.joins for host in step.hosts]
+        hosts = [host for host in (*group.members, *(host for step in stops for host in step.hosts)) if host in facts]
+        peers = {host: _deployed_voters(cluster.member(group, host).record) for host in hosts if host not in joining}
+        reports = {host: each for host in peers if peers[host] and (each := facts[host].reports.get(group.service))}
+        # Unlike a member whose first start was interrupted, a reinstalled host has no record of any rollout.
+        blank = [host for host in joining if cluster.ownership.owner not in {*facts[host].hosts, *facts[host].intended}]
+        addresses = {address for each in peers.values() for address in each}
+        lost = [
+            *(host for step in stops for host in step.unreachable),
+            *unrecorded,
+            *(host for host in blank if cluster.plan.address(host) in addresses),
+            *lost_majority.without_data(reports),
+        ]
+        survivors = [host for host in reports if host not in lost]
+        # Such a minority may have taken no part in a write.
+        is_minority = len(survivors) < len(lost) and any(2 * len(survivors) < len(peers[host]) for host in survivors)
+        if is_minority and not lost_majority.is_served(reports, lost):
+            raise RolloutError(
+                f"{group.service} has lost its majority with {listed(lost)}. A membership change would continue with the "
+                f"data of {listed(survivors)}, which may lack acknowledged writes. Repair the lost hosts, or else "
+                f"{lost_majority.WAY_OUT}"
+            )
+
+
+def _deployed_voters(record: Record | None) -> list[str]:
+    """The addresses of the voters in a server's configuration. Empty for an observer."""
+    if record is None or f"server.{record.service.get('id')}" not in record.voters:
+        return []
+    return [str(each.get("host") if isinstance(each, dict) else each) for each in record.voters.values()]

@@ -1,0 +1,91 @@
+"""Decides whether a leaving ZooKeeper server can vote until the end. See src/operations/plan/strategy/overlap.ts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import cast
+
+from ..base.errors import RolloutError
+from ..cluster.cluster import Cluster
+from ..inputs.plan import Group, Step
+from ..inputs.records import Record
+
+Voters = Mapping[str, object]
+
+
+@dataclass(frozen=True)
+class Overlap:
+    cluster: Cluster
+    group: Group
+
+    def applied_to(self, steps: Sequence[Step], remaining: Callable[[Step], Step]) -> list[Step]:
+        """Keeps the number of steps. `remaining` finds the hosts that haven't taken a step."""
+        # The other steps of the group are backups, and removals of hosts that an earlier rollout couldn't reach.
+        slots = [index for index, step in enumerate(steps) if step.group == self.group.name and step.changes_membership]
+        own, record = [steps[index] for index in slots], self._usable_record()
+        if record and any(step.kind.shrinks and step.hosts for step in own) and self._have_shared_quorum(record):
+            chosen = self._with_leaver(own, record)
+        else:
+            chosen = self._fallback(remaining)
+        result = list(steps)
+        # Changes to clients refer to the last step, so that one is never empty.
+        for index in reversed(slots):
+            result[index] = chosen.pop() if chosen else Step("stop")
+        return result
+
+    @property
+    def _host(self) -> str:
+        return self.cluster.plan.host(self.group.retained)
+
+    @cached_property
+    def _final(self) -> Voters:
+        record = self.cluster.member(self.group, self.group.voters[0]).planned
+        return record.voters if record else {}
+
+    def _usable_record(self) -> Record | None:
+        """The record of the leaving server, if it is known to serve the ensemble's data."""
+        service, facts = self.group.service, self.cluster.facts_of(self._host)
+        report = facts.retained.get(service)
+        if report is None or not report.is_serving or report.status == "sole" or report.intruder:
+            return None
+        members = [self.cluster.probed(host, service) for host in self.group.members]
+        has_data = report.data == "present" and any(each and each.data_id == report.data_id for each in members)
+        return facts.records.get(service) if has_data and service not in facts.pending else None
+
+    def _have_shared_quorum(self, leaving: Record) -> bool:
+        """Besides the list of all four voters, only one may be in use: the final one, or the one that the phase replaces."""
+        own = f"server.{leaving.service.get('id')}"
+        four = {**self._final, own: leaving.voters.get(own)}
+        old = {name: each for name, each in four.items() if name != self.group.added_line.partition("=")[0]}
+        voters = self.cluster.members(self.group, self.cluster.reached.intersection(self.group.voters))
+        lists = [leaving.voters, *(each for voter in voters for each in voter.voter_lists)]
+        return any(all(each in (four, other) for each in lists) for other in (old, self._final))
+
+    def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
+        options = cast("Mapping[str, object]", record.service["options"])
+        extended = record.with_service(options={**options, **self._final})
+        has_restarts = any(step.hosts for step in steps if step.starts_service)
+        voters = self.cluster.members(self.group, self.group.voters)
+        shut_out = tuple(each.host for each in voters if self._final in each.voter_lists)
+
+        def surveyed(step: Step) -> Step:
+            step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
+            if step.starts_service:
+                return step
+            is_due = extended != record if step.files else has_restarts
+            line = extended.line if step.kind.task == "extend" else ""
+            return replace(step, hosts=(self._host,) if is_due else (), record=line, shut_out=shut_out)
+
+        return [step if step.kind.shrinks else surveyed(step) for step in steps]
+
+    def _fallback(self, remaining: Callable[[Step], Step]) -> list[Step]:
+        steps, service = [remaining(step) for step in self.group.fallback], self.group.service
+        # A second start would discard its data.
+        for host in [host for step in steps if step.joins for host in step.hosts]:
+            if service in self.cluster.facts_of(host).records:
+                raise RolloutError(
+                    f"{service} on {host} has joined, but {self.group.retained} can't vote until the end. [[Replan]]."
+                )
+        return steps

@@ -1,0 +1,60 @@
+"""Infers each service's progress through the plan from the hosts' records, so that no run depends on an earlier one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ..base.errors import RolloutError
+from ..cluster.cluster import Cluster, Member
+from ..inputs.project import Project
+from ..inputs.records import Record, differences
+
+
+@dataclass(frozen=True)
+class Progress:
+    phase: int
+    """How many of the group's configurations, its phases and then the final one, the service has completed."""
+    changes: tuple[str, ...] = ()
+    """Without a plan: the settings that differ from the cluster file."""
+
+
+def progress_of(cluster: Cluster) -> dict[tuple[str, str], Progress]:
+    """By host and service. Raises RolloutError if a host has drifted from the plan."""
+    members = [each for group in cluster.plan.groups for each in cluster.members(group, group.members)]
+    return {(each.host, each.group.service): _progress(each) for each in members if each.host in cluster.reached}
+
+
+def _progress(member: Member) -> Progress:
+    project, group, host, facts = member.cluster.project, member.group, member.host, member.facts
+    service, phases = group.service, [*group.files, ""]
+    deployed = facts.records.get(service)
+    if deployed is None:
+        if member.files == "same":
+            return Progress(len(phases))
+        if host in group.before and service in facts.ended:
+            raise RolloutError(f"Another rollout has removed {service} from {host}. [[Replan]].")
+        return Progress(0)
+    planned = [project.record(host, service, files) for files in phases]
+    # After an interrupted change, the service may run with either record.
+    reached = [_phase_of(each, planned) for each in (deployed, member.pending or deployed)]
+    if reached[0] > 0:
+        return Progress(min(reached))
+    expected = project.former_record(host, service) or project.record(host, service)
+    changes = tuple(_drift(project, deployed, expected)) if expected else ("all settings",)
+    if changes and project.plan.is_known:
+        raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
+    return Progress(0, changes)
+
+
+def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
+    """An import records servers under the names of their nodes, and `mesosc plan` treats those as equal to their addresses."""
+    if not differences(deployed, expected):
+        return []
+    addresses = {**project.plan.left, **project.plan.nodes}
+    return differences(deployed.with_hosts(addresses), expected.with_hosts(addresses))
+
+
+def _phase_of(record: Record, planned: Sequence[Record | None]) -> int:
+    """0 if it is none of the planned ones."""
+    return max((number for number, each in enumerate(planned, 1) if each and not differences(record, each)), default=0)

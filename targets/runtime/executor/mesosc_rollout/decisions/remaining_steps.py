@@ -1,0 +1,271 @@
+"""Determines which hosts still have to take which step. plan.json defines the steps and their order."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..cluster.data_order import DataOrder
+from ..facts.report import Report
+from ..inputs.plan import Group, Step
+from ..inputs.state_file import State
+from . import master_logs
+from .overlap import Overlap
+from .progress import progress_of
+from .returning_data import ReturningData
+from .succession import with_fallbacks
+
+
+class Survey:
+    """The methods raise RolloutError if the plan doesn't match the hosts."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster, self.plan, self.options, self.ownership = (
+            cluster,
+            cluster.plan,
+            cluster.options,
+            cluster.ownership,
+        )
+        self.facts = {host: each for host, each in cluster.facts.items() if host in cluster.reached}
+        self.progress = progress_of(cluster)
+        members = {(host, group.service) for group in self.plan.groups for host in group.members}
+        self.unwanted = [each for each in self.ownership.own if each not in members]
+
+    def steps(self, state: State) -> list[Step]:
+        """One for each step of rollout.yml: those of the plan, spare ones for each group, and one for leftovers."""
+        steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
+        for group in self.plan.groups:
+            if group.retained:
+                steps = Overlap(self.cluster, group).applied_to(steps, self._remaining)
+            steps = self._with_repairs(steps, group)
+            self._require_interrupted_hosts(steps, group)
+            busy = {host for step in steps if step.service == group.service for host in step.hosts}
+            count = len(steps) + max(len(each) for each in group.in_advance.values())
+            steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
+            steps += [Step("stop")] * (count - len(steps))
+        steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
+        steps = [self._as_requested(steps, index) for index in range(len(steps))]
+        return [*steps, self._leftovers(self._services(steps))]
+
+    def _with_restored_logs(self, steps: list[Step]) -> list[Step]:
+        masters = self.plan.masters
+        if masters.service not in self.options.names("full_restart"):
+            return steps
+        hosts = [*masters.members, *(step.source for step in steps if step.group == masters.name)]
+        reports = {
+            host: self.cluster.probed(host, masters.service) or Report("new") for host in hosts if host in self.facts
+        }
+        return master_logs.restarted_together(steps, masters, reports)
+
+    def _services(self, steps: Sequence[Step]) -> set[str]:
+        return {step.service for step in steps} | {group.service for group in self.plan.groups}
+
+    def _remaining(self, step: Step) -> Step:
+        """A step of the plan, with the hosts that haven't taken it."""
+        if step.kind.done_when in ("backed_up", "overlap"):
+            # `BackupSurvey` or `Overlap` decides that from the other steps.
+            return step
+        hosts = [self.plan.host(node) for node in step.nodes]
+        reached = [host for host in hosts if host in self.facts]
+        settled = self.ownership.aliases | self.ownership.removed
+        unreachable = [host for host in hosts if host not in self.facts and host not in settled]
+        todo = {"deployed": self._to_change, "removed": self._to_stop}[step.kind.done_when](step, reached)
+        return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
+
+    def _to_stop(self, step: Step, hosts: Sequence[str]) -> list[str]:
+        present = [host for host in hosts if step.service in self.facts[host].leaving]
+        own = [host for host in present if (host, step.service) not in self.ownership.foreign]
+        # A server that moves to another ensemble may have started there already.
+        return [host for host in own if self._phase(host, step.service) == 0]
+
+    def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
+        service = step.service
+        phase = [*self.plan.group(step.group).files, ""].index(step.files) + 1
+        phases = sorted(self._phase(host, service) for host in hosts)
+        # A host that was down meanwhile skips the phases that all others have left. A membership change waits for it.
+        if not step.changes_membership and len(phases) > 1 and phases[1] > phase:
+            return []
+        # If all others have left that phase nevertheless, the host took the step, and was reinstalled.
+        members = sorted(self._phase(host, service) for host in self.plan.group(step.group).members)
+        if len(members) > 2 and members[1] > phase:
+            return []
+        # The source of a copy only gets its new files after the copy.
+        if step.source and self._phase(step.source, service) >= phase:
+            return []
+        # Equal settings can come with different files.
+        is_last_restart = step.kind.restarts_in_place and step.files == ""
+        return [
+            host
+            for host in hosts
+            if self._phase(host, service) < phase or (is_last_restart and self.facts[host].files.get(service) != "same")
+        ]
+
+    def _phase(self, host: str, service: str) -> int:
+        return self.progress[host, service].phase if (host, service) in self.progress else 0
+
+    def _to_restart(self, group: Group) -> list[str]:
+        """The members whose files have drifted, or whose restart the operator has requested."""
+        service, reached = group.service, [host for host in group.members if host in self.facts]
+        if service in (*self.options.names("restart"), *self.options.names("full_restart")):
+            return reached
+        resync = self._to_resync(group)
+        return [host for host in reached if self.facts[host].files.get(service) != "same" or host in resync]
+
+    def _to_resync(self, group: Group) -> list[str]:
+        late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
+        resynced = {*late, *self._requested_resyncs(group)}
+        return [host for host in group.members if host in resynced]
+
+    def _requested_resyncs(self, group: Group) -> list[str]:
+        """`NODE:SERVICE` always applies. `NODE` spares healthy services and the newest data, so it does no harm if it stays set."""
+        requested = self.options.names("resync") if group.voters else ()
+        reports = {host: self.cluster.report(host, group.service) for host in group.members if host in self.facts}
+        order = DataOrder(self.ownership.owner, group, reports)
+        return [
+            host
+            for host, report in reports.items()
+            if f"{host}:{group.service}" in requested
+            or (host in requested and not report.is_serving and not order.is_newest(host))
+        ]
+
+    def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
+        """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""
+        own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
+        first = steps[own[0]] if own else None
+        if first is None or not first.kind.restarts_in_place:
+            return steps
+        is_full = self._is_full_restart(first, steps)
+        if first.files != "" or first.changes_membership:
+            # Only a member that has taken this step can take it again, unless it has no other step.
+            requested = self._to_restart(group) if is_full else self._to_resync(group)
+            is_last = first.files == "" and len(own) == 1
+            added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
+        else:
+            busy = {host for index in own for host in steps[index].hosts}
+            idle = [host for host in self._to_restart(group) if host not in busy]
+            resync, serving = self._to_resync(group), self.cluster.serving(group.service, idle)
+            added = [host for host in idle if is_full or host in resync or host not in serving]
+        return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
+
+    def _require_interrupted_hosts(self, steps: Sequence[Step], group: Group) -> None:
+        """After a reboot, a voter runs with the files of its interrupted change, which the planned steps may not fit."""
+        own = [step for step in steps if step.group == group.name and step.hosts and step.starts_service]
+        planned = {host for step in own for host in (*step.hosts, *step.nodes)}
+        for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
+            if group.service in self.facts[host].pending and (own[0].files or own[0].wait != "each"):
+                raise RolloutError(
+                    f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
+                )
+
+    def _unplanned(self, group: Group, busy: set[str]) -> list[Step]:
+        """Steps for what the plan doesn't cover: drift, requested restarts, and everything if there was no state file."""
+        service = group.service
+        todo = [host for host in self._to_restart(group) if host not in busy]
+        leaving = [host for host, name in self.unwanted if name == service and host not in busy]
+        if not todo and not leaving:
+            return []
+        if leaving and self.plan.is_known:
+            raise RolloutError(f"{service} is still on {listed(leaving)}, which the plan doesn't cover. [[Replan]].")
+        new = [] if self.plan.is_known else [host for host in todo if self.facts[host].files.get(service) == "new"]
+        joining = [host for host in new if host in group.voters or not group.voters]
+        unreachable = [host for host in group.voters if host not in self.facts]
+        if unreachable and (joining or leaving):
+            raise RolloutError(
+                f"The members of {service} change, and {listed(unreachable)} can't be reached. Without a state file, it is "
+                "unknown which members have the data. Repair the connection, or remove the node from the cluster file."
+            )
+        steps = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
+        watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
+        changes = {host: self.progress[host, service].changes for host in todo}
+        is_watched = any(watched[host].intersection(changes[host]) for host in todo)
+        is_interrupted = self._has_vacated_hosts() or (leaving and self._have_different_lists(group, new))
+        if steps is None or is_watched or (group.voters and any(changes.values()) and is_interrupted):
+            raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
+        parts = {
+            "staying": [host for host in group.members if host not in new],
+            "joining": joining,
+            "first": joining[:1],
+            "rest": joining[1:],
+            "observers": [host for host in new if host not in joining],
+            "leaving": leaving,
+        }
+        installs = any(self._may_lack_package(host, service) for host in todo)
+        return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
+
+    def _may_lack_package(self, host: str, service: str) -> bool:
+        """Drift, or a requested restart, is no reason to run the operator's install command."""
+        facts = self.facts[host]
+        is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
+        return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
+
+    def _have_different_lists(self, group: Group, new: Sequence[str]) -> bool:
+        voters = self.cluster.members(group, (host for host in group.voters if host not in new))
+        return len({frozenset(each) for voter in voters for each in voter.voter_lists}) > 1
+
+    def _has_vacated_hosts(self) -> bool:
+        """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""
+        occupied = {host for host, _ in self.ownership.own}
+        return any(host in self.facts and host not in occupied for host in self.ownership.departed)
+
+    def _is_full_restart(self, step: Step, steps: Sequence[Step]) -> bool:
+        """In a membership change, it only applies if nothing is left but to give the members their new list."""
+        if step.service not in self.options.names("full_restart"):
+            return False
+        changes = [each for each in steps if each.group == step.group and each.hosts and each.changes_membership]
+        return not step.changes_membership or changes == [step]
+
+    def _as_requested(self, steps: Sequence[Step], index: int) -> Step:
+        """Applies `mesosc_resync` and `mesosc_full_restart`."""
+        step, earlier = steps[index], steps[:index]
+        group = self.plan.group(step.group)
+        if step.kind.grows and not step.joins:
+            # These hosts start with a copy of the data, which they can lose too.
+            return _with_resync_text(
+                replace(step, resync=tuple(host for host in self._to_resync(group) if host in step.hosts))
+            )
+        if not step.kind.restarts_in_place:
+            return step
+        restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
+        step = replace(step, resync=tuple(host for host in self._to_resync(group) if host not in restarted))
+        if self._is_full_restart(steps[index], steps):
+            text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
+            step = replace(step, wait="together", is_full_restart=True, text=text)
+        return _with_resync_text(step)
+
+    def _leftovers(self, covered: set[str]) -> Step:
+        """Removes the services that neither the cluster file nor the plan has."""
+        services = [each for each in self.unwanted if each[1] not in covered]
+        hosts = dict.fromkeys(host for host, _ in services)
+        leftovers = {host: tuple(name for where, name in services if where == host) for host in hosts}
+        text = f"stop {', '.join(sorted({name for _, name in services}))}"
+        return Step("stop", text=text, hosts=tuple(hosts), leftovers=leftovers)
+
+
+def _with_resync_text(step: Step) -> Step:
+    hosts = [host for host in step.hosts if host in step.resync]
+    if not hosts:
+        return step
+    start = f"{step.service}:" if len(hosts) == len(step.hosts) and step.wait == "each" else f"{step.text};"
+    return replace(
+        step, text=f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
+    )
+
+
+def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
+    """Replaces the placeholders in a step that was planned in advance."""
+    hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
+    needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]
+    text = step.text_for_one if len(hosts) == 1 else step.text
+    return replace(
+        step,
+        text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.source else hosts), text),
+        hosts=tuple(hosts),
+        needs_of=tuple(needed),
+        # Only voters were counted when the step was planned.
+        needs_count=step.needs_count if group.voters else min(step.needs_count, max(0, len(needed) - 1)),
+        source=parts[step.source][0] if step.source else "",
+    )

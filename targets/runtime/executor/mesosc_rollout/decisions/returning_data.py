@@ -1,0 +1,248 @@
+"""Starts an ensemble or the masters with the data that their hosts kept when they were removed.
+
+Each acknowledged write is on a quorum of the former voters. So the first election is safe if only former voters with their data
+take part, and if it needs at least as many votes as before. All other members join afterward, without data.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from ..base.advice import flag
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..cluster.data_order import DataOrder
+from ..facts.facts import Facts
+from ..facts.report import NOT_RUNNING, Report
+from ..inputs.plan import Group, Step
+
+
+@dataclass(frozen=True)
+class ReturningData:
+    cluster: Cluster
+    group: Group
+
+    def applied_to(self, steps: list[Step]) -> list[Step]:
+        """May add one step. Raises RolloutError if the group would start without data that it had."""
+        group = self.group
+        own = [index for index, step in enumerate(steps) if step.group == group.name and step.starts_service]
+        first = next((index for index in own if steps[index].joins and steps[index].hosts), None)
+        if first is None or not group.voters or group.role in self.cluster.options.names("start_empty"):
+            return steps
+        self._require_own_data()
+        if self._is_in_service or not self._former:
+            return steps
+        problem = "" if self._has_restored_logs else self._problem()
+        if problem and not self._deployed and self._is_used_elsewhere():
+            return steps
+        if problem:
+            raise RolloutError(self._refusal(problem))
+        result = [
+            replace(step, hosts=tuple(host for host in step.hosts if host not in group.voters))
+            if index in own
+            else step
+            for index, step in enumerate(steps)
+        ]
+        result[first] = self._first_start(steps[first])
+        if late := [host for host in group.voters if host not in self._holders]:
+            free = next((index for index in own if index > first and not result[index].hosts), len(result))
+            result[free : free + 1] = [self._late_start(steps[first], late)]
+        return result
+
+    def _require_own_data(self) -> None:
+        """Voters that join would replace their copies with the data of a voter that has missed the removal, and perhaps a restore."""
+        service = self.group.service
+        copies = {
+            host: facts.unused_data[service]
+            for host, facts in self._voters.items()
+            if service in facts.unused_data and facts.ended.get(service, 0) != 0 and host not in self._deployed
+        }
+        order, ids = self._order({**copies, **self._deployed}), {each.data_id for each in self._deployed.values()}
+        rivals = [
+            host
+            for host, each in copies.items()
+            if each.data_id not in ("", *ids) and order.standing(host) != "foreign"
+        ]
+        if not self._deployed or not rivals:
+            return
+        if not order.restore_epoch:
+            is_decided = self._is_in_service and len(rivals) < self.group.quorum
+        elif order.current_id not in ids:
+            is_decided = False
+        else:
+            # `_problem` requires a quorum of the restored copies.
+            is_decided = self._is_in_service or bool(self._former)
+        if not is_decided:
+            role, deployed = self.group.role, listed(self._deployed)
+            raise RolloutError(
+                f"{role} has run on {listed(rivals)} before, but {service} on {deployed} has different data, which may be "
+                f"older: {order.describe()}.\nTo start from the newest copy, {self._recovery}.\n"
+                f"To move the other copies aside and keep the data on {deployed}, add {flag('start_empty', role)}"
+            )
+
+    def _order(self, reports: Mapping[str, Report]) -> DataOrder:
+        return DataOrder(self.cluster.ownership.owner, self.group, reports)
+
+    def _first_start(self, planned: Step) -> Step:
+        hosts = tuple(
+            host for host in self._holders if self.cluster.facts[host].files.get(self.group.service) != "same"
+        )
+        is_as_planned = planned.wait == "together" and set(planned.hosts) == set(hosts)
+        return replace(
+            planned,
+            text=planned.text if is_as_planned else f"{planned.service}: start {listed(hosts)} together",
+            hosts=hosts,
+            returning=hosts,
+            data_id=min(self._ids, default=""),
+            wait="together",
+            needs_count=0,
+            files="",
+        )
+
+    def _late_start(self, planned: Step, hosts: Sequence[str]) -> Step:
+        return replace(
+            planned,
+            text=f"{planned.service}: start {listed(hosts)} empty, and copy the data from the other members",
+            number=0,
+            hosts=tuple(hosts),
+            wait="each",
+            needs_of=tuple(self._holders),
+            needs_count=len(self._holders),
+            files="",
+        )
+
+    @cached_property
+    def _voters(self) -> dict[str, Facts]:
+        return {host: self.cluster.facts[host] for host in self.group.voters if host in self.cluster.facts}
+
+    @cached_property
+    def _deployed(self) -> dict[str, Report]:
+        """The voters that an interrupted removal has left, or that an interrupted return has started."""
+        return {each.host: each.report for each in self.cluster.members(self.group, self._voters) if each.has_joined}
+
+    @cached_property
+    def _is_in_service(self) -> bool:
+        """Then the deployed voters have all writes of their data."""
+        return len(self._deployed) >= self.group.quorum or any(each.is_serving for each in self._deployed.values())
+
+    @cached_property
+    def _former(self) -> dict[str, Report]:
+        """The other voters that may have been members when the group was removed."""
+        service = self.group.service
+        unused = {host: report for host, facts in self._voters.items() if (report := facts.unused_data.get(service))}
+        ids = [each.data_id for each in unused.values() if each.data_id]
+        newest = max((each.epoch or 0 for each in self._deployed.values()), default=-1)
+
+        def is_former(host: str, report: Report) -> bool:
+            ended = self.cluster.facts[host].ended
+            if service not in ended:
+                # The service has a different name now, or /var/lib/mesosc was lost.
+                return not self._deployed and ids.count(report.data_id) >= self.group.quorum
+            if self._deployed and all(each.data_id != report.data_id for each in self._deployed.values()):
+                return False
+            quorum = ended[service]
+            if quorum is None:
+                # The host may also have left a group that went on.
+                return report.data != "none" and (report.epoch or 0) > newest
+            return quorum > 0 and (report.epoch or newest) >= newest
+
+        return {host: report for host, report in unused.items() if is_former(host, report)}
+
+    @cached_property
+    def _copies(self) -> dict[str, Report]:
+        reports = {**self._deployed, **self._former}
+        return {
+            host: reports[host] for host in self.group.voters if host in reports and reports[host].data == "present"
+        }
+
+    @cached_property
+    def _ids(self) -> set[str]:
+        """If the hosts were removed together, the ID of a quorum prevails over foreign data, but not over a later restore."""
+        order = self._order(self._copies)
+        counts = Counter(order.ids.values())
+        quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
+        prevailing = {name for name, count in counts.items() if count >= self.group.quorum and len(quorums) == 1}
+        older = {order.ids.get(host) for host in order.hosts("older")}
+        return {name for name in prevailing if name not in older} or set(counts)
+
+    @cached_property
+    def _holders(self) -> list[str]:
+        """A copy from an earlier epoch may be left from an earlier removal, and one without the ID may be from a package."""
+        if self._has_restored_logs:
+            return list(self.group.voters)
+        copies = {host: each for host, each in self._copies.items() if each.data_id in self._ids or not self._ids}
+        newest = max((each.epoch or 0 for each in copies.values()), default=0)
+        return [host for host, each in copies.items() if host in self._deployed or (each.epoch or 0) == newest]
+
+    @cached_property
+    def _has_restored_logs(self) -> bool:
+        """The operator has put one log on all masters, and asks for a full restart; see `mesosc explain restore-masters`."""
+        service = self.group.service
+        unused = {host: facts.unused_data.get(service) for host, facts in self._voters.items()}
+        reports = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
+        is_requested = self.group.is_registrar and service in self.cluster.options.names("full_restart")
+        return is_requested and all(each and each.data == "present" and each.status in NOT_RUNNING for each in reports)
+
+    def _problem(self) -> str:
+        """Why a start with the copies could lose acknowledged writes; empty if it can't."""
+        service, quorum = self.group.service, self.group.quorum
+        if unreachable := [host for host in self.group.voters if host not in self.cluster.facts]:
+            return f"{listed(unreachable)} can't be reached. Repair the connection, or declare another host"
+        for host, report in self._former.items():
+            if report.data in ("unmounted", "unknown"):
+                cause = f"{report.data_detail} is not mounted" if report.data == "unmounted" else report.data_detail
+                return f"its data on {host} can't be checked: {cause or report.describe(host)}. Correct that, and [[again]]"
+            if report.status not in NOT_RUNNING and service not in self.cluster.facts[host].pending:
+                return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
+        if not self._copies:
+            directory = next(iter(self._former.values())).data_detail
+            return f"{directory} has no data. If it had a different directory, declare that one"
+        if len(self._ids) > 1:
+            return f"the hosts have different data: {self._order(self._copies).describe()}"
+        if len(self._holders) < quorum:
+            return f"its data is only on {listed(self._holders)}, and an election needs {quorum} votes"
+        if quorum < self._former_quorum():
+            return (
+                f"it may have had more voters, so {listed(self._holders)} may lack its last writes. "
+                "Declare it on all its former hosts, and remove members in a later rollout"
+            )
+        return ""
+
+    def _former_quorum(self) -> int:
+        """Without a record, every host that had the service counts as a voter, as does every host that has left since."""
+        service = self.group.service
+        recorded = [quorum for host in self._former if (quorum := self.cluster.facts[host].ended.get(service))]
+        if recorded:
+            return max(recorded)
+        ended = {
+            self.cluster.plan.address(host)
+            for host, each in self.cluster.facts.items()
+            if each.ended.get(service, 0) is None
+        }
+        lists = [each for host in self._former for each in self.cluster.facts[host].hosts.items()]
+        known = {
+            address for owner, each in lists if owner.split(" ")[0] == self.cluster.plan.cluster for address in each
+        }
+        return len(ended | (known - set(self.cluster.plan.nodes.values()))) // 2 + 1
+
+    def _is_used_elsewhere(self) -> bool:
+        """Then the copies are outdated ones of an ensemble that still runs."""
+        used = {report.data_id for each in self.cluster.facts.values() for report in each.reports.values()}
+        return bool(self._ids) and self._ids <= used
+
+    @property
+    def _recovery(self) -> str:
+        return "[[restore_log]]" if self.group.is_registrar else "[[restore]]"
+
+    def _refusal(self, problem: str) -> str:
+        role = self.group.role
+        return (
+            f"{role} has run on {listed(self._former)} before, but {problem}.\n"
+            "If it had hosts that the cluster file lacks, they may have its last writes: [[former_hosts]].\n"
+            f"To start from one copy of the data or from a backup, {self._recovery}.\n"
+            f"To move the copies aside and start without them, add {flag('start_empty', role)}"
+        )

@@ -1,0 +1,146 @@
+"""The result of probing one service on one host. host/rollout/probe.sh prints it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+HEALTHY = ("working", "leading", "sole", "forwarding")
+NOT_RUNNING = ("new", "stopped", "paused")
+NOT_SERVING = (*NOT_RUNNING, "restarting", "starting")
+
+DESCRIPTIONS = {
+    "working": "is healthy",
+    "leading": "is the leader",
+    "sole": "is the leader",
+    "forwarding": "is a standby whose leader doesn't answer its requests",
+    "new": "is not running",
+    "stopped": "is stopped",
+    "paused": "is stopped",
+    "restarting": "has exited",
+    "starting": "is running but not ready",
+    "refused": "rejects the health check's credentials",
+    "unknown": "doesn't answer the health check",
+    "busy": "is being changed by another process",
+    "unreachable": "can't be reached",
+}
+
+
+@dataclass(frozen=True)
+class Report:
+    status: str
+    """A key of DESCRIPTIONS."""
+    time: float = 0
+    """When the probe ended, by the controller's clock."""
+    error: str = ""
+    """Why the host can't be reached."""
+    has_lock: bool = False
+    clock: tuple[str, int] = ("", 0)
+    """The host's boot ID and uptime."""
+    pid: str = ""
+    position: int | None = None
+    """The last transaction, read after one of the probe's own."""
+    identity: str = ""
+    is_empty: bool = False
+    """Whether it serves, and has no data that clients wrote."""
+    data: str = "unknown"
+    """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
+    data_detail: str = ""
+    data_id: str = ""
+    is_corrupt: bool = False
+    """Whether it is down, and has logged that it can't load its data. Only advice relies on this: the log may be outdated."""
+    epoch: int | None = None
+    """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
+    undo: str = ""
+    """Whether a restore that has started the server can be undone there; see `undo_state` in host/rollout/restore-undo.sh."""
+    stop: str = ""
+    """If `mesosc stop` has taken it out of service: `by USER on TIME (REASON)`."""
+    intruder: str = ""
+    """A process outside the service that holds its port."""
+    blocker: str = ""
+    """Why its peers couldn't connect to it after a restart."""
+    peer_blockers: Mapping[str, str] = field(default_factory=dict)
+    """Why it couldn't connect to a peer after a restart, by peer."""
+    expired_peers: tuple[str, ...] = ()
+    """The peers whose blocker is an expired certificate."""
+    has_expired: bool | None = False
+    """Whether a master presents an expired certificate to peers that verify it; None if it can't be read."""
+
+    @property
+    def is_serving(self) -> bool | None:
+        """None if that is unknown."""
+        if self.status in HEALTHY:
+            return None if self.stop else True
+        return False if self.status in NOT_SERVING else None
+
+    @property
+    def is_leader(self) -> bool:
+        return self.status in ("leading", "sole")
+
+    @property
+    def is_reached(self) -> bool:
+        return self.status != "unreachable"
+
+    @property
+    def has_lost_data(self) -> bool:
+        return self.data == "lost" or (self.data == "none" and not self.is_empty)
+
+    @property
+    def is_out_of_service(self) -> bool:
+        return bool(self.stop) and self.status == "stopped"
+
+    def has_exited_since(self, then: Report) -> bool:
+        return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
+
+    def describe(self, host: str) -> str:
+        if self.is_out_of_service:
+            return f"{host} is out of service"
+        return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
+
+
+def words_after(keyword: str, lines: Sequence[str]) -> list[str]:
+    """The rest of each line that starts with the keyword. A login shell can print other lines."""
+    prefix = f"{keyword} "
+    return [line[len(prefix) :].strip() for line in lines if line == keyword or line.startswith(prefix)]
+
+
+def _describe_stop(marker: str) -> str:
+    time, user, reason, *_ = [*marker.split(" ", 2), "", ""]
+    if not user or not marker.isprintable():
+        return "by an unknown user"
+    return f"by {user} on {time[:16].replace('T', ' ')} UTC" + (f" ({reason})" if reason else "")
+
+
+def parse_report(service: str, lines: Sequence[str], time: float) -> Report | None:
+    """None if the lines have no complete report on the service."""
+    own = words_after(f"report {service}", lines)
+
+    def fact(name: str) -> str:
+        return next(iter(words_after(name, own)), "")
+
+    if fact("status") not in DESCRIPTIONS or "end" not in own:
+        return None
+    boot, _, uptime = fact("clock").partition(" ")
+    data, _, detail = fact("data").partition(" ")
+    return Report(
+        status=fact("status"),
+        time=time,
+        has_lock=fact("lock") == "held",
+        clock=(boot, int(uptime or 0)),
+        pid=fact("pid"),
+        position=int(fact("position"), 0) if fact("position") else None,
+        identity=fact("identity"),
+        is_empty="empty" in own,
+        data=data or "unknown",
+        data_detail=detail,
+        data_id=fact("data-id"),
+        is_corrupt="corrupt" in own,
+        epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
+        undo=fact("undo"),
+        stop=next(map(_describe_stop, words_after("stopped", own)), ""),
+        intruder=fact("intruder"),
+        blocker=fact("blocker"),
+        expired_peers=tuple(words_after("expired-peer", own)),
+        has_expired=None if "expiry-unknown" in own else "expired" in own,
+        peer_blockers={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},
+    )

@@ -1,0 +1,223 @@
+"""The leading master's view of the cluster: its agents and frameworks. host/rollout/masters.sh fetches the pages."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Literal
+
+from .report import words_after
+
+Json = Mapping[str, object]
+Absence = Literal["silent", "leaderless", "refused", "unreachable"]
+ABSENCES: tuple[Absence, ...] = ("silent", "leaderless", "refused")
+ACTIVE_STATES = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
+
+
+@dataclass(frozen=True)
+class Agent:
+    hostname: str
+    is_present: bool
+    """The leader doesn't report whether a deactivated agent is connected, so such an agent counts as present."""
+    registered: float
+    """The time of its latest registration, by the leader's clock."""
+    can_be_drained: bool
+    """Whether the masters have the API, which came with Mesos 1.9."""
+    drain_state: str = ""
+    tasks: int | None = None
+    endpoint: str = ""
+    """`ADDRESS:PORT`"""
+
+    def runs_on(self, *names: str) -> bool:
+        return self.hostname in names or self.endpoint.rpartition(":")[0] in names
+
+
+@dataclass(frozen=True)
+class Framework:
+    """An active framework."""
+
+    name: str
+    scheduler: str
+    """The process that is registered: `scheduler-UUID@ADDRESS:PORT`. Empty if it uses the HTTP API."""
+    hostname: str
+
+    def has_name(self, pattern: str) -> bool:
+        return self.name.startswith(pattern[:-1]) if pattern.endswith("*") else self.name == pattern
+
+    def runs_on(self, *names: str) -> bool:
+        return self.hostname in names or self.scheduler.partition("@")[2].rpartition(":")[0] in names
+
+
+@dataclass(frozen=True)
+class MesosTask:
+    """A task that the masters hide has no framework, and a number for an ID."""
+
+    id: str
+    started: float = 0
+    """By its agent's clock, like `updated`. It distinguishes the tasks of a framework that reuses IDs."""
+    framework: str = ""
+    name: str = ""
+    agent: str = ""
+    state: str = "TASK_RUNNING"
+    updated: float = field(default=0, compare=False)
+    is_unhealthy: bool = False
+
+    @property
+    def is_up(self) -> bool:
+        return self.state == "TASK_RUNNING" and not self.is_unhealthy
+
+
+@dataclass(frozen=True)
+class Roster:
+    time: float
+    """By the controller's clock."""
+    leader: str
+    clock: int
+    agents: Mapping[str, Agent] = field(default_factory=dict)
+    """By ID."""
+    recovering: frozenset[str] = frozenset()
+    """The agents in the registry that haven't registered with this leader yet."""
+    frameworks: tuple[Framework, ...] = ()
+    agents_hidden: str = ""
+    """Why the list of agents can't be read."""
+    active_agents: int = 0
+    hidden_frameworks: int = 0
+    """The number of active frameworks that the list lacks, usually because of `acls`."""
+    running_tasks: int = 0
+    tasks: tuple[MesosTask, ...] = ()
+    """The visible ones, including those that have ended recently."""
+
+    @property
+    def present(self) -> set[str]:
+        return {identity for identity, agent in self.agents.items() if agent.is_present}
+
+    @property
+    def serving_tasks(self) -> list[MesosTask]:
+        """The masters still list the tasks of an agent that is down as running."""
+        usable = {identity for identity in self.present if not self.agents[identity].drain_state}
+        return [*(each for each in self.tasks if each.is_up and each.agent in usable), *self._hidden_tasks]
+
+    def tasks_on(self, identity: str) -> list[MesosTask]:
+        """Those that are up. Without a count for the agent, any hidden task may be one of them."""
+        if identity not in self.agents:
+            return []
+        own = [each for each in self.tasks if each.agent == identity and each.state in ACTIVE_STATES]
+        count = self.agents[identity].tasks
+        hidden = self._hidden_tasks if count is None else self._hidden_tasks[: max(0, count - len(own))]
+        return [*(each for each in own if each.is_up), *hidden]
+
+    @property
+    def _hidden_tasks(self) -> list[MesosTask]:
+        visible = sum(each.state == "TASK_RUNNING" for each in self.tasks)
+        return [MesosTask(str(number)) for number in range(self.running_tasks - visible)]
+
+
+@dataclass(frozen=True)
+class NoRoster:
+    cause: Absence
+    """Only `leaderless` is a fact about the cluster. The other causes mean that its state is unknown."""
+    message: str
+
+    @property
+    def is_lasting(self) -> bool:
+        """Whether asking the same master again is futile."""
+        return self.cause in ("refused", "unreachable")
+
+
+def parse_absence(lines: Sequence[str]) -> NoRoster | None:
+    return next((NoRoster(cause, text) for cause in ABSENCES for text in words_after(cause, lines)), None)
+
+
+def parse_roster(lines: Sequence[str], time: float) -> Roster | NoRoster:
+    absence = parse_absence(lines)
+    if absence is not None:
+        return absence
+    if "end" not in lines:
+        return NoRoster("silent", f"The masters can't be queried: {' '.join(lines)[-200:]}")
+    try:
+        return _roster(lines, time)
+    except (ValueError, TypeError, KeyError):
+        return NoRoster("silent", "The answer of the leading master is incomplete.")
+
+
+def _roster(lines: Sequence[str], time: float) -> Roster:
+    metrics, agents, summary = (_page(name, lines) for name in ("metrics", "agents", "frameworks"))
+    tasks = {each["id"]: _tasks(each) for each in _objects(summary, "slaves")}
+    # Some versions don't report which frameworks are active. Their frameworks count as hidden.
+    frameworks = tuple(_framework(each) for each in _objects(summary, "frameworks") if each.get("active"))
+    return Roster(
+        time=time,
+        leader=" ".join(words_after("leader", lines)),
+        clock=int(" ".join(words_after("clock", lines))),
+        agents={str(each["id"]): _agent(each, tasks.get(each["id"])) for each in _objects(agents, "slaves")},
+        recovering=frozenset(str(each["id"]) for each in _objects(agents, "recovered_slaves")),
+        frameworks=frameworks,
+        agents_hidden=" ".join(words_after("hidden agents", lines)),
+        active_agents=_count(metrics, "master/slaves_active"),
+        hidden_frameworks=max(0, _count(metrics, "master/frameworks_active") - len(frameworks)),
+        running_tasks=_count(metrics, "master/tasks_running"),
+        tasks=tuple(_listed_tasks(_page("tasks", lines))),
+    )
+
+
+def _agent(fields: Json, tasks: int | None) -> Agent:
+    drain = fields.get("drain_info")
+    return Agent(
+        hostname=str(fields.get("hostname", fields["id"])),
+        is_present=bool(fields.get("active", True) or fields.get("deactivated")),
+        registered=max(_number(fields, "registered_time"), _number(fields, "reregistered_time")),
+        can_be_drained="deactivated" in fields,
+        drain_state=str(drain.get("state", "")) if isinstance(drain, dict) else "",
+        tasks=tasks,
+        endpoint=str(fields.get("pid", "")).partition("@")[2],
+    )
+
+
+def _framework(fields: Json) -> Framework:
+    return Framework(str(fields["name"]), str(fields.get("pid", "")), str(fields.get("hostname", "")))
+
+
+def _listed_tasks(page: Json) -> Iterator[MesosTask]:
+    for framework in [*_objects(page, "frameworks"), *_objects(page, "completed_frameworks")]:
+        for task in [*_objects(framework, "tasks"), *_objects(framework, "completed_tasks")]:
+            statuses = _objects(task, "statuses") or [{}]
+            yield MesosTask(
+                id=str(task["id"]),
+                started=_number(statuses[0], "timestamp"),
+                framework=str(framework["name"]),
+                name=str(task["name"]),
+                agent=str(task["slave_id"]),
+                state=str(task["state"]),
+                updated=_number(statuses[-1], "timestamp"),
+                is_unhealthy=statuses[-1].get("healthy") is False,
+            )
+
+
+def _tasks(fields: Json) -> int | None:
+    return round(sum(_number(fields, state) for state in ACTIVE_STATES)) if "TASK_RUNNING" in fields else None
+
+
+def _page(name: str, lines: Sequence[str]) -> Json:
+    page = json.loads(next(iter(words_after(f"page {name}", lines)), "{}"))
+    if not isinstance(page, dict):
+        raise TypeError(name)
+    return page
+
+
+def _objects(page: Json, name: str) -> list[Json]:
+    items = page.get(name)
+    return [each for each in items if isinstance(each, dict)] if isinstance(items, list) else []
+
+
+def _count(metrics: Json, name: str) -> int:
+    """Every version has these metrics, so a missing one is unknown, not zero."""
+    value = metrics[name]
+    if not isinstance(value, (int, float)):
+        raise TypeError(name)
+    return round(value)
+
+
+def _number(fields: Json, name: str) -> float:
+    value = fields.get(name)
+    return value if isinstance(value, (int, float)) else 0

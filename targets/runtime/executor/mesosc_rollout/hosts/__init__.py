@@ -1,1 +1,0 @@
-"""The commands that run on hosts, and the types of their results."""

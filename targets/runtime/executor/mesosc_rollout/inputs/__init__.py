@@ -1,0 +1,1 @@
+"""The files on the controller: the plan, the records, the scripts and the state file."""

@@ -1,0 +1,135 @@
+"""The files that the project was compiled from, and their place in Git. src/operations/output/sources.ts lists them."""
+
+from __future__ import annotations
+
+import hmac
+import json
+import re
+import subprocess
+from codecs import BOM_UTF8
+from contextlib import suppress
+from functools import cached_property
+from hashlib import sha256
+from pathlib import Path
+
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from .deployment import Deployment
+
+SOURCES = ".mesosc.sources"
+GAP = re.compile(rb"(?:\s+|(?:#|//)(?![ \t]*mesosc[ \t]*:)[^\n\r]*|/\*.*?\*/)*", re.DOTALL)
+"""Whitespace and comments, except for allow comments, which affect the plan."""
+
+
+class Checkout:
+    """A project that was copied without its cluster file has no sources, and no commit."""
+
+    def __init__(self, project: Path) -> None:
+        self.project = self.directory = project
+        self.overrides = self._key_digest = ""
+        self._digests: dict[Path, tuple[str, bool]] = {}
+        self._tokens: dict[Path, tuple[str, list[int]]] = {}
+        try:
+            listing = json.loads(_read(project / SOURCES) or "{}")
+            files = [((project / each["path"]).resolve(), each) for each in listing.get("files", ())]
+            self.overrides, self._key_digest = " ".join(listing.get("overrides", ())), listing.get("key", "")
+            if files and _read(files[0][0]) is not None:
+                self.directory = files[0][0].parent
+                self._digests = {path: (each["digest"], each["isSecret"]) for path, each in files}
+                for path, each in files:
+                    if "tokens" in each:
+                        self._tokens[path] = (each["tokens"], [int(length) for length in each["lengths"].split()])
+        except (ValueError, KeyError, TypeError, AttributeError) as error:
+            raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
+
+    def require_compiled(self) -> None:
+        """Ignores missing files, because pipelines delete secrets after the compile."""
+        key = _read(self.project / ".mesosc.key") or b""
+        changed = []
+        for path, (expected, is_secret) in self._digests.items():
+            content = _read(path)
+            if content is None or (is_secret and sha256(key).hexdigest() != self._key_digest):
+                continue
+            if hmac.new(key if is_secret else b"", content, sha256).hexdigest() == expected:
+                continue
+            if path not in self._tokens or not _has_tokens(content, *self._tokens[path]):
+                changed.append(str(path))
+        if changed:
+            raise RolloutError(f"The compiled files are stale: {listed(changed)} changed since then. [[Recompile]].")
+
+    @cached_property
+    def commit(self) -> str:
+        return (self._git("rev-parse", "--verify", "HEAD") or "") if self._digests else ""
+
+    @cached_property
+    def uncommitted(self) -> list[str]:
+        """Git's IDs for the sources that differ from the commit. An ID would allow guessing a secret, so those are omitted."""
+        if not self.commit:
+            return []
+        top = Path(self._git("rev-parse", "--show-toplevel") or self.directory)
+        paths = [str(path) for path, (_, is_secret) in self._digests.items() if not is_secret and top in path.parents]
+        status = self._git("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *paths)
+        changed = paths if status is None else [str(top / each[3:]) for each in status.split("\0") if each]
+        return (self._git("hash-object", "--", *changed) or "unknown").split() if changed else []
+
+    def descends_from(self, commit: str) -> bool:
+        return self._is_ancestor(commit, self.commit)
+
+    def is_behind(self, commit: str) -> bool:
+        return commit != self.commit and self._is_ancestor(self.commit, commit)
+
+    def contains(self, other: Deployment) -> bool:
+        """Changes that were uncommitted at the time count if a later commit has them."""
+        if not self.descends_from(other.commit) or not set(other.overrides.split()) <= set(self.overrides.split()):
+            return False
+        if not other.uncommitted:
+            return True
+        later = self._git("log", "--format=", "--raw", "--no-abbrev", "-m", f"{other.commit}..HEAD", "--") or ""
+        return set(other.uncommitted.split()) <= {*later.split(), *self.uncommitted} - {"unknown"}
+
+    def is_shallow(self) -> bool:
+        return bool(self.commit) and self._git("rev-parse", "--is-shallow-repository") == "true"
+
+    def _is_ancestor(self, earlier: str, later: str) -> bool:
+        return bool(earlier and later) and self._git("merge-base", "--is-ancestor", earlier, later) is not None
+
+    def _git(self, *words: str) -> str | None:
+        """None if the command fails, or Git isn't installed."""
+        command = ["git", "--no-optional-locks", "--literal-pathspecs", "-C", str(self.directory), *words]
+        try:
+            result = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, timeout=30, check=True)
+        except (OSError, subprocess.SubprocessError):
+            return None
+        return result.stdout.decode(errors="surrogateescape").rstrip("\n")
+
+
+def digest_aliases(project: Path) -> dict[str, str]:
+    """From the digests of a lost key to those of the same files with the current one. `mesosc certs --recover` finds them."""
+    try:
+        return dict(json.loads(_read(project / SOURCES) or "{}").get("aliases", {}))
+    except (ValueError, TypeError, AttributeError) as error:
+        raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
+
+
+def _has_tokens(content: bytes, digest: str, lengths: list[int]) -> bool:
+    """Whether only comments and spacing differ from the compiled text. `tokensOf` in sources.ts defines the arguments."""
+    text = b"\n" + content.removeprefix(BOM_UTF8).replace(b"\r\n", b"\n") + b"\n"
+    found, token, at = sha256(), b"", 0
+    for length in [*lengths, 0]:
+        match = GAP.match(text, at)
+        gap = match[0] if match else b""
+        # Without a space before it, a comment marker can continue a path or a URL.
+        if gap.startswith(b"/") or (gap.startswith(b"#") and b"://" in token) or (not gap and length > 0):
+            return False
+        at += len(gap) + abs(length)
+        token = text[at - abs(length) : at]
+        found.update((b"\n" if b"\n" in gap else b" ") + token)
+    return at == len(text) and found.hexdigest() == digest
+
+
+def _read(path: Path) -> bytes | None:
+    """None for a file that is missing, unreadable or encrypted."""
+    with suppress(OSError):
+        if path.is_file() and not (content := path.read_bytes()).startswith(b"$ANSIBLE_VAULT"):
+            return content
+    return None

@@ -1,0 +1,71 @@
+"""The kinds of steps: the task of each, how to tell that it is done, and its effect on the services.
+
+src/operations/plan/steps/step-kinds.ts has the planner's side.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from .types_generated import PlannedStepAction
+
+Action = Literal[PlannedStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
+TaskName = Literal[
+    "change", "take_over", "pause", "stop", "extend", "step_down", "back_up", "maintain", "update_bundles"
+]
+Evidence = Literal["deployed", "removed", "backed_up", "overlap"]
+
+
+@dataclass(frozen=True)
+class Kind:
+    verb: str
+    past: str
+    task: TaskName
+    """What each host runs; see step_tasks.py, bundle_tasks.py and maintenance/actions.py."""
+    done_when: Evidence = "deployed"
+    """What shows a later run that a host has taken the step; see `Survey._remaining`, `BackupSurvey` and `Overlap`."""
+    preposition: str = "on"
+    disrupts: bool = True
+    """It can stop a service or change its data, so it passes the gate, and a health check follows."""
+    starts: bool = False
+    """The service starts; in a rollout, with different files."""
+    leaves_stopped: bool = False
+    """The service stays down until a later step."""
+    restarts_in_place: bool = False
+    """The hosts remain the same members, with their data and their IDs."""
+    grows: bool = False
+    """The hosts are added to their group."""
+    shrinks: bool = False
+    """The hosts leave their group."""
+    halts: bool = False
+    """The service stays down until `mesosc start`, and its hosts remain members."""
+    undoes: bool = False
+    """The files are those from before a failed step."""
+    delivers: bool = False
+    """A bundle of node-level files gets its new files."""
+
+
+KINDS: dict[Action, Kind] = {
+    "start": Kind("start", "Started", "change", starts=True, grows=True),
+    "restart": Kind("restart", "Restarted", "change", starts=True, restarts_in_place=True),
+    "replace": Kind("replace", "Replaced", "change", starts=True),
+    "copy": Kind("copy the data of", "Copied the data of", "take_over", preposition="to", leaves_stopped=True),
+    "pause": Kind("stop", "Stopped", "pause", leaves_stopped=True),
+    "stop": Kind("stop", "Removed", "stop", done_when="removed", shrinks=True),
+    "extend": Kind("add a voter to", "Added a voter to", "extend", done_when="overlap"),
+    "yield": Kind(
+        "keep the leadership of", "Kept the leadership of", "step_down", done_when="overlap", preposition="away from"
+    ),
+    "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
+    "cycle": Kind("restart", "Restarted", "maintain", starts=True, restarts_in_place=True),
+    "halt": Kind("stop", "Stopped", "maintain", halts=True),
+    "resume": Kind("start", "Started", "maintain", starts=True),
+    "backup": Kind("back up", "Backed up", "back_up", done_when="backed_up", disrupts=False),
+    "install": Kind("install", "Installed", "update_bundles", disrupts=False, delivers=True),
+    "update": Kind("update", "Updated", "update_bundles", disrupts=False, delivers=True),
+    "repair": Kind("repair", "Repaired", "update_bundles", disrupts=False, delivers=True),
+    "remove": Kind("remove", "Removed", "update_bundles", done_when="removed", disrupts=False),
+    "open": Kind("open ports", "Opened ports in", "update_bundles", disrupts=False),
+    "close": Kind("close ports", "Closed ports in", "update_bundles", disrupts=False),
+}

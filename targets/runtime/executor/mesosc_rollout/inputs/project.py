@@ -1,0 +1,74 @@
+"""The files that `mesosc compile` wrote."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Sequence
+from functools import cached_property
+from pathlib import Path
+
+from ..base.errors import RolloutError
+from . import state_file
+from .checkout import digest_aliases
+from .plan import Plan
+from .records import Record
+from .scripts import node_file
+
+DIGEST = re.compile(r'(?<=\{"secret":")[^"]+')
+
+
+class Project:
+    def __init__(self, directory: str) -> None:
+        self.directory = Path(directory)
+        self._records: dict[Path, dict[str, Record]] = {}
+
+    @cached_property
+    def plan(self) -> Plan:
+        file = self.directory / "plan.json"
+        try:
+            return Plan.parse(json.loads(file.read_bytes()))
+        except (OSError, ValueError, KeyError, TypeError) as error:
+            raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
+
+    @cached_property
+    def _aliases(self) -> dict[str, str]:
+        return digest_aliases(self.directory)
+
+    def with_current_digests(self, lines: Sequence[str]) -> Sequence[str]:
+        """Makes the records in a host's output comparable after the digest key was lost."""
+        if not self._aliases:
+            return lines
+        return [DIGEST.sub(lambda match: self._aliases.get(match[0], match[0]), line) for line in lines]
+
+    def record(self, host: str, service: str, files: str = "") -> Record | None:
+        """The record that goes with the files of a phase, such as `round1/`; by default, with the final files."""
+        return self._records_in(host, f"{files}records").get(service)
+
+    def bundles(self, host: str) -> dict[str, Record]:
+        return {name: each for name, each in self._records_in(host, "records").items() if each.kind == "bundle"}
+
+    def former_record(self, host: str, service: str) -> Record | None:
+        """The record that the plan starts from, if it differs from the final one."""
+        return self._records_in(host, "former").get(service)
+
+    @property
+    def state_path(self) -> Path:
+        return self.directory.with_name(f"{self.directory.name}.deployed")
+
+    def read_state(self) -> state_file.State:
+        return state_file.read(self.state_path)
+
+    def _records_in(self, host: str, name: str) -> dict[str, Record]:
+        path = f"{host}/.services/{name}"
+        file = self.directory / path
+        if file not in self._records:
+            try:
+                lines = node_file(self._read, path).splitlines() if file.exists() else []
+                self._records[file] = {each.name: each for each in (Record.parse(line.decode()) for line in lines)}
+            except (OSError, ValueError) as error:
+                raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
+        return self._records[file]
+
+    def _read(self, path: str) -> bytes:
+        return (self.directory / path).read_bytes()

@@ -1,0 +1,51 @@
+"""Assembles the scripts that are sent to a host from the project's files, which store shared code only once."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from hashlib import sha256
+
+from ..base.errors import RolloutError
+
+Read = Callable[[str], bytes]
+"""Reads a file of the project."""
+
+ANY_SERVICE = "tasks/host.sh"
+"""The scripts without the facts and files of a service."""
+END_OF_FACTS = b"\n# End of the facts\n"
+
+
+def around_common_code(read: Read, path: str) -> tuple[bytes, bytes]:
+    """The facts and the archive of a script. ANY_SERVICE replaces the line between them, which sources it."""
+    if path == ANY_SERVICE:
+        return b"", b""
+    facts, end, rest = node_file(read, path).partition(END_OF_FACTS)
+    if not end:
+        raise RolloutError(f"{path} is damaged. [[Recompile]].")
+    return facts + end, rest.partition(b"\n")[2]
+
+
+def backup_script(read: Read, node: str, service: str) -> bytes:
+    """With its library, which the host may not have yet."""
+    values, _, _ = read(f"{node}/etc/mesosc/{service}-backup.sh").rpartition(b"\n# The library ")
+    return values + b"\n" + read(f"{node}/etc/mesosc/lib/backup.sh")
+
+
+def node_file(read: Read, path: str) -> bytes:
+    """A file in NODE/.services, which may be stored as its differences from another one (src/compiler/emit/delta.ts)."""
+    stored = read(path)
+    if not stored.startswith(b'{"base":'):
+        return stored
+    try:
+        delta = json.loads(stored)
+        base = read(delta["base"])
+        content = b"".join(
+            piece.encode("latin-1") if isinstance(piece, str) else base[piece[0] : piece[0] + piece[1]]
+            for piece in delta["pieces"]
+        )
+        if sha256(content).hexdigest() == delta["sha256"]:
+            return content
+    except (ValueError, LookupError, TypeError) as error:
+        raise RolloutError(f"{path} is damaged. [[Recompile]].") from error
+    raise RolloutError(f"{path} is based on {delta['base']}, and one of them was modified. [[Recompile]].")

@@ -1,0 +1,199 @@
+"""A rollout, a restore or a maintenance, from start to end. rollout.yml and restore.yml run the same tasks in the same order.
+
+A failed task doesn't raise. It is noted in the run, and the later phases then get no hosts, except for the rollback and the release.
+"""
+
+from __future__ import annotations
+
+from .base.errors import RolloutError
+from .maintenance import turns
+from .restore import restore_tasks, undo
+from .rollout import host_records
+from .run import review, schedule, software
+from .run.run import ROLLBACK, Run
+from .stages import gather, release
+from .stages.runner import Runner
+from .steps import boot, bundle_tasks, prepare, recovery, software_tasks, step_tasks
+from .steps.batch import Batch
+from .steps.checkpoint import Checkpoint
+
+
+def roll_out(runner: Runner) -> None:
+    """Without an approval, the run is a review: it takes no lock, and the phases that change a host get none."""
+    with runner.noting_errors():
+        _survey(runner)
+        is_approved = _is_approved(runner)
+        if is_approved and runner.scope.maintenance:
+            turns.take_all(runner, _check_health)
+        elif is_approved:
+            _fetch_tarballs(runner)
+            runner.on_each("prepare", prepare.hosts(runner.run()))
+            _add_software(runner)
+            _update_bundles(runner, is_early=True)
+            if runner.scope.is_restore:
+                _restore(runner)
+            else:
+                _enable_at_boot(runner)
+                _take_steps(runner)
+            _update_bundles(runner, is_early=False)
+    with runner.noting_errors():
+        runner.on_each("release", runner.nodes)
+        runner.at_once(release.release_calls(runner.run(runner.nodes)), runner.nodes)
+    runner.end()
+
+
+def _survey(runner: Runner) -> None:
+    """Takes the lock, reads the hosts, and determines the remaining steps."""
+    nodes = runner.nodes
+    runner.on_each("gather", nodes)
+    runner.at_once(gather.gather_calls(runner.run(nodes)), nodes)
+    runner.perform("survey", nodes[0], nodes)
+    # Preflight takes longer than all other facts, so a review without steps omits it, unless it may find software to install.
+    if runner.scope.is_review and (review.entries(runner.run()) or _may_install(runner.run())):
+        runner.on_each("preflight", [host for host in nodes if host in runner.run().cluster.reached])
+        runner.perform("survey", nodes[0], nodes)
+
+
+def _may_install(run: Run) -> bool:
+    return software.is_enabled(run) and not run.has_failed
+
+
+def _is_approved(runner: Runner) -> bool:
+    run = runner.run()
+    if run.has_failed:
+        return False
+    if not review.entries(run):
+        review.record_bookkeeping(run, [] if run.scope.maintenance else host_records.outdated_hosts(run))
+    event = review.event(run)
+    if not run.rollout.has_lost_majority:
+        runner.emit(event)
+    if run.rollout.refusal:
+        raise RolloutError("\n".join([*run.rollout.refusal, "Nothing was changed."]))
+    if runner.approval not in (None, event["approval"]):
+        runner.is_outdated = True
+        raise RolloutError("The hosts have changed since the plan was shown. Nothing was changed. [[Replan]].")
+    return not runner.stops()
+
+
+def _fetch_tarballs(runner: Runner) -> None:
+    for host in software_tasks.fetching_hosts(runner.run()):
+        action = runner.begin(software_tasks.entries(runner.run())[0], [""], "fetch and verify the tarball")
+        action.end("", runner.perform("fetch_tarballs", host, (host,)))
+
+
+def _add_software(runner: Runner) -> None:
+    hosts = tuple(software_tasks.hosts(runner.run()))
+    entries = {host: entry for entry in software_tasks.entries(runner.run()) for host in entry.hosts}
+
+    def add(host: str) -> None:
+        runner.begin(entries[host], [host], "install").end(host, runner.perform("add_software", host, hosts))
+
+    if hosts and runner.stops():
+        raise RolloutError("The run was interrupted before it installed anything.")
+    if hosts:
+        runner.driver.in_parallel(add, hosts)
+
+
+def _take_steps(runner: Runner) -> None:
+    _check_health(runner, 0)
+    for index in range(len(runner.run().rollout.steps)):
+        _take_step(runner, index)
+        # This also follows an interruption, because it determines whether a rollback is due.
+        _check_health(runner, index + 1)
+        if runner.run().interrupted.get():
+            break
+    _take_step(runner, ROLLBACK)
+    _check_rollback(runner)
+
+
+def _take_step(runner: Runner, index: int) -> None:
+    hosts = runner.selected(schedule.hosts_for(runner.run(), index))
+    for batch in schedule.batches(runner.run(), index, hosts):
+        run = runner.run(hosts, batch)
+        if run.is_halted(index) or (schedule.can_stop_before(run, index) and runner.stops()):
+            return
+        _take_turn(runner, index, hosts, batch)
+
+
+def _take_turn(runner: Runner, index: int, hosts: tuple[str, ...], batch: tuple[str, ...]) -> None:
+    """Probes the other members, and then each host of the batch passes the gate and acts."""
+    run = runner.run(hosts, batch)
+    action = runner.begin(index, batch, step_tasks.intention(run, index))
+    runner.in_order(Batch(run, index).calls(), hosts, batch, index)
+    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("act", host, hosts, batch, index)), batch)
+
+
+def _check_health(runner: Runner, index: int) -> None:
+    """`index` is the step that follows."""
+    checkpoint = Checkpoint(runner.run(), index)
+    hosts = tuple(checkpoint.hosts())
+    if hosts:
+        action = runner.begin(checkpoint.finished, [""], "wait until the services are healthy", is_check=True)
+        runner.on_each("check", hosts, index)
+        result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
+        action.end("", result, is_done=not runner.run().has_failed)
+
+
+def _check_rollback(runner: Runner) -> None:
+    if hosts := tuple(recovery.hosts(runner.run())):
+        failures = len(runner.run().failures.names())
+        action = runner.begin(ROLLBACK, [""], "wait until the services are healthy after the rollback", is_check=True)
+        runner.on_each("check_rollback", hosts)
+        runner.in_order(recovery.calls(runner.run()), hosts)
+        is_healthy = len(runner.run().failures.names()) == failures
+        lines = ["passed after the rollback"] if is_healthy else ["FAILED", recovery.UNHEALTHY]
+        action.end("", {"msg": lines}, is_done=is_healthy)
+
+
+def _enable_at_boot(runner: Runner) -> None:
+    hosts, entries = tuple(boot.hosts(runner.run())), boot.entries(runner.run())
+
+    def enable(host: str) -> None:
+        actions = [runner.begin(each, [host], "enable at boot") for each in entries if host in each.hosts]
+        result = runner.perform("enable", host, hosts)
+        for action in actions:
+            action.end(host, result)
+
+    if hosts:
+        runner.driver.in_parallel(enable, hosts)
+
+
+def _restore(runner: Runner) -> None:
+    """An undo has the number of the last step that began, unless it is resumed, and so a step of its own."""
+    entries = review.entries(runner.run())
+    last = next((each for each in entries if each.action == "undo"), None)
+    for entry in entries:
+        if entry.index is not None and (hosts := restore_tasks.hosts(runner.run(), entry.index)):
+            if restore_tasks.can_stop(runner.run()) and runner.stops():
+                return
+            _take_restore_step(runner, entry.index, tuple(hosts), entry.text)
+            last = entry
+    for index in range(len(undo.STEPS)):
+        if hosts := undo.hosts(runner.run(), index):
+            _take_undo_step(runner, index, tuple(hosts), last)
+
+
+def _take_restore_step(runner: Runner, index: int, hosts: tuple[str, ...], text: str) -> None:
+    action = runner.begin(index, hosts, text)
+    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("restore", host, hosts, step=index)), hosts)
+
+
+def _take_undo_step(runner: Runner, index: int, hosts: tuple[str, ...], entry: review.Entry | None) -> None:
+    action = runner.begin(entry, hosts, undo.STEPS[index].text, is_rollback=True)
+    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("undo", host, hosts, step=index)), hosts)
+
+
+def _update_bundles(runner: Runner, *, is_early: bool) -> None:
+    """Firewalls open their ports before the steps for services. All other node-level files follow those steps."""
+    hosts = runner.selected(bundle_tasks.hosts(runner.run(), is_early=is_early))
+
+    def update(host: str) -> None:
+        changes = bundle_tasks.due_on(runner.run(), host, is_early=is_early)
+        actions = [(each, runner.begin(each, [host], each.kind.verb)) for each in changes]
+        result = runner.perform("open_ports" if is_early else "update_bundles", host, hosts)
+        for change, action in actions:
+            is_done = bool(runner.run().updated_bundles.get(change.key))
+            action.end(host, result, is_done=is_done, outcome=change.kind.past.lower().removesuffix(" in"))
+
+    if hosts and (runner.scope.is_restore or not runner.stops()):
+        runner.driver.in_parallel(update, hosts)

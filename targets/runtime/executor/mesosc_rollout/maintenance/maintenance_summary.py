@@ -1,0 +1,75 @@
+"""The end of a maintenance. It has deployed nothing, so neither the hosts' records nor the state file change."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from ..base.advice import start_command
+from ..base.errors import RolloutError, UnreachableError
+from ..base.store import Table
+from ..base.wording import listed
+from ..run import restart_progress, review
+from ..run.run import Run
+from ..run.task import Task
+from ..stages.summary import Account, elapsed_seconds, failure_lines
+
+
+def close(task: Task) -> list[str]:
+    run = task.run
+    if _ends_restart(run):
+        with suppress(UnreachableError):
+            variables = restart_progress.current(run).variables(run)
+            if task.host.call("", "note_progress", "closed", variables=variables).status == 0:
+                _closed(run).put(True)
+    return []
+
+
+def describe(run: Run) -> Account:
+    command = run.maintenance["command"]
+    if run.is_check_mode:
+        return Account(review.lines(run, "Would do") or [f"Nothing to {command}."])
+    if _ends_restart(run) and not _closed(run).get():
+        problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
+        run.fail("", RolloutError(problem), None)
+    if run.has_failed:
+        outcome, advice = "has failed after", []
+    elif run.interrupted.get():
+        outcome, advice = "was interrupted after", ["To resume, [[again]]."]
+    else:
+        stays_down = "Stopped services stay down, also after a reboot, until you run `mesosc start`."
+        outcome, advice = "has finished in", [stays_down] if command == "stop" else []
+    title = f"The {command} {outcome} {elapsed_seconds(run)} s."
+    return Account([title, *failure_lines(run), *_progress_lines(run), *_drained_lines(run), *advice])
+
+
+def _ends_restart(run: Run) -> bool:
+    return run.maintenance["command"] == "restart" and not run.has_failed and not run.interrupted.get()
+
+
+def _progress_lines(run: Run) -> list[str]:
+    lines = []
+    for number, entry in enumerate(review.entries(run), 1):
+        steps = {index: step for index, step in enumerate(run.rollout.steps) if step.number == number}
+        remaining = dict.fromkeys(host for index in steps for host in run.remaining(index))
+        done = dict.fromkeys(host for step in steps.values() for host in step.hosts if host not in remaining)
+        if done:
+            verb = {"reboot": "Rebooted", "run": "Ran the command, and restarted the services on"}.get(entry.action)
+            step = steps[min(steps)]
+            lines.append(f"{verb} {listed(done)}." if verb else f"{step.describe(step.kind.past, listed(done))}.")
+        if remaining:
+            lines.append(f"Still to do: step {number} on {listed(remaining)}.")
+    return lines
+
+
+def _drained_lines(run: Run) -> list[str]:
+    lines = []
+    for step in [step for step in run.rollout.steps if step.drains and step.starts_service]:
+        reports = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}
+        if hosts := [host for host, each in reports.items() if each and each.status == "stopped"]:
+            start = start_command(step.service, hosts)
+            lines.append(f"{step.service} on {listed(hosts)} stays down until you resume, or run {start}.")
+    return lines
+
+
+def _closed(run: Run) -> Table[bool]:
+    return Table(run.store, "closed")

@@ -1,0 +1,334 @@
+"""Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime, timezone
+
+from ..base.advice import offer, start_command
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..facts.report import NOT_RUNNING
+from ..inputs.kinds import Action
+from ..inputs.plan import Group, Step
+from ..inputs.types_generated import Consent
+from ..run import history, restart_progress, review, stopped
+from ..run.preflight import Preflight
+from ..run.run import Run
+from ..run.task import Result
+from ..stages.survey import rollout_of
+from ..steps.forecast import first_refusal
+
+DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
+END = Step("stop")
+"""Without a step after them, the last hosts would get a rollout's final health check, which requires every service."""
+
+
+def determine_steps(run: Run) -> Result:
+    found = _Survey(run)
+    found.plan()
+    rollout = rollout_of(run, [*found.steps, END], found.warnings, ())
+    run.survey.put(rollout)
+    review.record(run, found.entries)
+    drop_unrelated_findings(run, rollout.selected)
+    run.survey.put(replace(rollout, refusal=tuple(Preflight(run, rollout).refusal() or _forecast(run))))
+    return {}
+
+
+def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:
+    """Preflight tests the requirements of the cluster file, which only apply to a service that starts with its files."""
+    starting = {host for step in run.rollout.steps if step.starts_service for host in step.hosts}
+    for host in hosts:
+        results, facts = run.preflight.get(host), run.cluster.facts_of(host)
+        if results and (host not in starting or not {"new", "changed"}.isdisjoint(facts.files.values())):
+            run.preflight.put(replace(results, findings=()), host)
+
+
+def _forecast(run: Run) -> list[str]:
+    """A host that has rebooted already needs no permit."""
+    first = {index: step for index, step in enumerate(run.rollout.steps) if step.number == 1}
+    if not run.scope.is_review or any(restart_progress.has_rebooted(run, host) for host in run.plan.nodes):
+        return []
+    return list(filter(None, (first_refusal(run, index, step.hosts) for index, step in first.items())))[:1]
+
+
+class _Survey:
+    """Each entry of the review has a step for each group that it disrupts. `Step.number` is the number of that entry."""
+
+    def __init__(self, run: Run) -> None:
+        self.run, self.request = run, run.maintenance
+        self.cluster, self.facts = run.cluster, run.cluster.facts
+        self.progress = restart_progress.inspect(run)
+        self.groups = [each for each in run.plan.groups if each.name in self.request["groups"]]
+        self.nodes = set(self.request["nodes"])
+        self.steps: list[Step] = []
+        self.entries: list[review.Entry] = []
+        self.warnings: list[str] = []
+        self.serving = {each.name: set(run.cluster.serving(each.service, each.members)) for each in run.plan.groups}
+        """The members that are known to serve after the steps so far."""
+
+    def plan(self) -> None:
+        self._require_reachable()
+        if self.request["command"] == "stop":
+            for group in reversed(self.groups):
+                self._stop(group)
+        elif self.request["command"] == "start":
+            for group in self.groups:
+                self._start(group)
+        else:
+            self._restart()
+
+    def _stop(self, group: Group) -> None:
+        reports = {host: self.cluster.report(host, group.service) for host in self._selected(group)}
+        hosts = [host for host, each in reports.items() if not each.stop or each.status not in NOT_RUNNING]
+        if not hosts:
+            return
+        self._require_deployed(group, hosts)
+        if old := [host for host in hosts if self._is_from_older_version(host, group)]:
+            raise RolloutError(
+                f"An older mesosc has deployed {listed(old)}, and its scripts would start {group.service} again. "
+                "[[Rollout]] first, which updates them without a restart."
+            )
+        remaining = self.serving[group.name] = self.serving[group.name].difference(hosts)
+        text, step, reasons = f"{group.service}: stop {listed(hosts)}", self._step("halt", group, hosts), []
+        if self._has_quorum(group):
+            step = replace(step, needs_of=tuple(host for host in step.needs_of if host not in hosts))
+        else:
+            step = replace(step, needs_count=0)
+            count = len(remaining.intersection(group.voters))
+            rest = f": it has {count} of the {group.quorum} healthy voters that it needs" if count else ""
+            reasons.append(f"{group.service} is unavailable without {listed(hosts)}{rest}")
+            if halted := [host for host in stopped.members(self.run, group) if host not in self.nodes]:
+                advice = f"Consider running {start_command(group.service, halted)} first."
+                self.warnings.append(" ".join([*stopped.describe(self.run, group.service, halted), advice]))
+        if not self._can_serve(group):
+            step = replace(step, wait="later")
+        if group.registers and step.ends_healthy:
+            step, text = replace(step, drains=True), f"{group.service}: drain and stop {listed(hosts)}"
+        elif group.registers:
+            text, reasons = f"{text}, and end all tasks there", reasons or [f"no master can drain {listed(hosts)}"]
+        may_serve = any(reports[host].status not in NOT_RUNNING for host in hosts)
+        self._add("stop", text, [step], reasons if may_serve else ())
+
+    def _start(self, group: Group) -> None:
+        hosts = [host for host in self._selected(group) if not self.cluster.report(host, group.service).is_serving]
+        if undeployed := [host for host in hosts if not self._is_complete(host, group)]:
+            self.warnings.append(f"{group.service} on {listed(undeployed)} awaits a rollout. [[Rollout]] to start it.")
+        hosts = [host for host in hosts if host not in undeployed]
+        # A voter that is running without a quorum serves once the others have started.
+        waiting = [host for host in group.voters if self.cluster.report(host, group.service).status == "starting"]
+        self.serving[group.name].update(hosts, waiting if hosts else ())
+        step = replace(self._step("resume", group, hosts), needs_count=0, wait="together")
+        if hosts and not self._can_serve(group):
+            step = replace(step, wait="later")
+            self.warnings.append(f"{group.service} can't serve until more of the cluster has started.")
+        details = stopped.describe(self.run, group.service, hosts)
+        self._add("start", f"{group.service}: start {listed(hosts)}", [step], (), details)
+
+    def _restart(self) -> None:
+        is_for_hosts = bool(self.request["run"]) or self.request["reboots"]
+        selected = {host for group in self.groups for host in self._selected(group)}
+        steps, finished = [], []
+        for group in self.run.plan.groups if is_for_hosts else self.groups:
+            service, skipped = group.service, [each for each in stopped.members(self.run, group) if each in selected]
+            self.warnings += stopped.skip_warnings(self.run, service, skipped)
+            hosts = []
+            for host in [host for host in group.members if host in selected and host not in skipped]:
+                if self.progress.mark(self.facts[host], "" if is_for_hosts else service).phase != "done":
+                    hosts.append(host)
+                else:
+                    finished.append(host if is_for_hosts else f"{service} on {host}")
+            if hosts:
+                self._require_deployed(group, hosts)
+                steps.append(replace(self._step("cycle", group, hosts), drains=is_for_hosts and group.registers))
+        if not steps and not finished:
+            raise RolloutError("\n".join(["None of the selected services can be restarted.", *self.warnings]))
+        self._require_harmless(steps)
+        if is_for_hosts:
+            self._maintain_hosts(steps)
+        for step in () if is_for_hosts else steps:
+            text = f"{step.service}: restart {listed(step.hosts)}{self._order([step])}"
+            self._add("restart", text, [step], self._downtimes([step]))
+        if self.progress.is_resumed:
+            began = _format_time(self.progress.id)
+            skips = f", and skips {listed(dict.fromkeys(finished))}" if finished else ""
+            self.warnings.append(f"This resumes the restart of {began}{skips}. To start over, add --fresh.")
+        elif self.progress.superseded:
+            self.warnings.append(
+                f"The restart of {_format_time(self.progress.superseded)} is unfinished. "
+                "It had different arguments, so this restart doesn't resume it."
+            )
+        if finished and not steps:
+            text = "records: mark the restart as finished"
+            self.entries.append(review.Entry("record", "records", tuple(sorted(selected)), text))
+
+    def _maintain_hosts(self, steps: Sequence[Step]) -> None:
+        """The hosts that only have agents come last, in batches."""
+        command, reboots = self.request["run"], self.request["reboots"]
+        single = {host for step in steps if not self.run.plan.group(step.group).is_batched for host in step.hosts}
+        for is_single in (True, False):
+            own = [replace(each, hosts=tuple(h for h in each.hosts if (h in single) == is_single)) for each in steps]
+            own = [each for each in own if each.hosts]
+            hosts = _hosts_of(own)
+            actions = ["drain the agent"] if any(each.drains for each in own) else []
+            actions += ["run the command"] if command else []
+            actions.append("reboot" if reboots else "restart the services")
+            details = [f"runs as root: {command}"] if command else []
+            details += [
+                f"{h} has rebooted, and is only verified" for h in hosts if restart_progress.has_rebooted(self.run, h)
+            ]
+            text = f"{listed(hosts)}: {', '.join(actions)}{self._order(own)}"
+            reasons = [*self._downtimes(own), *self._unknown_services(hosts)]
+            self._add("reboot" if reboots else "run", text, own, reasons, details, self._data_losses(hosts))
+
+    def _data_losses(self, hosts: Sequence[str]) -> list[Consent]:
+        """The first member that returns without its data ends the run, so unknown storage only endangers a single copy."""
+        losses = []
+        for host in [host for host in hosts if not restart_progress.has_rebooted(self.run, host)]:
+            for service, state, description in self.facts[host].volatile_data:
+                groups = [each for each in self.run.plan.groups if each.service == service]
+                group = next((each for each in groups if host in each.members), None)
+                effect = "erases" if state == "volatile" else "may erase"
+                reason = f"A reboot of {host} {effect} the data of {service} in {description}."
+                if state == "volatile" or group is None or self.serving[group.name] <= {host}:
+                    losses.append(Consent(kind="data-loss", reason=reason, name=group.role if group else service))
+                else:
+                    self.warnings.append(reason)
+        return losses
+
+    def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
+        """A group that is too small to spare a member requires all others."""
+        running = (
+            [] if group.is_batched else [h for h in group.members if not self.cluster.report(h, group.service).stop]
+        )
+        peers = group.voters or tuple(running)
+        count = max(0, min(group.quorum, len(peers) - 1))
+        step = Step(action, service=group.service, group=group.name, hosts=tuple(hosts), settles=True)
+        return replace(step, needs_of=peers, needs_count=count)
+
+    def _add(
+        self,
+        action: str,
+        text: str,
+        steps: Sequence[Step],
+        downtimes: Sequence[str],
+        details: Sequence[str] = (),
+        losses: Sequence[Consent] = (),
+    ) -> None:
+        if not (hosts := _hosts_of(steps)):
+            return
+        subject = "host" if action in ("run", "reboot") else steps[0].service
+        consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
+        self.entries.append(review.Entry(action, subject, hosts, text, tuple(details), consents))
+        self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
+        self.warnings += [warning for step in steps if step.starts_service for warning in self._outdated(step)]
+
+    def _order(self, steps: Sequence[Step]) -> str:
+        if len(_hosts_of(steps)) < 2:
+            return ""
+        is_batched = all(self.run.plan.group(step.group).is_batched for step in steps)
+        return "; a canary, then batches" if is_batched else "; one at a time, leader last"
+
+    def _downtimes(self, steps: Sequence[Step]) -> list[str]:
+        reasons = []
+        for step in steps:
+            group = self.run.plan.group(step.group)
+            hosts = [host for host in step.hosts if host in step.needs_of]
+            if hosts and step.needs_count < group.quorum:
+                reasons.append(
+                    f"{step.service} has too few members to keep serving during the restart of {listed(hosts)}"
+                )
+            if step.drains and len(self.serving[group.name]) == 1 and self.serving[group.name] <= step.host_set:
+                reasons.append(f"no other agent can take the tasks of {listed(self.serving[group.name])}")
+        return reasons
+
+    def _unknown_services(self, hosts: Sequence[str]) -> list[str]:
+        return [
+            f"{host} also runs {service}, which isn't in this cluster file, so the effect on its cluster is unknown"
+            for host in hosts
+            for service in self.facts[host].owners
+            if self.run.project.record(host, service) is None
+        ]
+
+    def _outdated(self, step: Step) -> Iterator[str]:
+        service = step.service
+        drifted = [host for host in step.hosts if service in self.facts[host].drifted]
+        changed = [host for host in step.hosts if self.facts[host].files[service] != "same" and host not in drifted]
+        if drifted:
+            yield f"{service} on {listed(drifted)} has drifted, and starts with those edits. [[Rollout]] to review them."
+        if changed:
+            yield (
+                f"{service} on {listed(changed)} is out of date: it starts with its deployed files, which differ from "
+                "the cluster file. [[Rollout]] to update it."
+            )
+
+    def _require_reachable(self) -> None:
+        plan = self.run.plan
+        members = {host for group in self.groups for host in group.members} & self.nodes
+        missing = [host for host in plan.nodes if host in members and host not in self.facts]
+        if hosts := [host for host in missing if not self.cluster.is_down(host)]:
+            raise RolloutError(f"{listed(hosts)} can't be reached. To continue without it, add {offer('down', *hosts)}")
+        if missing:
+            self.warnings.append(f"{listed(missing)} can't be reached, and was skipped.")
+
+    def _require_deployed(self, group: Group, hosts: Sequence[str]) -> None:
+        """The gate counts the voters of the cluster file, so they have to be the deployed ones."""
+        plan, service = self.run.plan, group.service
+        needed = [host for host in dict.fromkeys([*hosts, *group.voters]) if host in self.facts]
+        if undeployed := [host for host in needed if not self._is_complete(host, group)]:
+            raise RolloutError(
+                f"No rollout has finished deploying {service} on {listed(undeployed)}.", next_step=DEPLOY_FIRST
+            )
+        leaving = [
+            h for h, name in self.cluster.ownership.own if name == service and not self.run.project.record(h, name)
+        ]
+        if group.voters and (
+            leaving or any(each.changes_membership for each in plan.steps if each.group == group.name)
+        ):
+            raise RolloutError(
+                f"The members of {service} in the cluster file aren't the deployed ones, so its quorum is unknown.",
+                next_step=DEPLOY_FIRST,
+            )
+
+    def _require_harmless(self, steps: Sequence[Step]) -> None:
+        groups = [self.run.plan.group(step.group) for step in steps if not step.drains]
+        problems = dict.fromkeys(problem for group in groups for problem in group.restart_problems)
+        if problems and not self.run.options.flag("unsafe"):
+            raise RolloutError(f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}")
+
+    def _selected(self, group: Group) -> list[str]:
+        return [host for host in group.members if host in self.nodes and host in self.facts]
+
+    def _is_complete(self, host: str, group: Group) -> bool:
+        """Whether a rollout has deployed the service, and no later one was interrupted."""
+        member = self.cluster.member(group, host)
+        return member.presence == "deployed" and member.pending is None and member.report.status != "paused"
+
+    def _is_from_older_version(self, host: str, group: Group) -> bool:
+        """The scripts of a service with pending edits can't be compared, but 0.5 and older wrote no history."""
+        facts = self.facts[host]
+        has_history = any(not each.cluster.endswith(history.MAINTENANCE) for each in facts.deployments)
+        return group.service in facts.old_scripts or (facts.files[group.service] != "same" and not has_history)
+
+    def _has_quorum(self, group: Group) -> bool:
+        """Without voters, one member is enough. Tasks can move to the agents of any group."""
+        if group.registers:
+            return any(self.serving[each.name] for each in self.run.plan.groups if each.registers)
+        return len(self.serving[group.name].intersection(group.voters or group.members)) >= group.quorum
+
+    def _can_serve(self, group: Group) -> bool:
+        """Mesos also depends on its masters, and on ZooKeeper, which may be outside the cluster file."""
+        masters = self.run.plan.masters
+        ensembles = [each for each in self.run.plan.groups if each.voters and not each.is_registrar]
+        has_zookeeper = not ensembles or any(map(self._has_quorum, ensembles))
+        has_masters = not masters.members or self._has_quorum(masters)
+        return self._has_quorum(group) and (group in ensembles or (has_zookeeper and has_masters))
+
+
+def _format_time(seconds: int) -> str:
+    return f"{datetime.fromtimestamp(seconds, timezone.utc):%Y-%m-%d %H:%M} UTC"
+
+
+def _hosts_of(steps: Sequence[Step]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(host for step in steps for host in step.hosts))

@@ -1,0 +1,1 @@
+"""`mesosc apply` and rollout.yml: steps that deploy the cluster file."""

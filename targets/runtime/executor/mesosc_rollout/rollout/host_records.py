@@ -1,0 +1,47 @@
+"""Updates the records on the hosts after a successful run."""
+
+from __future__ import annotations
+
+from ..run import history, schedule
+from ..run.run import Run
+from ..run.task import Task
+from ..steps import backup_tasks
+
+
+def close(task: Task) -> list[str]:
+    """Returns the owner and the hosts of the cluster, for the host to store."""
+    run, host = task.run, task.host
+    if not run.has_succeeded or host.name not in run.plan.nodes:
+        return []
+    owner = run.cluster.ownership.owner
+    for service in sorted(run.cluster.facts_of(host.name).outdated) if host.name in run.rollout.selected else ():
+        host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
+    backup_tasks.close(task)
+    hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
+    return [owner, *(word for entry in hosts.items() for word in entry)]
+
+
+def outdated_hosts(run: Run) -> list[str]:
+    """The nodes on which `close` would store something new, in a run without steps."""
+    owner, selected = run.cluster.ownership.owner, set(run.rollout.selected)
+    addresses = frozenset([*run.plan.nodes.values(), *_still_departed(run)])
+    hosts, is_open = [], history.is_open(run)
+    for host, facts in run.cluster.facts.items():
+        has_old_list = facts.hosts.get(owner) != addresses or owner in facts.intended
+        if host in selected and (is_open or has_old_list or facts.outdated or backup_tasks.closable(run, host)):
+            hosts.append(host)
+    return hosts
+
+
+def _still_departed(run: Run) -> list[str]:
+    """The departed hosts that may have services or bundles. Later runs don't contact the others."""
+    rollout, ownership = run.rollout, run.cluster.ownership
+    if not ownership.departed:
+        return []
+    unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
+    # The remaining voters may still count their votes, which a run without a plan can only infer from this list.
+    if any(run.plan.group(name).voters for name in schedule.pending_groups(run)):
+        unfinished.update(ownership.departed)
+    unfinished.update(change.host for change in run.remaining_bundles())
+    unreached = [each for each in ownership.departed if each not in ownership.reached | ownership.aliases]
+    return [each for each in ownership.departed if each in unfinished or each in unreached]

@@ -1,0 +1,106 @@
+"""What a rollout has done, and what is left to do."""
+
+from __future__ import annotations
+
+from ..base.wording import listed
+from ..decisions.bundles import around, describe_done, describe_planned
+from ..run import clients, history, removals, review, schedule
+from ..run.run import ROLLBACK, Run
+from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
+from ..steps import backup_tasks, boot, software_tasks
+
+
+def describe(run: Run) -> Account:
+    if run.is_check_mode and not run.has_failed:
+        todo = review.lines(run, "Would do")
+        return Account(
+            [*(todo or ["No changes."]), *clients.planned_lines(run), *run.rollout.refusal],
+            would_change=_has_changes(run),
+        )
+    pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
+    is_paused = pending or run.remaining_bundles()
+    lines = _failed(run) if run.has_failed else _paused(run, pending) if is_paused else _finished(run)
+    return Account([*lines, *backup_tasks.describe(run)])
+
+
+def _has_changes(run: Run) -> bool:
+    others = run.rollout.bundles or boot.entries(run) or software_tasks.entries(run)
+    return any(step.hosts for step in run.rollout.steps) or bool(others)
+
+
+def _failed(run: Run) -> list[str]:
+    title = f"The rollout has failed after {elapsed_seconds(run)} s."
+    return [
+        title,
+        *failure_lines(run),
+        *_logged_errors(run),
+        *_completed(run),
+        *_not_rolled_back(run),
+        *_not_resynced(run),
+    ]
+
+
+def _paused(run: Run, pending: list[int]) -> list[str]:
+    todo = clients.pause_lines(run, pending[0]) if pending else []
+    todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
+    todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
+    title = (
+        f"The rollout {'was interrupted' if run.interrupted.get() else 'has paused'} after {elapsed_seconds(run)} s."
+    )
+    return [title, *_completed(run), *filter(None, [_pause_reason(run, pending)]), *todo]
+
+
+def _finished(run: Run) -> list[str]:
+    title = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else "No changes."
+    health = [] if run.final_health.names() else review.health_lines(run)
+    return [title, *_completed(run), *health, *clients.final_lines(run), *history.inherited_advice(run)]
+
+
+def _pause_reason(run: Run, pending: list[int]) -> str:
+    if run.interrupted.get():
+        return "To resume, [[again]]."
+    if not pending and (request := clients.awaited(run)):
+        return request
+    if not pending:
+        return "[[selection]] left out some node-level files. [[Again]] for the whole cluster."
+    return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
+
+
+def _completed(run: Run) -> list[str]:
+    unlocked = review.unlocked_hosts(run)
+    lines = [f"Took over the lock on {listed(unlocked)}."] if unlocked else []
+    lines += boot.describe_done(run)
+    for index in [*range(len(run.rollout.steps)), ROLLBACK]:
+        step, done = run.step(index), run.done(index).all()
+        if done:
+            hosts = listed(sorted(done, key=lambda host: done[host].time))
+            verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
+            version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
+            lines.append(f"{step.describe(verb, hosts)}{version}.")
+        if returned := [host for host in step.returning if host in done]:
+            lines.append(f"{step.service} has the data again that was kept on {listed(returned)}.")
+        if resynced := [host for host in step.resync if host in done]:
+            lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
+    lines = [*software_tasks.describe_done(run), *around(lines, run.finished_bundles(), describe_done)]
+    return [*lines, *replaced_lines(run), *removals.describe(run)]
+
+
+def _logged_errors(run: Run) -> list[str]:
+    """The members of a group usually fail for one reason, so the first of them is enough."""
+    for host, (service, lines) in sorted(run.logged_errors.all().items()):
+        return [f"The first errors of {service} on {host} since its restart:", *(f"  {line}" for line in lines)]
+    return []
+
+
+def _not_rolled_back(run: Run) -> list[str]:
+    hosts = run.remaining(ROLLBACK)
+    return [f"Not rolled back: {listed(hosts)}."] if hosts else []
+
+
+def _not_resynced(run: Run) -> list[str]:
+    return [
+        f"{service} on {host} was stopped for its resync, which didn't finish. "
+        "To start it with its previous data instead, [[again]] without [[variable resync]]."
+        for host, (index, service) in run.stopped_for_resync.all().items()
+        if host in run.remaining(index)
+    ]

@@ -1,0 +1,151 @@
+"""Determines the steps of a rollout, and refuses one that would be unsafe."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ..base.advice import flag, offer, placeholder
+from ..base.errors import RolloutError
+from ..base.options import check_names
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..decisions.backups import BackupSurvey
+from ..decisions.bundles import bundle_changes, script_updates
+from ..decisions.firewall import FirewallSurvey
+from ..decisions.old_majority import require_old_majority
+from ..decisions.remaining_steps import Survey
+from ..inputs.plan import Step
+from ..inputs.state_file import State
+from ..mesos import skipped
+from ..run import clients, preflight, removals, review, stopped
+from ..run.preflight import Preflight
+from ..run.run import Rollout, Run
+from ..run.task import Result
+from ..stages.survey import departed_warnings, rollout_of
+from ..steps import boot
+from ..steps.forecast import with_forecast
+
+
+def determine_steps(run: Run) -> Result:
+    rollout = _rollout(run)
+    run.survey.put(rollout)
+    review.record(run, [*boot.plan(run), *review.service_entries(run)])
+    if run.scope.is_review:
+        run.survey.put(with_forecast(run))
+    todo = review.lines(run, "To do")
+    warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
+    notes = [*clients.planned_lines(run), *warnings]
+    # Without a step to wait for, the summary follows at once.
+    is_early = todo and not run.is_check_mode
+    return {"msg": [*review.health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
+
+
+def _rollout(run: Run) -> Rollout:
+    cluster, state = run.cluster, run.project.read_state()
+    steps, stops = stopped.skip(run, Survey(cluster).steps(state))
+    unrecorded = _unrecorded_leavers(cluster, state)
+    require_old_majority(cluster, steps, unrecorded)
+    _require_leavers_down(run, steps, unrecorded)
+    _require_handovers_possible(run)
+    blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
+    warnings = [*_warnings(run), *stops, *skipped.check(run, steps)]
+    firewalls = FirewallSurvey(cluster, steps)
+    bundles = firewalls.staged(bundle_changes(cluster)) + script_updates(cluster, steps)
+    rollout = rollout_of(run, steps, warnings, bundles)
+    steps, backups = BackupSurvey(cluster, steps, rollout.selected, run.controller.now()).result()
+    preflight.compare_clocks(run)
+    preflight.add_findings(run, firewalls.cut_connections(bundles))
+    return _with_refusal(run, replace(rollout, steps=tuple(steps), backups=backups), "\n".join(filter(None, blockers)))
+
+
+def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
+    """A dry run shows the steps before it reports what would stop them."""
+    verdicts = Preflight(run, rollout)
+    refusal = verdicts.refusal()
+    if (blockers or refusal) and not run.is_check_mode:
+        warnings = [f"Warning: {each}" for each in verdicts.warnings(with_blockers=not refusal)]
+        raise RolloutError("\n".join([*filter(None, [blockers]), *refusal, *warnings]))
+    if blockers and run.scope.is_review:
+        refusal.insert(0, blockers)
+    elif blockers:
+        rollout = replace(rollout, warnings=(f"A rollout would stop: {blockers}", *rollout.warnings))
+    return replace(rollout, refusal=tuple(refusal))
+
+
+def _unrecorded_leavers(cluster: Cluster, state: State) -> list[str]:
+    """The departed hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
+    recorded = {*cluster.facts, *(record.address for record in state)}
+    return [address for address in cluster.ownership.departed if address not in recorded]
+
+
+def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
+    """A voter that still runs with the old members can form a second quorum with those that haven't changed yet."""
+    unknown = [host for host in unrecorded if not run.cluster.is_down(host)]
+    if unknown and any(step.hosts and run.plan.group(step.group).voters for step in steps):
+        raise RolloutError(
+            f"{listed(unknown)} has left the cluster, can't be reached, and is not in the state file, so it is unknown whether "
+            f"it is still voting. If it is powered off or disconnected, add {offer('down', *unknown)}"
+        )
+    for index, step in enumerate(steps):
+        follows = any(each.group == step.group and each.hosts for each in steps[index:])
+        hosts = [host for host in step.unreachable if not run.cluster.is_down(host)]
+        if step.kind.shrinks and step.changes_membership and follows and hosts:
+            raise RolloutError(
+                f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
+                f"{_shared_id_advice(run, step, hosts)}If it is powered off or disconnected, add {offer('down', *hosts)}"
+            )
+
+
+def _shared_id_advice(run: Run, step: Step, leavers: Sequence[str]) -> str:
+    """ZooKeeper counts votes by ID, and a server starts when its host does."""
+    state = run.project.read_state()
+    ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
+    planned = {host: run.project.record(host, step.service) for host in run.plan.group(step.group).voters}
+    heirs = [host for host, each in planned.items() if each and each.service.get("id") in ids - {None}]
+    advice = f"If it can ever start again, first {placeholder('new_id', step.service, *heirs)}"
+    return f"{advice}: two servers with one ID can lose writes. " if heirs else ""
+
+
+def _require_handovers_possible(run: Run) -> None:
+    """Ignores what --limit or --tags excludes, so that the operator can clear one host at a time, or repair another service."""
+    left_out = set(run.plan.nodes) - set(run.scope.hosts)
+    services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}
+    tags = services & set(run.scope.tags)
+    obstacles = [
+        f"{host}: {text}"
+        for host, facts in run.cluster.facts.items()
+        for service, text in facts.obstacles
+        if host not in left_out and (not tags or service in tags)
+    ]
+    if obstacles:
+        raise RolloutError("\n".join(obstacles[:5]))
+
+
+def _blockers(run: Run, steps: Sequence[Step]) -> str:
+    """Why the change requires manual action; empty if it doesn't."""
+    is_changing = any(host in run.plan.nodes for step in steps if step.service for host in step.hosts)
+    unplanned = [step for step in steps[len(run.plan.steps) :] if step.hosts and step.kind.restarts_in_place]
+    downtime = [problem for step in unplanned for problem in run.plan.group(step.group).restart_problems]
+    problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
+    if not problems or not is_changing or run.options.flag("unsafe"):
+        return ""
+    return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
+
+
+def _warnings(run: Run) -> list[str]:
+    cluster, warnings = run.cluster, check_names(run.controller.variable_names())
+    departed, nodes = list(cluster.ownership.departed), [host for host in run.plan.nodes if host not in cluster.reached]
+    if not run.plan.groups:
+        departed += [host for host in nodes if not cluster.is_gone(host)]
+    elif nodes:
+        warnings.append(
+            f"{listed(nodes)} can't be reached, and was skipped. [[Again]] after the repair. "
+            "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
+        )
+    for host in run.options.names("resync"):
+        services = [group.service for group in run.plan.groups if group.voters and host in group.members]
+        if services and all(cluster.report(host, each).is_serving for each in services):
+            flags = " or ".join(flag("resync", f"{host}:{service}") for service in services)
+            warnings.append(f"{host} is healthy, so it keeps its data. To resync it anyway, use {flags}")
+    return [*warnings, *departed_warnings(cluster, departed)]

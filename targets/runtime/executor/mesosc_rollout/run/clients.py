@@ -1,0 +1,150 @@
+"""What a run reports about the declared clients, and the history that `mesosc plan` needs to protect clients."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from ..base.advice import offer
+from ..base.store import Table
+from ..inputs.plan import Step
+from ..inputs.records import Record
+from ..inputs.state_file import State
+from ..inputs.types_generated import PlannedClientChange
+from .run import Run
+
+
+def blocker(run: Run, steps: Sequence[Step]) -> str:
+    """The changes that have to precede the rollout."""
+    changes = [each for each in run.plan.client_changes if each["confirm"] == "start"]
+    return _request(run, [each for each in changes if steps[each["blocks"] - 1].hosts])
+
+
+def awaited(run: Run, index: int | None = None) -> str:
+    """The changes that have to precede a step. Without `index`, those that have to precede closing the firewall's ports."""
+    changes = [each for each in run.plan.client_changes if each["confirm"] == "later"]
+    if index is None:
+        return _request(run, changes)
+    return _request(run, [each for each in changes if each["blocks"] == index + 1]) or _missed_stop(run, index)
+
+
+def has_reached_stop(run: Run) -> bool:
+    """Whether the summary of this run asks the operator to update the clients."""
+    is_due = any(step.clients and step.hosts and not run.remaining(i) for i, step in enumerate(run.rollout.steps))
+    return is_due and not run.has_failed and not run.interrupted.get()
+
+
+def _missed_stop(run: Run, index: int) -> str:
+    """The servers may have the settings of a stop for clients, although no run has stopped there."""
+    step, group = run.step(index), run.plan.group(run.step(index).group)
+    earlier = [each for each in run.rollout.steps[:index] if each.group == step.group]
+    choices = [each.presumes_clients for each in (*earlier, step)] + [
+        each.clients for each in earlier if not each.hosts
+    ]
+    has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
+    if not any(choices) or not step.hosts or has_own_request or run.rollout.has_awaited_clients:
+        return ""
+    record = run.project.record(group.members[0], step.service) if group.members else None
+    declared = record.service.get("clients") if record else None
+    names = [each["name"] for each in declared] if isinstance(declared, list) and declared else ["all"]
+    confirmed = run.options.names("clients_updated")
+    if "all" in confirmed or set(names) <= set(confirmed):
+        return ""
+    return (
+        f"Now {next(filter(None, choices))}, but the next step ends that. Give the clients the settings that "
+        f"`mesosc client-config` prints. When that is done, add {offer('clients_updated', *names)}"
+    )
+
+
+def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
+    """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
+    confirmed = run.options.names("clients_updated")
+    lines = _lines((each["client"], _text(run, each)) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
+    names = [each["client"] for each in due]
+    return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
+
+
+def planned_lines(run: Run) -> list[str]:
+    """Doesn't refer to steps that an earlier run has completed."""
+
+    def text(change: PlannedClientChange) -> str:
+        if change["blocks"]:
+            is_ahead = bool(run.step(change["blocks"] - 1).hosts)
+        else:
+            is_ahead = bool(run.rollout.bundles) or any(step.hosts for step in run.rollout.steps[: len(run.plan.steps)])
+        return _text(run, change) if is_ahead else change["reminder"]
+
+    return _lines((each["client"], text(each)) for each in run.plan.client_changes)
+
+
+def pause_lines(run: Run, completed: int) -> list[str]:
+    """The changes for which this run has stopped, after that many steps."""
+    changes = [each for each in run.plan.client_changes if 0 < each["stop"] <= completed]
+    due = [each for each in changes if run.step(each["stop"] - 1).hosts]
+    optional = _lines((each["client"], _text(run, each)) for each in due if not each["confirm"])
+    request = _request(run, [each for each in due if each["confirm"]])
+    return [*optional, request] if request else optional
+
+
+def final_lines(run: Run) -> list[str]:
+    """The changes that the rollout didn't wait for."""
+    return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
+
+
+def planned_numbers(run: Run) -> Table[Sequence[int]]:
+    """For each step of the review, its number in `mesosc plan`, or 0."""
+    return Table(run.store, "planned-numbers")
+
+
+def citations(run: Run) -> list[str]:
+    """How to refer to each step of `mesosc plan`. The playbook keeps those numbers, and a review has its own."""
+    outline = run.plan.outline
+    shown = (planned_numbers(run).get() or ()) if run.scope.has_review else range(1, len(outline) + 1)
+    return [
+        f"step {shown.index(number) + 1}" if shown.count(number) == 1 else f'the step "{step["text"]}"'
+        for number, step in enumerate(outline, 1)
+    ]
+
+
+def _text(run: Run, change: PlannedClientChange) -> str:
+    return f"{change['timing'].format(*citations(run))}: {change['action']}"
+
+
+def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:
+    """A change that several clients need is listed once."""
+    clients: dict[str, list[str]] = {}
+    for client, text in changes:
+        clients.setdefault(text, []).append(client)
+    return [
+        f"Clients {', '.join(names)} each {text}." if len(names) > 1 else f"Client {names[0]} {text}."
+        for text, names in clients.items()
+        if text
+    ]
+
+
+def with_history(record: Record, state: State) -> Record:
+    """A server keeps its place in the order of joining. Clients keep their old settings until the rollout is complete."""
+    for earlier in state.find(record.address, record.name):
+        if earlier.instance == record.instance and "ended" not in earlier.fields:
+            return record.with_service(clients=earlier.service.get("clients"), joined=earlier.service.get("joined"))
+    return record
+
+
+def mark_joined(state: State, address: str, service: str) -> None:
+    """Numbers a new ZooKeeper server, which shows when the last server of an earlier list leaves."""
+    for record in state.find(address, service):
+        if "id" in record.service and "joined" not in record.service:
+            numbers = [each.service.get("joined") for each in state]
+            latest = max((each for each in numbers if isinstance(each, int)), default=0)
+            state.put(record.with_service(joined=latest + 1))
+
+
+def mark_updated(state: State, run: Run) -> None:
+    """For a complete rollout. A change to a declaration alone restarts no service, so no step records it."""
+    hosts = {address: name for name, address in run.plan.nodes.items()}
+    for record in state:
+        planned = run.project.record(hosts[record.address], record.name) if record.address in hosts else None
+        if planned is None:
+            continue
+        # An unreachable host may still have other passwords and certificates.
+        source = planned if hosts[record.address] in run.cluster.reached else record
+        state.put(record.with_service(clients=planned.service.get("clients"), access=source.service.get("access")))

@@ -1,0 +1,87 @@
+"""What the executor requires of a connection to a host. Each adapter provides one, and so does the failure simulation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import lru_cache
+from shlex import join, quote
+from typing import Protocol
+
+from ..inputs.scripts import ANY_SERVICE, Read, around_common_code
+
+UNHEALTHY = 3
+"""The exit status of a command whose service has started, but isn't healthy."""
+REPEATABLE = ("probe", "roster", "intend", "release")
+"""These commands do no harm if they run twice, or late: they only read, or do nothing once the run has released its lock."""
+
+
+@dataclass(frozen=True)
+class Command:
+    """A call of one of the project's scripts. host/rollout/commands.sh lists the commands and their variables."""
+
+    script: str
+    """Relative to the project."""
+    words: tuple[str, ...]
+    variables: Mapping[str, str] = field(default_factory=dict)
+    seconds: float = 60
+    """The deadline."""
+    input: bytes = b""
+    has_secret_output: bool = False
+    upload: str = ""
+    """A file on the controller that is too large to be input. The path of a temporary copy becomes the last word."""
+    shared_input: str = ""
+    """A script of the project that precedes `input`."""
+
+
+@dataclass(frozen=True)
+class Reply:
+    status: int
+    lines: tuple[str, ...]
+    """Standard output, and then standard error."""
+
+
+class Connection(Protocol):
+    """The methods raise UnreachableError."""
+
+    def run(self, command: Command) -> Reply: ...
+
+    def shell(self, line: str, seconds: float) -> Reply:
+        """Runs a command that the operator wrote."""
+        ...
+
+
+def shell_input(command: Command, read: Read) -> list[bytes | str]:
+    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+
+    A string is the path of a file in the project that is the same for all hosts.
+    """
+    facts, archive = around_common_code(read, command.script)
+    loader = _loader(command, len(facts) + len(read(ANY_SERVICE)) + len(archive))
+    parts: list[bytes | str] = [loader + facts, ANY_SERVICE, archive, command.shared_input, command.input]
+    return [part for part in parts if part]
+
+
+def _loader(command: Command, size: int) -> bytes:
+    """Shell code that runs the next `size` bytes of its input as the command's script.
+
+    The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
+    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
+    A script that was cut off by a lost connection must not run.
+    """
+    variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
+    return f"""{{
+  trap '' HUP
+  file=$(mktemp -p /dev/shm 2>/dev/null || mktemp) || exit
+  trap 'rm -f "$file"' EXIT
+  head -c {size} >"$file" && [ "$(stat -c %s "$file")" = {size} ] || exit
+  TMPDIR=${{file%/*}} {variables} bash "$file" {_joined(command.words)}
+  exit
+}}
+""".encode()
+
+
+@lru_cache(maxsize=4)
+def _joined(words: tuple[str, ...]) -> str:
+    """`intend` and `release` send the list of all hosts to each of them."""
+    return join(words)

@@ -1,0 +1,214 @@
+"""The commands that the executor runs on a host."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from ..base.errors import RolloutError, UnreachableError
+from ..decisions.gate import Permit
+from ..facts.drift import FileDrift, parse_drift
+from ..facts.facts import Facts, parse_facts
+from ..facts.findings import Results, parse_requirements, parse_results
+from ..facts.report import Report, parse_report, words_after
+from ..facts.roster import NoRoster, Roster, parse_roster
+from ..inputs.scripts import ANY_SERVICE, node_file
+from .connection import Command, Connection, Reply
+from .run import Run
+
+PREFLIGHT = "tasks/preflight.sh"
+"""The part of the preflight script that all nodes share."""
+
+COMMAND_SECONDS = 90
+"""The deadline for a command that doesn't wait for anything."""
+INSTALL_SECONDS = 1800
+REJOIN_SECONDS = 15
+"""How long a leaving server may take to rejoin, before the run does without its vote."""
+MAX_ENDPOINTS = 100
+"""Each of them takes a few processes on the host."""
+PREFLIGHT_SECONDS = 60
+"""The deadline for preflight's tests. On a busy host, a shorter one would turn an error into an unknown result."""
+
+
+@dataclass(frozen=True)
+class Host:
+    run: Run
+    name: str
+    connection: Connection
+
+    def gather(self, replaces: str, *, with_preflight: bool) -> tuple[Facts, Results | None]:
+        """Takes the lock, unless a run other than `replaces` holds it."""
+        plan = self.run.plan
+        own = self.run.controller.read(f"{self.name}/.services/gather").decode() if self._has_files else ""
+        with_preflight = with_preflight and self._has_files
+        stopping = sorted({step.service for step in plan.steps if step.kind.shrinks})
+        words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
+        variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
+        variables["is_review"] = str(self.run.scope.is_review)
+        if self.run.scope.maintenance and self.run.maintenance["reboots"]:
+            variables["with_storage"] = "True"
+        command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
+        try:
+            reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
+            lines = self.run.project.with_current_digests(reply.lines)
+            facts = self._with_retained(parse_facts(self.name, lines, self.run.controller.now()))
+            return self._with_unrecorded_members(self._with_unused_data(self._with_drift(facts))), results
+        except UnreachableError as error:
+            return Facts(unreachable=str(error)), None
+
+    def preflight(self) -> Results:
+        return self._with_preflight(Command(ANY_SERVICE, ("preflight",), self._common(), COMMAND_SECONDS))[1]
+
+    def probe(self, service: str, patience: float = 0, files: str = "", **variables: object) -> Report:
+        """Waits up to `patience` seconds until the service is healthy. host/rollout/probe.sh lists the variables."""
+        texts = {"patience": str(round(patience)), **{name: str(value) for name, value in variables.items()}}
+        if service in self._retained:
+            texts["retained"] = "True"
+        try:
+            reply = self.run_locked(
+                Command(self.script(service, files), ("probe", service), texts, COMMAND_SECONDS + patience)
+            )
+        except UnreachableError as error:
+            return Report("unreachable", self.run.controller.now(), str(error))
+        now = self.run.controller.now()
+        unreadable = f"its probe printed no report: {' '.join(reply.lines)[-200:]}"
+        return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
+
+    def roster(self, *lists: str) -> Roster | NoRoster:
+        """For a host with a master. The lists are `agents`, `frameworks` and `tasks`."""
+        command = Command(self.script(self.run.plan.masters.service), ("roster", *lists), seconds=COMMAND_SECONDS)
+        try:
+            # The labels and the container settings of a task may have secrets.
+            reply = self.run_locked(replace(command, has_secret_output="tasks" in lists))
+        except UnreachableError as error:
+            return NoRoster("unreachable", f"The master on {self.name} can't be reached: {error}.")
+        return parse_roster(reply.lines, self.run.controller.now())
+
+    def unanswered(self, endpoints: Sequence[str]) -> list[str]:
+        """For a host with a master: the endpoints that are known to neither accept nor refuse its connections."""
+        if not endpoints:
+            return []
+        try:
+            reply = self.call(self.run.plan.masters.service, "unanswered", *endpoints[:MAX_ENDPOINTS])
+        except UnreachableError:
+            return []
+        return words_after("unanswered", reply.lines)
+
+    def note_errors(self, service: str) -> None:
+        """For the summary: the first errors in the log of a service since this run has restarted it."""
+        try:
+            reply = self.call(service, "errors_since_change")
+        except UnreachableError:
+            return
+        if lines := words_after("logged", reply.lines):
+            self.run.logged_errors.put((service, lines), self.name)
+
+    def disrupt(self, permit: Permit, command: Command) -> Reply:
+        """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""
+        boot, deadline = permit.expires
+        variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
+        return self.connection.run(replace(command, variables=variables))
+
+    def run_locked(self, command: Command) -> Reply:
+        """For a command that needs no permit, and has its own input or deadline."""
+        return self.connection.run(replace(command, variables={**self._common(), **command.variables}))
+
+    def install(self, _permit: Permit, line: str) -> None:
+        """Some packages restart their service."""
+        self.checked(self.connection.shell(line, INSTALL_SECONDS), "The installation failed")
+
+    def call(self, service: str, *words: str, wait: float = 0, variables: Mapping[str, str] | None = None) -> Reply:
+        """Runs a command that leaves services alone."""
+        command = Command(self.script(service), words, {**self._common(), **(variables or {})}, COMMAND_SECONDS + wait)
+        return self.connection.run(command)
+
+    def checked(self, reply: Reply, failure: str) -> Sequence[str]:
+        if reply.status != 0:
+            raise RolloutError(
+                "\n".join([f"{failure} on {self.name} (exit status {reply.status}):", *reply.lines[-20:]])
+            )
+        return reply.lines
+
+    def script(self, service: str, files: str = "") -> str:
+        """The project has no script for a service or a bundle that leaves a host. The host's stored facts apply instead."""
+        is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
+        return (
+            f"{self.name}/.services/{files}{service}.sh"
+            if is_member or service in self.run.project.bundles(self.name)
+            else ANY_SERVICE
+        )
+
+    @property
+    def _has_files(self) -> bool:
+        """Without roles, the nodes may be hosts that the cluster file no longer has."""
+        return self.name in self.run.plan.nodes and bool(self.run.plan.groups)
+
+    @property
+    def _retained(self) -> list[str]:
+        plan, scope = self.run.plan, self.run.scope
+        groups = () if scope.is_restore or scope.maintenance else plan.groups
+        return [group.service for group in groups if plan.host(group.retained) == self.name]
+
+    def _with_retained(self, facts: Facts) -> Facts:
+        unchecked = self.run.options.names("unchecked")
+        services = [each for each in self._retained if each in facts.records and each not in unchecked]
+        if not services or facts.lock:
+            return facts
+        return replace(facts, retained={service: self.probe(service, REJOIN_SECONDS) for service in services})
+
+    def _with_unused_data(self, facts: Facts) -> Facts:
+        groups = [each for each in self.run.plan.groups if self.name in each.voters and self.name not in each.before]
+        services = [
+            each.service
+            for each in groups
+            if facts.files.get(each.service) == "new" and (facts.ended or not each.before)
+        ]
+        if not services or facts.lock or self.run.scope.is_restore:
+            return facts
+        return replace(facts, unused_data={service: self.probe(service) for service in services})
+
+    def _with_unrecorded_members(self, facts: Facts) -> Facts:
+        if facts.lock or self.run.scope.is_restore or not self.run.scope.is_review:
+            return facts
+        groups = [each for each in self.run.plan.groups if self.name in each.voters and self.name in each.before]
+        services = [each.service for each in groups if facts.files.get(each.service) == "new"]
+        return replace(facts, unrecorded_members={service: self.probe(service) for service in services})
+
+    def _with_drift(self, facts: Facts) -> Facts:
+        bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
+        drift: list[FileDrift] = []
+        for subject in sorted([*facts.drifted, *bundles]):
+            record = self.run.project.record(self.name, subject)
+            if record is None:
+                continue
+            command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
+            lines, options = self.connection.run(command).lines, record.service.get("options")
+            if "end" not in lines:
+                return replace(facts, problem=f"The drifted files of {subject} on {self.name} can't be read.")
+            drift += parse_drift(subject, lines, options if isinstance(options, dict) else ())
+        return replace(facts, drift=tuple(drift)) if drift else facts
+
+    def note_replaced(self, subject: str, lines: Sequence[str]) -> list[str]:
+        """Stores the replaced files in a command's output for the summary, and returns the other lines."""
+        if paths := words_after("replaced", lines):
+            self.run.replaced.put(tuple(paths), f"{self.name} {subject}")
+        return [line for line in lines if not line.startswith("replaced ")]
+
+    def _with_preflight(self, command: Command) -> tuple[Reply, Results]:
+        """The script is sent as input, because a requirement can contain the password of a key store."""
+        controller = self.run.controller
+        own = node_file(controller.read, f"{self.name}/.services/preflight")
+        requirements, sent = parse_requirements(own), controller.now()
+        variables = {**command.variables, "preflight_seconds": str(PREFLIGHT_SECONDS)}
+        reply = self.connection.run(replace(command, variables=variables, shared_input=PREFLIGHT, input=b"\n" + own))
+        return reply, parse_results(requirements, reply.lines, sent, controller.now())
+
+    def _common(self) -> dict[str, str]:
+        plan, deployment = self.run.plan, self.run.deployment.get()
+        return {
+            "deployment": deployment.line if deployment else "",
+            "imported": plan.imported.get(plan.node(self.name), ""),
+            "holder": "" if self.run.is_check_mode else str(self.run.holder),
+            "unchecked": " ".join(self.run.options.names("unchecked")),
+        }

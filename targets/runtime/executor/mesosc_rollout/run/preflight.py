@@ -1,0 +1,207 @@
+"""Decides which preflight findings stop a run: those of a service that it is about to start, or a firewall that it changes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Literal
+
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..decisions.firewall import is_firewall
+from ..facts.findings import Finding, Results, skewed_clocks
+from ..inputs.plan import Step
+from . import software
+from .run import Rollout, Run
+from .task import Result, Task
+
+Verdict = Literal["blocks", "deferred", "installed", "warns"]
+"""A deferred finding is checked again after the host's install command. So is an installed one, which the plan covers."""
+Found = Sequence[tuple[str, Finding]]
+
+
+class Preflight:
+    def __init__(self, run: Run, rollout: Rollout) -> None:
+        self.run, self.rollout = run, rollout
+
+    def found(self, verdict: Verdict, hosts: Iterable[str] | None = None) -> Found:
+        """By default, on all hosts that were checked."""
+        results = ((host, self.run.preflight.get(host)) for host in (self.rollout.selected if hosts is None else hosts))
+        return [
+            (host, finding)
+            for host, each in results
+            if each is not None
+            for finding in each.findings
+            if not self._is_moved_aside(host, finding) and self._verdict(host, each, finding) == verdict
+        ]
+
+    def refusal(self) -> list[str]:
+        """Why the run must not begin. A run that can repair a service does begin, and stops at the first host that isn't ready."""
+        blockers = self.found("blocks")
+        can_repair = any(not self._errors(step, host) for step in self._steps.values() for host in self._repairs(step))
+        # No later check would stop the firewall.
+        is_refused = not can_repair or any(each.cuts_clients for _, each in blockers)
+        return _explained("Preflight failed", blockers) if blockers and is_refused else []
+
+    def blockers(self, step: Step, host: str) -> Found:
+        """The findings that keep a host from taking a step. In a full restart, the others' quorum doesn't depend on this host."""
+        is_exempt = not step.starts_service or step.kind.undoes or step.is_full_restart
+        return [] if is_exempt else self._errors(step, host)
+
+    def warnings(self, *, with_blockers: bool) -> list[str]:
+        return [
+            *_lines(self.found("blocks") if with_blockers else ()),
+            *_lines(self.found("warns")),
+            *(f"{line} (checked again after the install command)" for line in _lines(self.found("deferred"))),
+        ]
+
+    @cached_property
+    def _steps(self) -> dict[int, Step]:
+        """The steps that start a service, unless --tags excludes them."""
+        tags = {step.service for step in self.rollout.steps} & set(self.run.scope.tags)
+        steps = enumerate(self.rollout.steps)
+        return {index: step for index, step in steps if step.starts_service and (step.service in tags or not tags)}
+
+    @cached_property
+    def _changes_firewall(self) -> bool:
+        return any(is_firewall(each.bundle) and each.action in ("install", "update") for each in self.rollout.bundles)
+
+    def _verdict(self, host: str, results: Results, finding: Finding) -> Verdict:
+        if results.missing and self._awaits_software(host, finding):
+            return "installed"
+        if finding.cuts_clients:
+            return "warns" if self._is_ignored(host, finding) else "blocks"
+        # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
+        if finding.blocks_firewall and self._changes_firewall and not self._is_ignored(host, finding):
+            return "blocks"
+        own = {index: step for index, step in self._steps.items() if host in step.host_set}
+        starts = [index for index, step in own.items() if finding.service in ("", step.service)]
+        starts = starts or [
+            index for index, step in self._steps.items() if step.hosts and step.service == finding.framework
+        ]
+        if not starts:
+            return "warns"
+        # One package can bring the software of another service, such as Java.
+        installs = [
+            index for index, step in own.items() if step.service in results.installable and step.installs_on(host)
+        ]
+        if finding.may_change_by_installing and any(i <= starts[0] and i not in results.installed for i in installs):
+            return "deferred"
+        return "blocks" if finding.is_error and not self._is_ignored(host, finding) else "warns"
+
+    def _awaits_software(self, host: str, finding: Finding) -> bool:
+        planned = software.additions(self.run, self.rollout, host)
+        for step in [step for step in self._steps.values() if host in step.host_set]:
+            planned += software.replacements(self.run, step, host)
+            if step.service == finding.service:
+                break
+        if finding in planned:
+            return True
+        # Only a daemon's packages and its command have effects that the compiler can't list.
+        may_follow = any(map(software.is_daemon, planned)) if finding.is_error else bool(planned)
+        return finding.may_change_by_installing and may_follow
+
+    def _is_moved_aside(self, host: str, finding: Finding) -> bool:
+        """Whether the finding is about data that a resync or a restore replaces before the service starts."""
+        if finding.code != "data-misplaced":
+            return False
+        own = [step for step in self._steps.values() if step.service == finding.service and host in step.host_set]
+        return bool(own) and (self.run.scope.is_restore or host in own[0].resync)
+
+    def _errors(self, step: Step, host: str) -> Found:
+        return [each for each in self.found("blocks", [host]) if each[1].service in ("", step.service)]
+
+    def _is_ignored(self, host: str, finding: Finding) -> bool:
+        options = self.run.options
+        is_named = not {"all", host, finding.code}.isdisjoint(options.names("ignore_preflight"))
+        return is_named or (bool(finding.framework) and options.flag("unsafe"))
+
+    def _repairs(self, step: Step) -> list[str]:
+        """The hosts on which the step restarts a service that is down. One agent that is down is not an outage."""
+        if not step.kind.restarts_in_place or self.run.plan.group(step.group).is_batched:
+            return []
+        reports = {
+            host: self.run.cluster.probed(host, step.service) for host in step.hosts if host in self.rollout.selected
+        }
+        serving = {host: report.is_serving for host, report in reports.items() if report}
+        return [host for host, each in serving.items() if each is False or (each is None and step.is_full_restart)]
+
+
+def record(task: Task, results: Results) -> None:
+    """Install commands are variables of each host, which only its own tasks can read."""
+    installable = {each.service for each in task.run.plan.groups if task.host_options.install_command(each.service)}
+    missing = tuple(
+        each
+        for each in results.findings
+        # The operator's command takes precedence over the cluster file's source of the daemon.
+        if each.installs is not None
+        and not (each.service in installable and set(each.installs) <= {"daemon", "tarball"})
+    )
+    task.run.preflight.put(replace(results, installable=frozenset(installable), missing=missing), task.host.name)
+
+
+def check(task: Task) -> Result:
+    """For a review. Other runs get the results together with the facts."""
+    if not task.run.plan.groups:
+        return {}
+    results = task.host.preflight()
+    task.run.reviewed_preflight.put(results, task.host.name)
+    record(task, results)
+    return {}
+
+
+def compare_clocks(run: Run) -> None:
+    add_findings(run, skewed_clocks({host: each.clock for host, each in run.preflight.all().items() if each.clock}))
+
+
+def add_findings(run: Run, found: Iterable[tuple[str, Finding]]) -> None:
+    """For findings that one host can't determine alone. Skips the hosts on which preflight hasn't run."""
+    for host, finding in found:
+        if results := run.preflight.get(host):
+            run.preflight.put(replace(results, findings=(*results.findings, finding)), host)
+
+
+def check_again(task: Task, attempted: Sequence[Finding], *, is_in_step: bool) -> None:
+    """After an installation."""
+    before = task.run.preflight.get(task.host.name) or Results(())
+    findings = task.host.preflight().findings
+    missing = tuple(each for each in before.missing if each in findings and each not in attempted)
+    findings = tuple(_still_missing(each) if each in attempted else each for each in findings)
+    installed = before.installed | {task.step} if is_in_step else before.installed
+    task.run.preflight.put(replace(before, findings=findings, installed=installed, missing=missing), task.host.name)
+
+
+def _still_missing(finding: Finding) -> Finding:
+    remedy = "the installation didn't provide it, so check `os`, `packaging` and `software` in the cluster file"
+    return replace(finding, remedy=remedy)
+
+
+def require_ready(task: Task) -> None:
+    """Catches the findings that appeared after an installation, and those that didn't stop a repair."""
+    run, host = task.run, task.host.name
+    step = run.step(task.step)
+    blockers = Preflight(run, run.rollout).blockers(step, host)
+    if blockers:
+        results = run.preflight.get(host)
+        when = " after the install command" if results and results.installed else ""
+        lines = _explained(f"Preflight failed{when}", blockers)
+        raise RolloutError("\n".join([*lines, f"{step.service} was not started or restarted on {host}."]))
+
+
+def _explained(title: str, blockers: Found) -> list[str]:
+    hosts, codes = dict.fromkeys(host for host, _ in blockers), dict.fromkeys(each.code for _, each in blockers)
+    return [
+        f"{title} on {listed(hosts)}:",
+        *_lines(blockers, ", ".join),
+        f"To continue anyway, add {offer('ignore_preflight', *codes)}",
+    ]
+
+
+def _lines(found: Found, names: Callable[[Iterable[str]], str] = listed) -> list[str]:
+    """Hosts with the same finding share a line."""
+    hosts: dict[str, dict[str, None]] = {}
+    for host, finding in found:
+        hosts.setdefault(f"{finding.problem}. Remedy: {finding.remedy}", {})[host] = None
+    return [f"{names(each)}: {text}" for text, each in hosts.items()]

@@ -1,0 +1,134 @@
+"""Removals that abandon data: the name that confirms each, how the members stop, and where the data stays."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..base.advice import flag
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions.backups import is_due_before_removal
+from ..facts.report import words_after
+from ..inputs.plan import Step
+from ..inputs.records import BUNDLE
+from ..inputs.types_generated import Consent
+from .run import Run
+from .task import Task
+
+WITH_VOTERS = ("zookeeper", "mesos-master")
+"""The daemons with data. plan.json only describes the services that the plan or the cluster file has."""
+ASSEMBLY_SECONDS = 20
+"""How long a host waits for the others of its batch. Its permit must outlast that."""
+HEAD_START_SECONDS = 0.2
+"""Nothing commits between the leader's stop and the next election, which takes ZooKeeper at least this long."""
+
+
+def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
+    """A resync isn't a loss, because the gate requires that a majority has all writes."""
+    hosts: dict[str, list[str]] = {}
+    for host in step.hosts:
+        for name in _abandoned(run, step, host).values():
+            hosts.setdefault(name, []).append(host)
+    reasons = {
+        name: f"The data of {name} on {listed(each)} is abandoned: no member that has it remains."
+        for name, each in hosts.items()
+    }
+    # The stop may be left for a later run, or its hosts may be unreachable.
+    is_empty = step.hosts and step.joins and step.wait == "together" and not step.returning
+    for stop in steps if is_empty else ():
+        former = (*stop.hosts, *stop.unreachable)
+        if stop.abandons and stop.kind.shrinks and stop.service == step.service and former:
+            reasons[stop.abandons] = f"{step.service} starts without the data of {stop.abandons} on {listed(former)}."
+    return [Consent(kind="data-loss", reason=reason, name=name) for name, reason in reasons.items()]
+
+
+def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
+    """The playbook's refusal; empty if it has all names. After a review, the caller asks for them."""
+    required = [] if run.scope.has_review else [each for step in steps for each in consents(run, steps, step)]
+    if all(each["name"] in run.options.names("confirm") for each in required):
+        return ""
+    names = dict.fromkeys(each["name"] for each in required)
+    return " ".join([*(each["reason"] for each in required), f"To confirm that, add {flag('confirm', *names)}"])
+
+
+def stopping_together(run: Run, step: Step) -> list[str]:
+    """One at a time, the remaining members would acknowledge writes that the stopped ones and their backups lack."""
+    return [host for host in step.hosts if _abandoned(run, step, host)]
+
+
+def await_batch(task: Task, *, is_leader: bool) -> None:
+    """Holds a stop back until all hosts that stop together have passed the gate, which takes each a different time."""
+    run, host = task.run, task.host.name
+    count = min(len(run.scope.batch), run.scope.forks)
+    if count < 2 or not _abandoned(run, run.step(task.step), host):
+        return
+    ready: Table[bool] = Table(run.store, f"ready-to-stop{task.step}")
+    ready.put(True, host)
+    deadline = run.controller.now() + ASSEMBLY_SECONDS
+    while len(ready.names()) < count and run.controller.now() < deadline:
+        if run.has_failed:
+            raise RolloutError(f"{host} was not stopped, because the members stop together.")
+        run.controller.sleep(0.02)
+    if not is_leader:
+        run.controller.sleep(HEAD_START_SECONDS)
+
+
+def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
+    """A backup step shows that backups work while nothing has stopped yet, but its archives lack the last writes."""
+    facts = run.cluster.facts_of(host)
+    return [each for each in _abandoned(run, step, host) if is_due_before_removal(facts, host, each, run.options)]
+
+
+def last_quorum(run: Run, step: Step, host: str) -> str:
+    """What the host records for survey/returning_data.py; empty if it is unknown whether the group ends."""
+    if step.abandons:
+        return str(step.quorums.get(run.plan.node(host), 0))
+    return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""
+
+
+def record(task: Task, lines: Sequence[str]) -> None:
+    """Notes the directories that `stop` has listed."""
+    run, host = task.run, task.host.name
+    facts = run.cluster.facts_of(host)
+    for service, name in _abandoned(run, run.step(task.step), host).items():
+        bundle = facts.bundles.get(f"{BUNDLE}{service}-backup")
+        settings = bundle.record.service.get("settings") if bundle and bundle.record else None
+        backups = f", and its backups in {settings.get('to')}" if isinstance(settings, dict) else ""
+        if directories := words_after(f"kept {service}", lines):
+            _kept(run).put((host, f"The data of {name} stays in {listed(directories)}{backups}"), f"{host} {service}")
+
+
+def describe(run: Run) -> list[str]:
+    hosts: dict[str, list[str]] = {}
+    for host, text in sorted(_kept(run).all().values()):
+        hosts.setdefault(text, []).append(host)
+    advice = ["To bring the data back, declare the same roles on these hosts again."] if hosts else []
+    return [*(f"{text}, on {listed(each)}." for text, each in hosts.items()), *advice]
+
+
+def _abandoned(run: Run, step: Step, host: str) -> dict[str, str]:
+    """The name of each service whose data the step abandons on the host."""
+    if not step.kind.shrinks:
+        return {}
+    if step.number:
+        return {step.service: step.abandons} if step.abandons else {}
+    facts = run.cluster.facts_of(host)
+    records = [facts.records.get(service) for service in step.leftovers.get(host, (step.service,))]
+    names = {
+        each.name: str(each.service.get("role", each.name))
+        for each in records
+        if each and each.service["program"] in WITH_VOTERS
+    }
+    return {service: name for service, name in names.items() if name not in _staying_roles(run)}
+
+
+def _staying_roles(run: Run) -> set[object]:
+    """The members of a renamed ensemble still have its former name."""
+    groups = [group for group in run.plan.groups if group.voters]
+    records = [run.cluster.facts_of(host).records.get(each.service) for each in groups for host in each.voters]
+    return {*(group.role for group in groups), *(each.service.get("role") for each in records if each)}
+
+
+def _kept(run: Run) -> Table[tuple[str, str]]:
+    return Table(run.store, "kept-data")

@@ -1,0 +1,78 @@
+"""How far a restart has come on each host. The hosts record that, so any checkout can resume it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+
+from ..base.store import Table
+from ..facts.facts import Facts, Mark
+from .run import Run
+
+RESUME_SECONDS = 6 * 24 * 3600
+"""After this time without progress, a restart counts as abandoned. A weekly job must not skip last week's hosts."""
+
+
+@dataclass(frozen=True)
+class Progress:
+    key: str = ""
+    """The same for equal commands in one cluster."""
+    id: int = 0
+    """When the restart began. It exceeds all earlier IDs, whatever the controllers' clocks show."""
+    is_resumed: bool = False
+    superseded: int = 0
+    """The ID of the latest restart, if that had other arguments, and has finished only some hosts."""
+
+    def mark(self, facts: Facts, service: str = "") -> Mark:
+        """`service` is empty in a step for whole hosts."""
+        found = (each for each in facts.marks if each.key == f"{self.key}.{service}")
+        return next((each for each in found if each.id == self.id), Mark())
+
+    def variables(self, run: Run, service: str = "") -> dict[str, str]:
+        """For a `Command` that records a phase."""
+        return {"progress": f"{self.key}.{service} {self.id} {int(run.controller.now())}"}
+
+
+def current(run: Run) -> Progress:
+    return _table(run).get() or Progress()
+
+
+def inspect(run: Run) -> Progress:
+    """One host that has recorded the end of a restart is enough, because the end follows the last health check."""
+    request, now = run.maintenance, int(run.controller.now())
+    command = [
+        run.cluster.ownership.owner,
+        request["command"],
+        request["selection"],
+        request["run"],
+        request["reboots"],
+    ]
+    key = sha256(json.dumps(command).encode()).hexdigest()[:16]
+    marks = [mark for each in run.cluster.facts.values() for mark in each.marks]
+    own = [each for each in marks if each.key.startswith(f"{key}.")]
+    latest = max((each.id for each in own), default=0)
+    is_resumed = bool(_unfinished(own, now)) and not request["isFresh"]
+    superseded = next((each.id for each in _unfinished(marks, now) if each.phase == "done" and each.id > latest), 0)
+    _table(run).put(Progress(key, latest if is_resumed else max(now, latest + 1), is_resumed, superseded))
+    return current(run)
+
+
+def _unfinished(marks: Sequence[Mark], now: int) -> list[Mark]:
+    """The marks of the latest restart, unless it has ended or was abandoned."""
+    latest = max((each.id for each in marks), default=0)
+    own = [each for each in marks if each.id == latest]
+    is_open = all(each.phase != "closed" for each in own) and any(now - each.time < RESUME_SECONDS for each in own)
+    return own if is_open else []
+
+
+def has_rebooted(run: Run, host: str) -> bool:
+    """Whether an earlier run has rebooted the host."""
+    facts = run.cluster.facts_of(host)
+    mark = current(run).mark(facts)
+    return mark.phase == "rebooting" and mark.boot != facts.machine.rpartition(" ")[2]
+
+
+def _table(run: Run) -> Table[Progress]:
+    return Table(run.store, "maintenance")

@@ -1,0 +1,271 @@
+"""Everything that a run will do, as one ordered list, and the consents that it requires. Both drivers print this list."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions.bundles import BundleChange, describe_planned, grouped
+from ..facts.report import Report
+from ..inputs.plan import Step
+from ..inputs.records import BUNDLE
+from ..inputs.types_generated import Consent, Drift, ReviewEvent, ReviewStep
+from . import clients, history, removals, software
+from .preflight import Preflight
+from .run import Run
+
+SOFTWARE = ("install", "software")
+"""The action and the subject of the step that installs missing software."""
+
+
+@dataclass(frozen=True)
+class Entry:
+    action: str
+    subject: str
+    hosts: tuple[str, ...]
+    """The hosts that may take the step in this run."""
+    text: str
+    details: tuple[str, ...] = ()
+    consents: tuple[Consent, ...] = ()
+    index: int | None = None
+    """In the steps of the rollout or of the restore; None for node-level files."""
+
+
+def entries(run: Run) -> Sequence[Entry]:
+    return _entries(run).get() or ()
+
+
+def is_final(run: Run) -> bool:
+    """Whether this is a review that has found nothing to approve."""
+    return run.scope.is_review and not entries(run)
+
+
+def record(run: Run, steps: Sequence[Entry]) -> None:
+    """Adds the missing software and the node-level files to the steps for services."""
+    early = [*_software_entries(run), *_bundle_entries(run, is_early=True)]
+    _entries(run).put([*early, *steps, *_bundle_entries(run, is_early=False)])
+    clients.planned_numbers(run).put([_planned_number(run, entry) for entry in entries(run)])
+    history.begin(run, [entry.text for entry in entries(run) if entry.hosts])
+
+
+def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
+    """Every run takes the lock, and ends by updating the hosts' records. That is listed only if there is no other step."""
+    steps = []
+    if reached := unlocked_hosts(run):
+        steps.append(Entry("unlock", "lock", reached, "lock: take it over from any other run, and release it"))
+    if hosts:
+        text = f"records: update /var/lib/mesosc on {listed(hosts)}, without a restart"
+        steps.append(Entry("record", "records", tuple(hosts), text))
+    _entries(run).put(steps)
+
+
+def unlocked_hosts(run: Run) -> tuple[str, ...]:
+    """The hosts whose lock a run without steps takes over."""
+    if not run.options.flag("unlock") or any(each.action not in ("unlock", "record") for each in entries(run)):
+        return ()
+    return tuple(host for host in run.plan.nodes if host in run.cluster.reached)
+
+
+def service_entries(run: Run) -> list[Entry]:
+    result = []
+    is_paused = len(_selected(run, run.unopened_hosts)) < len(run.unopened_hosts)
+    for index, step in [(index, step) for index, step in enumerate(run.rollout.steps) if step.hosts]:
+        is_paused = is_paused or bool(clients.awaited(run, index))
+        hosts = () if is_paused else _selected(run, step.hosts)
+        details = (*_postponed(step.hosts, hosts), *_effects(run, step, hosts))
+        consents = (*_consents(run, step), *removals.consents(run, run.rollout.steps, step)) if hosts else ()
+        result.append(Entry(step.action, step.service or "leftovers", hosts, step.text, details, consents, index))
+        is_paused = is_paused or bool(step.clients) or hosts != step.hosts
+    return result
+
+
+def find(run: Run, step: int | BundleChange | Entry | None) -> tuple[int, str]:
+    """The number and the subject of a step in the list."""
+    if run.scope.maintenance and isinstance(step, int):
+        return run.step(step).number, run.step(step).service
+    for number, entry in enumerate(entries(run), 1):
+        if isinstance(step, BundleChange):
+            if (entry.subject, entry.action) == (step.name, step.action) and step.host in entry.hosts:
+                return number, entry.subject
+        elif step is not None and step in (entry, entry.index):
+            return number, entry.subject
+    return 0, ""
+
+
+def drift(run: Run) -> list[Drift]:
+    """The manual changes that this run overwrites. Hosts with the same change share an item."""
+    rollout = run.rollout
+    changing = {(host, step.service) for step in rollout.steps if step.starts_service for host in step.hosts}
+    changing.update((each.host, each.bundle) for each in rollout.bundles)
+    hosts: dict[tuple[str, str, str], list[str]] = {}
+    for host in rollout.selected:
+        for file in run.cluster.facts_of(host).drift:
+            for change in file.changes if (host, file.subject) in changing else ():
+                hosts.setdefault((file.subject.removeprefix(BUNDLE), file.path, change), []).append(host)
+    return [Drift(hosts=each, subject=name, file=path, change=change) for (name, path, change), each in hosts.items()]
+
+
+def lines(run: Run, label: str) -> list[str]:
+    result = [
+        f"Drift of {each['subject']} on {listed(each['hosts'])}: {each['file']}: {each['change']}"
+        for each in drift(run)
+    ]
+    for entry in entries(run):
+        number = 0 if entry.index is None else _planned_number(run, entry)
+        position = f"step {number} of {len(run.plan.outline)}: " if number else ""
+        result += [f"{label}: {position}{entry.text}", *(f"  {detail}" for detail in entry.details)]
+        result += [f"  {each['reason']}" for each in entry.consents if each["kind"] == "data-loss"]
+    return result
+
+
+def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
+    """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
+    result, health = [], latest or run.cluster.reports
+    for group in run.plan.groups:
+        leaving = run.plan.host(group.retained)
+        members = [*group.members, *([leaving] if run.scope.is_review and (leaving, group.service) in health else [])]
+        reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
+        halted = [host for host, each in reports.items() if each.is_out_of_service]
+        notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
+        notable += [
+            each.describe(host)
+            for host, each in reports.items()
+            if each.status != "working" and not each.is_out_of_service
+        ]
+        count = sum(each.is_serving is True for each in reports.values())
+        added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
+        new = [host for host in group.members if host in added]
+        notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
+        if reports:
+            result.append("; ".join([f"{group.service}: {count} of {len(members) - len(new)} healthy", *notes]))
+    return result
+
+
+def event(run: Run) -> ReviewEvent:
+    rollout = run.rollout
+    steps = [
+        ReviewStep(
+            number=number,
+            action=entry.action,
+            subject=entry.subject,
+            hosts=list(entry.hosts),
+            text=entry.text,
+            details=list(entry.details),
+        )
+        for number, entry in enumerate(entries(run), 1)
+    ]
+    consents = [consent for entry in entries(run) for consent in entry.consents]
+    standing = history.standing(run)
+    if steps and standing.reverts:
+        consents.insert(0, Consent(kind="revert", reason=standing.reverts))
+    return ReviewEvent(
+        type="review",
+        hosts=len(run.cluster.reached),
+        unreachable=[host for host, facts in run.cluster.gathered.all().items() if facts.unreachable],
+        health=health_lines(run),
+        lastChange=standing.latest.describe() if standing.latest else "",
+        steps=steps,
+        drift=[] if run.scope.maintenance else drift(run),
+        clients=[] if run.scope.is_restore or run.scope.maintenance else clients.planned_lines(run),
+        warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
+        consents=consents,
+        citations=clients.citations(run),
+        approval=_approval(run, steps, consents),
+    )
+
+
+def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]) -> str:
+    """Covers the steps, and what they overwrite. Health and leaders may change, because the gate checks them again."""
+    changing = {host for step in steps for host in step["hosts"]}
+    deployed = []
+    for host, facts in run.cluster.gathered.all().items():
+        if host in changing:
+            records = [*facts.records.values(), *facts.pending.values(), *(b.record for b in facts.bundles.values())]
+            edits = [each.fingerprint for each in facts.drift]
+            deployed.append([host, facts.files, facts.owners, edits, sorted(each.line for each in records if each)])
+    kinds = [each["kind"] for each in consents]
+    return sha256(
+        json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True).encode()
+    ).hexdigest()
+
+
+def _software_entries(run: Run) -> Iterator[Entry]:
+    hosts: dict[tuple[str, ...], list[str]] = {}
+    for host in run.rollout.selected:
+        if findings := software.additions(run, run.rollout, host):
+            tarballs = [each["tarball"] for each in software.of(findings) if "tarball" in each]
+            sources = [f"from {each['url'] or each['path']}" for each in tarballs]
+            hosts.setdefault((software.describe(findings), *sources), []).append(host)
+    for (text, *details), own in hosts.items():
+        yield Entry(*SOFTWARE, tuple(own), f"software: install on {listed(own)}: {text}", tuple(details))
+
+
+def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
+    for changes in grouped(each for each in run.rollout.bundles if each.is_early == is_early):
+        first, planned = changes[0], [each.host for each in changes]
+        hosts = _selected(run, planned)
+        yield Entry(first.action, first.name, hosts, describe_planned(changes)[0], _postponed(planned, hosts))
+
+
+def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:
+    selected = set(run.rollout.selected)
+    return tuple(host for host in hosts if host in selected or len(selected) == len(run.plan.nodes))
+
+
+def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
+    now = set(hosts)
+    later = [host for host in planned if host not in now]
+    return (f"left for a later run on {listed(later)}",) if later else ()
+
+
+def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
+    """What the sentence of a step doesn't say."""
+    planned = {run.plan.host(node) for node in step.nodes}
+    if hosts and (step.leftovers or (step.number and planned != set(step.hosts))):
+        yield f"this run: {listed(hosts)}"
+    yield from install_lines(run, step, hosts)
+    if saving := [host for host in hosts if run.saves_log(step, host)]:
+        yield f"backs up the replicated log on {listed(saving)}"
+    if saving := [host for host in hosts if removals.backed_up_at_stop(run, step, host)]:
+        yield f"backs up the data on {listed(saving)} after the stop"
+    if returning := [host for host in hosts if host in step.returning]:
+        yield f"starts with the data that is on {listed(returning)}"
+    if late := [h for h in hosts if h in step.resync and step.service in run.cluster.facts_of(h).missed_restore]:
+        yield f"the data on {listed(late)} is from before the last restore"
+
+
+def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:
+    """The command itself can contain a secret."""
+    found: dict[str, list[str]] = {}
+    for host in hosts:
+        if findings := software.replacements(run, step, host):
+            found.setdefault(f"installs {software.describe(findings)}", []).append(host)
+        if step.installs_on(host) and (results := run.preflight.get(host)) and step.service in results.installable:
+            found.setdefault(f"runs the install command for {step.service}", []).append(host)
+    return [f"{text} on {listed(own)}" for text, own in found.items()]
+
+
+def _consents(run: Run, step: Step) -> Iterator[Consent]:
+    group = run.plan.group(step.group)
+    # Observers restart together while the voters keep serving.
+    spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
+    is_down = not step.ends_healthy or (step.wait == "together" and not spares_voters)
+    if is_down and step.kind.disrupts and not step.kind.grows:
+        yield Consent(kind="downtime", reason=step.text)
+
+
+def _planned_number(run: Run, entry: Entry) -> int:
+    """In `mesosc plan`, which also counts completed steps, but no corrections of drift. 0 without exactly one counterpart."""
+    if entry.index is not None:
+        return 0 if run.scope.is_restore else run.step(entry.index).number
+    kinds = [(each["action"], each["subject"]) for each in run.plan.outline]
+    own = (entry.action, entry.subject)
+    return kinds.index(own) + 1 if kinds.count(own) == 1 else 0
+
+
+def _entries(run: Run) -> Table[Sequence[Entry]]:
+    return Table(run.store, "review")

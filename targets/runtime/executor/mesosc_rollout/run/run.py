@@ -1,0 +1,285 @@
+"""The state of one run, which all its tasks share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Protocol
+
+from ..base.errors import RolloutError
+from ..base.options import Options
+from ..base.store import Store, Table
+from ..base.wording import START_AT_THE_TOP
+from ..cluster.cluster import Cluster
+from ..decisions.backups import BackupOrder
+from ..decisions.bundles import BundleChange
+from ..facts.findings import Results
+from ..facts.lock import Holder
+from ..facts.report import Report
+from ..facts.roster import Roster
+from ..inputs.deployment import Deployment
+from ..inputs.plan import Plan, Step
+from ..inputs.project import Project
+from ..inputs.types_generated import Maintenance, StartMessageOperation
+
+ROLLBACK = -1
+"""The index of the step that rolls back a failed one."""
+
+
+class Controller(Protocol):
+    """What the executor requires of the host that it runs on."""
+
+    def variable(self, name: str) -> object:
+        """None if it isn't set. Raises ValueError if it can't be evaluated."""
+        ...
+
+    def variable_names(self) -> Collection[str]: ...
+
+    def read(self, path: str) -> bytes:
+        """A file of the project, which may be encrypted with ansible-vault."""
+        ...
+
+    def now(self) -> float: ...
+
+    def sleep(self, seconds: float) -> None: ...
+
+    def show(self, text: str) -> None:
+        """Reports progress while a task is running."""
+        ...
+
+
+@dataclass(frozen=True)
+class Scope:
+    """How the driver runs the current task."""
+
+    hosts: tuple[str, ...] = ()
+    """All hosts of the current phase, in order, without those that the operator has left out."""
+    batch: tuple[str, ...] = ()
+    """The hosts that take a step together."""
+    tags: tuple[str, ...] = ("all",)
+    """The services and bundles that the operator has selected."""
+    forks: int = 1
+    """How many hosts run a task at the same time."""
+    is_dry_run: bool = False
+    shows_diff: bool = False
+    is_in_limit: Callable[[str], bool] = lambda _: True
+    """Ansible's --limit also applies to departed hosts, although `hosts` lists them all."""
+    is_restore: bool = False
+    maintenance: Maintenance | None = None
+    has_review: bool = False
+    """Whether the operator approves the steps of a dry run, to which the real run is then bound."""
+
+    @property
+    def is_review(self) -> bool:
+        return self.has_review and self.is_dry_run
+
+    @property
+    def operation(self) -> StartMessageOperation:
+        return "restore" if self.is_restore else "maintenance" if self.maintenance else "rollout"
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """The result of the survey."""
+
+    steps: tuple[Step, ...]
+    selected: tuple[str, ...]
+    """The nodes that --limit leaves in the run."""
+    unrecorded: frozenset[str]
+    """The hosts that haven't stored the address of each node."""
+    warnings: tuple[str, ...]
+    has_awaited_clients: bool = False
+    """Whether an earlier run with the same cluster file has paused for the clients."""
+    refusal: tuple[str, ...] = ()
+    """The findings that stop the rollout. --check reports them at its end, after the differences."""
+    has_lost_majority: bool = False
+    """Whether that is the refusal. Then the steps can never run, so a review omits them."""
+    bundles: tuple[BundleChange, ...] = ()
+    left_out: tuple[tuple[str, str], ...] = ()
+    """The hosts and services that miss this restore."""
+    backups: BackupOrder = field(default_factory=BackupOrder)
+
+
+@dataclass(frozen=True)
+class Done:
+    """A host has taken a step."""
+
+    time: float
+    turn: str
+    """A turn is named after the first host of its batch."""
+    report: Report | None = None
+    """The state of the service afterwards, if the step started it."""
+    can_roll_back: bool = False
+    began: float = 0
+    """When the service was stopped."""
+
+
+@dataclass(frozen=True)
+class Failure:
+    time: float
+    message: str
+    step: int | None = None
+    unhealthy: tuple[str, ...] = ()
+    next_step: str = ""
+
+
+@dataclass(frozen=True)
+class Probe:
+    """A probe by the gate."""
+
+    turn: str
+    host: str
+    report: Report
+
+
+class Run:
+    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder, scope: Scope) -> None:
+        self.project, self.store, self.controller, self.holder = project, store, controller, holder
+        self.scope = scope
+        self.options = Options(controller.variable)
+        self.began: Table[float] = Table(store, "began")
+        self.cluster = Cluster(project, self.options, store)
+        self.preflight: Table[Results] = Table(store, "preflight")
+        self.reviewed_preflight: Table[Results] = Table(store, "reviewed-preflight")
+        """The hosts' own results in a review. A run that follows without a prompt starts with them."""
+        self.survey: Table[Rollout] = Table(store, "survey")
+        self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
+        """After a failed step: each host's reports, by service."""
+        self.roster: Table[Roster] = Table(store, "roster")
+        """The leading master's view at the latest checkpoint."""
+        self.warnings: Table[str] = Table(store, "warnings")
+        self.failures: Table[Failure] = Table(store, "failures")
+        self.released: Table[bool] = Table(store, "released")
+        self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
+        """The index of the step, and the service."""
+        self.rolled_back: Table[bool] = Table(store, "rolled-back")
+        """The hosts whose service was healthy before the failed step, and has its previous files again."""
+        self.logged_errors: Table[tuple[str, Sequence[str]]] = Table(store, "logged-errors")
+        """By host: a service that has failed after a successful restart, and the errors in its log."""
+        self.updated_bundles: Table[bool] = Table(store, "bundles")
+        self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
+        """The overwritten files that mesosc didn't write, by host and service."""
+        self.interrupted: Table[bool] = Table(store, "interrupted")
+        self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
+        """Set if `done` may be incomplete: after a lost connection, or in a restore."""
+        self.deployment: Table[Deployment] = Table(store, "deployment")
+
+    def within(self, scope: Scope) -> Run:
+        return Run(self.project, self.store, self.controller, self.holder, scope)
+
+    @property
+    def plan(self) -> Plan:
+        return self.project.plan
+
+    @cached_property
+    def rollout(self) -> Rollout:
+        rollout = self.survey.get()
+        if rollout is None:
+            raise RolloutError(START_AT_THE_TOP)
+        return rollout
+
+    @property
+    def maintenance(self) -> Maintenance:
+        if self.scope.maintenance is None:
+            raise RolloutError("This task belongs to `mesosc restart`, `stop` or `start`.")
+        return self.scope.maintenance
+
+    @property
+    def is_check_mode(self) -> bool:
+        return self.scope.is_dry_run
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.failures.names())
+
+    @property
+    def has_succeeded(self) -> bool:
+        return self.survey.get() is not None and not self.has_failed
+
+    def polls(self, seconds: float) -> Iterator[float]:
+        """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
+        began, interval = self.controller.now(), 0.5
+        while True:
+            elapsed = self.controller.now() - began
+            yield elapsed
+            if elapsed >= seconds:
+                return
+            self.controller.sleep(interval)
+            interval = min(1.3 * interval, 5)
+
+    def step(self, index: int) -> Step:
+        return self._rollback() if index == ROLLBACK else self.rollout.steps[index]
+
+    def done(self, index: int) -> Table[Done]:
+        return Table(self.store, f"done{index}")
+
+    def probes(self, index: int) -> Table[Sequence[Probe]]:
+        """In the order in which they ran, one after the other."""
+        return Table(self.store, f"probes{index}")
+
+    def remaining(self, index: int) -> list[str]:
+        done = set(self.done(index).names())
+        return [host for host in self.step(index).hosts if host not in done]
+
+    def saves_log(self, step: Step, host: str) -> bool:
+        """Whether a master takes a backup while the step has stopped it. Servers take theirs in a step of its own."""
+        keeps_log = step.starts_service and not step.kind.undoes and not step.is_fresh(host)
+        return keeps_log and step.group == self.plan.registrar and (host, step.service) in self.rollout.backups.reasons
+
+    def remaining_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key not in done]
+
+    @cached_property
+    def unopened_hosts(self) -> list[str]:
+        """The hosts whose firewall may still drop connections that the steps need."""
+        return [change.host for change in self.remaining_bundles() if change.blocks_steps]
+
+    def finished_bundles(self) -> list[BundleChange]:
+        done = set(self.updated_bundles.names())
+        return [change for change in self.rollout.bundles if change.key in done]
+
+    def is_halted(self, index: int) -> bool:
+        """After a failure, only the rollback runs."""
+        if index == ROLLBACK:
+            return any(failure.step == ROLLBACK for failure in self.failures.all().values())
+        return self.has_failed
+
+    def fail(self, host: str, error: RolloutError, step: int | None) -> None:
+        failure = Failure(self.controller.now(), str(error), step, error.unhealthy, error.next_step)
+        self.failures.put(failure, f"{host} {step} {len(self.failures.names())}")
+
+    def failed_step(self) -> int | None:
+        """The step after which a service was unhealthy."""
+        steps = [each.step for each in self.failures.all().values() if each.unhealthy and each.step != ROLLBACK]
+        return next(iter(steps), None)
+
+    def _rollback(self) -> Step:
+        """Restores the hosts that the failed step has changed, the unhealthy ones first.
+
+        Only a rolling restart can be undone safely. Healthy agents are left alone: one failure is weak evidence about the others.
+        """
+        index = self.failed_step()
+        step = None if index is None else self.step(index)
+        if index is None or step is None or not _is_reversible(step):
+            return Step("rollback")
+        group = self.plan.group(step.group)
+        unhealthy = {host for each in self.failures.all().values() if each.step == index for host in each.unhealthy}
+        changed = {host: done.time for host, done in self.done(index).all().items() if done.can_roll_back}
+        hosts = [host for host in changed if host in unhealthy or not group.is_batched]
+        return replace(
+            step,
+            action="rollback",
+            text=f"{step.service}: roll back",
+            hosts=tuple(sorted(hosts, key=lambda host: (host not in unhealthy, -changed[host]))),
+            # The instances of a framework may all be down, and have no quorum to lose.
+            needs_count=step.needs_count if group.voters else 0,
+            resync=(),
+            may_install=False,
+            clients="",
+        )
+
+
+def _is_reversible(step: Step) -> bool:
+    return step.kind.restarts_in_place and step.wait == "each" and not step.changes_membership and not step.installs

@@ -1,0 +1,133 @@
+"""Decides when a step can run, and in which order its hosts take it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..base.wording import listed
+from ..inputs.plan import Group
+from . import clients, removals
+from .preflight import Preflight
+from .run import ROLLBACK, Run
+
+MAX_DRAINS = 5
+"""How many agents are drained at the same time by default, if that is at most a tenth of their group."""
+
+
+def hosts_for(run: Run, index: int) -> list[str]:
+    """Empty if the step can't run."""
+    if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
+        return []
+    step = run.step(index)
+    if index == ROLLBACK:
+        return list(step.hosts)
+    return in_order(run, index) if step.hosts and not waits_for(run, index) else []
+
+
+def in_order(run: Run, index: int) -> list[str]:
+    """Hosts that stop together or are known to be down go first, then resyncs, and the leader goes last."""
+    step = run.step(index)
+    reports = {host: run.cluster.report(host, step.service) for host in step.hosts}
+    rank, verdicts = {False: 0, None: 1, True: 2}, Preflight(run, run.rollout)
+    # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.
+    ranks = {
+        host: 0.5 if verdicts.blockers(step, host) else rank[each.is_serving] + each.is_leader
+        for host, each in reports.items()
+    }
+    ranks.update({host: min(ranks[host], 0.25) for host in step.resync if host in ranks})
+    ranks.update(dict.fromkeys(removals.stopping_together(run, step), -1))
+    return sorted(ranks, key=ranks.__getitem__)
+
+
+def batch_sizes(run: Run, index: int) -> list[int | str]:
+    """In the notation of Ansible's `serial`. The last size repeats."""
+    if run.survey.get() is None:
+        return [1]
+    step = run.step(index)
+    if step.wait == "together" or step.source:
+        return ["100%"]
+    if together := removals.stopping_together(run, step):
+        return [len(together), 1]
+    group = run.plan.group(step.group)
+    if step.drains:
+        return [1, run.options.drain_batch or min(MAX_DRAINS, max(1, len(group.members) // 10))]
+    if not group.is_batched:
+        return [1]
+    # If the canary fails, the others are left alone.
+    return ["100%"] if index == ROLLBACK else [1, "10%"]
+
+
+def batches(run: Run, index: int, hosts: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    rest, sizes = hosts, batch_sizes(run, index) if hosts else []
+    while rest:
+        size = sizes.pop(0) if len(sizes) > 1 else sizes[0]
+        count = max(1, int(size[:-1]) * len(hosts) // 100) if isinstance(size, str) else size
+        yield rest[:count]
+        rest = rest[count:]
+
+
+def can_stop_before(run: Run, index: int) -> bool:
+    """Whether the run can end before the next batch of a step: no rollback is due, and no service awaits a later step."""
+    if index == ROLLBACK:
+        return False
+    waiting = set()
+    for earlier, step in enumerate(run.rollout.steps[: index + 1]):
+        if not step.kind.disrupts or not run.done(earlier).names():
+            continue
+        if not step.ends_healthy:
+            waiting.add(step.group)
+        elif not run.remaining(earlier):
+            waiting.discard(step.group)
+    return not waiting
+
+
+def waits_for(run: Run, index: int) -> str:
+    """Why a step is left for a later run; empty if it isn't."""
+    if run.unopened_hosts:
+        hosts = listed(run.unopened_hosts)
+        return f"[[selection]] left out {hosts}, where ports have to open first. [[Again]] for the whole cluster."
+    for earlier, step in enumerate(run.rollout.steps[:index]):
+        remaining = run.remaining(earlier)
+        if remaining:
+            return f"[[selection]] left out {listed(remaining)}. [[Again]] for the whole cluster."
+        if step.clients and step.hosts:
+            return f"Now {step.clients}. Reconfigure them, and [[again]] to resume."
+    return clients.awaited(run, index)
+
+
+def pending_groups(run: Run) -> set[str]:
+    """The groups with a step that some host hasn't taken."""
+    return {step.group for index, step in enumerate(run.rollout.steps) if run.remaining(index)}
+
+
+def finished_groups(run: Run) -> list[Group]:
+    """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
+    services, pending = {group.service for group in run.plan.groups}, pending_groups(run)
+    checked = ((services & set(run.scope.tags)) or services) - set(run.options.names("unchecked"))
+    return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
+
+
+def undrained_agents(run: Run, host: str) -> list[str]:
+    """The services on the host whose drain is still to come."""
+    drains = [(index, step) for index, step in enumerate(run.rollout.steps) if step.drains]
+    return [step.service for index, step in drains if host in run.remaining(index)]
+
+
+def joining_hosts(run: Run, group: str) -> frozenset[str]:
+    """The members whose first start is still to come."""
+    steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]
+    starts = [(index, step) for index, step in steps if step.kind.grows]
+    # Hosts that start together join together.
+    joining = {host for index, step in starts for host in run.remaining(index) if step.wait != "together"}
+    joining.update(
+        host for index, step in starts if step.wait == "together" and run.remaining(index) for host in step.hosts
+    )
+    # After a copy, its source starts together with the new members.
+    return frozenset(joining - {step.source for _, step in steps})
+
+
+def last_batch(run: Run, index: int, before: str = "") -> list[str]:
+    """The hosts that finished a step in its latest turn, other than the turn `before`."""
+    done = {host: each for host, each in run.done(index).all().items() if each.turn != before}
+    latest = max(done.values(), key=lambda each: each.time, default=None)
+    return [host for host, each in done.items() if latest and each.turn == latest.turn]

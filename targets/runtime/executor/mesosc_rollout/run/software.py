@@ -1,0 +1,91 @@
+"""Decides when a run installs the software that preflight has found missing: before all steps, or behind the gate."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import TypeVar
+
+from ..facts.findings import Finding
+from ..inputs.plan import Step
+from ..inputs.types_generated import Software
+from .run import Rollout, Run
+
+Item = TypeVar("Item")
+
+
+def is_enabled(run: Run) -> bool:
+    """`restart`, `stop` and `start` deploy nothing from the cluster file."""
+    return run.plan.installs and not run.scope.maintenance
+
+
+def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
+    """The software that can't affect a running service. All hosts install it at once, before the first step."""
+    missing = _missing(run, host)
+    if not missing:
+        return []
+    services = {group.service for group in run.plan.groups}
+    if run.scope.is_restore:
+        services = {step.service for step in rollout.steps if host in step.host_set}
+        if not services:
+            return []
+    elif "all" not in run.scope.tags:
+        services &= set(run.scope.tags)
+    return [each for each in missing if each.service in ("", *services) and not _needs_permit(run, host, each)]
+
+
+def replacements(run: Run, step: Step, host: str) -> list[Finding]:
+    """The software that a host installs at its turn in a step. Only a planned upgrade changes the version of a daemon."""
+    own = [each for each in _missing(run, host) if each.service == step.service and _needs_permit(run, host, each)]
+    if not own or not step.starts_service or step.kind.undoes:
+        return []
+    return [each for each in own if step.installs_on(host) or not _is_upgrade(each)]
+
+
+def is_daemon(finding: Finding) -> bool:
+    return finding.installs is not None and "daemon" in finding.installs
+
+
+def of(findings: Iterable[Finding]) -> list[Software]:
+    return distinct(each.installs for each in findings if each.installs is not None)
+
+
+def describe(findings: Sequence[Finding]) -> str:
+    """Omits the text of a command, which can contain a password."""
+    software = of(findings)
+    daemons = [each["daemon"] for each in software if "daemon" in each]
+    names = [
+        *("the rest of an interrupted installation" for each in software if "resumes" in each),
+        *sorted(each["package"] for each in software if "package" in each),
+        *(f"{each['services'][0]} with its command" for each in daemons if each["command"]),
+        *(name for each in daemons for name in each["packages"]),
+        *(each["tarball"]["title"] for each in software if "tarball" in each),
+        *(f"the user {each['user']}" for each in software if "user" in each),
+    ]
+    return ", ".join(distinct(names))
+
+
+def distinct(items: Iterable[Item]) -> list[Item]:
+    """Also for items that can't be hashed."""
+    result: list[Item] = []
+    for item in items:
+        if item not in result:
+            result.append(item)
+    return result
+
+
+def _missing(run: Run, host: str) -> tuple[Finding, ...]:
+    results = run.preflight.get(host) if is_enabled(run) else None
+    return results.missing if results else ()
+
+
+def _is_upgrade(finding: Finding) -> bool:
+    return any("daemon" in each and each["daemon"]["isUpgrade"] for each in of([finding]))
+
+
+def _needs_permit(run: Run, host: str, finding: Finding) -> bool:
+    """A daemon's packages can replace any service of the host, including one of another cluster, or one without a record."""
+    if not is_daemon(finding):
+        return False
+    facts = run.cluster.facts_of(host)
+    is_deployed = any(host in group.before for group in run.plan.groups) or host in run.plan.imported
+    return bool(facts.unreachable or facts.owners) or is_deployed or any(map(_is_upgrade, _missing(run, host)))

@@ -1,0 +1,203 @@
+"""Keeps the state file in sync with the hosts. Only a completed action or a successful run removes a record from it."""
+
+from __future__ import annotations
+
+from datetime import datetime, timezone
+
+from ..base.store import Table
+from ..cluster.ownership import Ownership
+from ..facts.facts import Facts
+from ..inputs import state_file
+from ..inputs.records import Record, differences
+from ..inputs.state_file import State
+from . import clients, history, schedule
+from .run import ROLLBACK, Run
+
+
+def save(run: Run, *, prune: bool = False) -> None:
+    """Records the gathered facts and the completed steps."""
+    if run.scope.maintenance:
+        return
+    state = run.project.read_state()
+    imported = [] if prune else _imported_in_restore(state, run)
+    _add_facts(state, run)
+    _add_steps(state, run)
+    _add_bundle_changes(state, run)
+    _keep(state, imported)
+    if prune:
+        _mark_left_out(state, run)
+        _prune(state, run)
+        if not schedule.pending_groups(run) and not run.remaining_bundles():
+            clients.mark_updated(state, run)
+    _write(run, state)
+
+
+def save_facts(run: Run) -> None:
+    """For a run that may be refused. The next plan then starts from the deployed state."""
+    state = run.project.read_state()
+    imported = _imported_in_restore(state, run)
+    _add_facts(state, run)
+    _keep(state, imported)
+    _write(run, state)
+
+
+def write_error(run: Run) -> Table[str]:
+    return Table(run.store, "state-file-error")
+
+
+def _write(run: Run, state: State) -> None:
+    """The hosts keep their own records, so a read-only checkout doesn't stop a rollout."""
+    file = run.project.state_path
+    state.seen = history.seen(run)
+    # The cluster may have been renamed.
+    for record in [record for record in state if "cluster" in record.fields]:
+        state.put(record.with_fields(cluster=run.plan.cluster))
+    try:
+        state_file.write(file, state)
+    except OSError as error:
+        write_error(run).put(
+            f"The state file {file} can't be written ({error.strerror}), so `mesosc plan` won't see this run."
+        )
+
+
+def _imported_in_restore(state: State, run: Run) -> list[Record]:
+    """Until a restore has succeeded, it may be undone. Only these records show what runs an imported server then."""
+    found = [each for facts in run.cluster.gathered.all().values() for each in facts.restores.values()]
+    is_open = run.scope.is_restore or any(each.is_unfinished for each in found)
+    return [record for record in state if "predecessor" in record.service] if is_open else []
+
+
+def _keep(state: State, records: list[Record]) -> None:
+    """Unless their services were removed."""
+    for record in records:
+        if any("ended" not in each.fields for each in state.find(record.address, record.name)):
+            state.replace(record)
+
+
+def _add_facts(state: State, run: Run) -> None:
+    ownership = run.cluster.ownership
+    foreign = set(ownership.foreign)
+    for host, found in run.cluster.facts.items():
+        if host in ownership.aliases:
+            _mark_ended(state, host, {record.name for record in state})
+            continue
+        records = {
+            service: _deployed(run, host, service, found) for service in found.owners if (host, service) not in foreign
+        }
+        _mark_ended(state, run.plan.address(host), {each for each in found.ended if not records.get(each)})
+        for record in records.values():
+            if record is not None:
+                _put(state, run, host, record)
+        for service in [service for service, files in found.files.items() if files == "new"]:
+            _mark_files_missing(state, run.plan.address(host), service)
+        _add_bundles(state, run, host, found, ownership)
+
+
+def _add_bundles(state: State, run: Run, host: str, facts: Facts, ownership: Ownership) -> None:
+    """`_prune` removes the records of bundles that are neither on the host nor in the cluster file."""
+    planned = run.project.bundles(host)
+    for name, bundle in facts.bundles.items():
+        record = planned.get(name) if bundle.state == "same" else bundle.record
+        if record is not None and (host, name) not in ownership.foreign_bundles:
+            record = record if bundle.temporary_rules is None else record.with_temporary_rules()
+            _put(state, run, host, record.with_drift() if bundle.state == "drifted" else record)
+    for name in planned.keys() - facts.bundles.keys():
+        _mark_files_missing(state, run.plan.address(host), name)
+
+
+def _add_bundle_changes(state: State, run: Run) -> None:
+    for change in run.finished_bundles():
+        planned = run.project.record(change.host, change.bundle)
+        if change.action == "remove":
+            for record in state.find(run.plan.address(change.host), change.bundle):
+                state.remove(record)
+        elif planned is not None:
+            _put(
+                state, run, change.host, planned.with_temporary_rules() if change.is_early and change.rules else planned
+            )
+
+
+def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
+    """The host's record, marked if its files have drifted."""
+    planned, record = run.project.record(host, service), run.cluster.recorded(host, service)
+    if planned is None:
+        # An interrupted first start may have left the service running, and the plan has to remove it.
+        return record or facts.pending.get(service)
+    if record is None or facts.files.get(service) != "changed":
+        return record
+    # The host also reports different files if only the version or a secret is new, which the digest doesn't cover.
+    has_same_files = all(record.service.get(key) == planned.service.get(key) for key in ("files", "release"))
+    is_drifted = has_same_files and (service in facts.drifted or not differences(record, planned))
+    return record.with_drift() if is_drifted else record
+
+
+def _add_steps(state: State, run: Run) -> None:
+    for index, step in enumerate(run.rollout.steps):
+        rolled_back = run.done(ROLLBACK).names() if index == run.failed_step() else []
+        for host in [host for host in run.done(index).names() if host not in rolled_back]:
+            if step.kind.shrinks:
+                for service in step.leftovers.get(host, (step.service,)):
+                    for stopped in state.find(run.plan.address(host), service):
+                        state.remove(stopped)
+                        # Until the rollout succeeds, a restore may need the data on that host.
+                        if run.plan.group(step.group).voters:
+                            state.put(stopped.with_fields(ended=_today()))
+            record = run.project.record(host, step.service, step.files) if step.starts_service else None
+            if record is not None:
+                _put(state, run, host, record)
+            if step.record:
+                _put(state, run, host, Record.parse(step.record))
+            if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
+                clients.mark_joined(state, run.plan.address(host), step.service)
+
+
+def _mark_left_out(state: State, run: Run) -> None:
+    """The next plan then has a restart for a server that missed a restore, which `mark_late_members` turns into a resync."""
+    for host, service in run.rollout.left_out:
+        planned, records = run.project.record(host, service), state.find(run.plan.address(host), service)
+        # The handover of an imported server needs its record.
+        if planned and records and not any("predecessor" in each.service for each in records):
+            _put(state, run, host, planned.with_drift())
+
+
+def _prune(state: State, run: Run) -> None:
+    plan, facts, foreign = run.plan, run.cluster.facts, set(run.cluster.ownership.foreign)
+    hosts = {address: name for name, address in plan.nodes.items()}
+    is_complete = not schedule.pending_groups(run) and not run.remaining_bundles()
+    for record in state:
+        host = hosts.get(record.address, record.address)
+        planned = run.project.record(host, record.name)
+        is_gone = (host not in plan.nodes or not plan.groups) and run.cluster.is_gone(host)
+        is_removed = is_complete and host in facts and (planned is None or planned.instance != record.instance)
+        if is_gone or is_removed or (host, record.name) in foreign or "ended" in record.fields:
+            state.remove(record)
+        elif is_complete and host not in plan.nodes and host not in facts and "unreached" not in record.fields:
+            # Its services start again when the host does.
+            state.put(record.with_fields(unreached=_today()))
+
+
+def _put(state: State, run: Run, host: str, record: Record) -> None:
+    """The record may have had a different address or cluster."""
+    record = record.with_fields(address=run.plan.address(host), cluster=run.plan.cluster)
+    # A host that was removed while unreachable doesn't become a member again by coming back.
+    for earlier in state.find(record.address, record.name) if run.project.record(host, record.name) is None else ():
+        if "unreached" in earlier.fields:
+            record = record.with_fields(unreached=str(earlier.fields["unreached"]))
+    state.replace(clients.with_history(record, state))
+
+
+def _mark_ended(state: State, address: str, services: set[str]) -> None:
+    """`mesosc plan` leaves such records out."""
+    for record in [record for service in services for record in state.find(address, service)]:
+        if "ended" not in record.fields:
+            state.put(record.with_fields(ended=_today()))
+
+
+def _mark_files_missing(state: State, address: str, service: str) -> None:
+    """The host was reinstalled. An imported service has no digest of its files, so its restart is planned anyway."""
+    for record in [record for record in state.find(address, service) if "files" in record.service]:
+        state.put(record.with_drift())
+
+
+def _today() -> str:
+    return datetime.now(timezone.utc).date().isoformat()

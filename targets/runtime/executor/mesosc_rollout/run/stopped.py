@@ -1,0 +1,56 @@
+"""What `mesosc stop` means for other runs: they skip a stopped service, unless they remove it or replace its data."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from ..base.advice import start_command
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..inputs.plan import Group, Step
+from .run import Run
+
+
+def members(run: Run, group: Group) -> list[str]:
+    return [host for host in group.members if run.cluster.report(host, group.service).stop]
+
+
+def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
+    """The hosts of one stop share a sentence."""
+    stops: dict[str, list[str]] = {}
+    for host in hosts:
+        if stop := run.cluster.report(host, service).stop:
+            stops.setdefault(stop, []).append(host)
+    return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items()]
+
+
+def skip_warnings(run: Run, service: str, hosts: Sequence[str]) -> list[str]:
+    advice = f"Skipped until you run {start_command(service, hosts)}."
+    return [" ".join([*describe(run, service, hosts), advice])] if hosts else []
+
+
+def skip(run: Run, planned: Sequence[Step]) -> tuple[list[Step], list[str]]:
+    """The steps of a rollout without the stopped services, and warnings."""
+    steps, warnings, resync = list(planned), [], run.options.names("resync")
+    for group in run.plan.groups:
+        service, stopped = group.service, members(run, group)
+        resynced = [host for host in stopped if group.voters and (host in resync or f"{host}:{service}" in resync)]
+        skipped = [host for host in stopped if host not in resynced]
+        warnings += [f"{each} The resync starts it again." for each in describe(run, service, resynced)]
+        warnings += skip_warnings(run, service, skipped)
+        for index, step in enumerate(steps if skipped else ()):
+            if step.group != group.name:
+                continue
+            if step.changes_membership and step.hosts:
+                raise RolloutError(
+                    f"{' '.join(describe(run, service, skipped))} A membership change requires all members that stay. "
+                    f"Run {start_command(service, skipped)}, or remove the node from the cluster file. Then [[recompile]]."
+                )
+            if step.kind.disrupts and not step.kind.shrinks:
+                steps[index] = replace(
+                    step,
+                    hosts=tuple(host for host in step.hosts if host not in skipped),
+                    resync=tuple(host for host in step.resync if host not in skipped),
+                )
+    return steps, warnings

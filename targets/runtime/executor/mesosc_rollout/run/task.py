@@ -1,0 +1,43 @@
+"""The input and the result of a playbook task."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple, TypedDict
+
+from ..base.options import Options
+from .host import Host
+from .run import Run
+
+
+class Difference(TypedDict):
+    before_header: str
+    after_header: str
+    before: str
+    after: str
+
+
+class Result(TypedDict, total=False):
+    changed: bool
+    failed: bool
+    msg: list[str]
+    diff: list[Difference]
+
+
+class Call(NamedTuple):
+    """A task that is delegated to a host. The playbook runs a list of calls in order, in one process."""
+
+    do: str
+    node: str
+
+
+@dataclass(frozen=True)
+class Task:
+    run: Run
+    host: Host
+    step: int
+    """The index of the step that the task belongs to, or that follows its health check."""
+    host_options: Options
+    """The variables of `host`. Those of the run belong to the host that the task was delegated from."""
+    inventory: object
+    """The value of `mesosc_inventory` for the host."""

@@ -1,0 +1,1 @@
+"""The stages that all operations share: gather, survey, release and summary."""

@@ -1,0 +1,81 @@
+"""Takes the lock on each host, and gathers its facts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ..base.errors import RolloutError
+from ..cluster.ownership import Ownership, ownership
+from ..facts.facts import Facts
+from ..facts.lock import Lock
+from ..mesos import skipped
+from ..run import preflight
+from ..run.run import Run
+from ..run.task import Call, Result, Task
+
+
+def gather_late(task: Task) -> Result:
+    """After all hosts of the play."""
+    return gather(task, has_seen_others=True)
+
+
+def gather(task: Task, *, has_seen_others: bool = False) -> Result:
+    run, host = task.run, task.host
+    if run.began.get(host.name) is None:
+        run.began.put(run.controller.now(), host.name)
+    if host.name in run.plan.nodes and task.inventory != run.plan.inventory:
+        problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
+        run.cluster.gathered.put(Facts(problem=problem), host.name)
+        return {}
+    reviewed = run.reviewed_preflight.get(host.name)
+    is_checked = not run.scope.is_review and host.name in run.plan.nodes and host.name in run.scope.hosts
+    with_preflight = is_checked and reviewed is None
+    facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
+    if facts.lock and _is_stale(run, facts.lock, run.cluster.gathered.all() if has_seen_others else {}):
+        facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
+    run.cluster.gathered.put(facts, host.name)
+    results = results or reviewed
+    if results is not None and not facts.unreachable:
+        preflight.record(task, results)
+    return {"msg": [f"{host.name} can't be reached: {facts.unreachable}"]} if facts.unreachable else {}
+
+
+def departed_hosts(run: Run) -> list[dict[str, object]]:
+    """For Ansible's `add_host`. Connection settings often come from the groups that a node was in."""
+    if not run.cluster.gathered.names() or run.has_failed:
+        return []
+    try:
+        state = run.project.read_state()
+    except RolloutError:
+        # The survey reports it.
+        return []
+    hosts: list[dict[str, object]] = []
+    for address in find_ownership(run).departed:
+        groups = [each for each in run.plan.groups if state.find(address, each.service)] or run.plan.groups
+        names = [each.inventory_group for each in groups]
+        hosts.append({"name": address, "groups": [*names, f"ssh_{run.plan.inventory}"]})
+    return hosts
+
+
+def gather_calls(run: Run) -> list[Call]:
+    """The hosts that aren't in the play, and those whose lock turned out to be stale."""
+    facts = run.cluster.gathered.all()
+    if not facts or run.has_failed:
+        return []
+    left_out = [host for host in run.plan.nodes if host not in facts]
+    stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
+    departed = [str(host["name"]) for host in departed_hosts(run)]
+    return [*(Call("gather_late", host) for host in [*left_out, *stale, *departed]), *skipped.calls(run)]
+
+
+def find_ownership(run: Run) -> Ownership:
+    recorded = {record.address for record in run.project.read_state()}
+    return ownership(run.plan, run.cluster.facts, run.options, run.holder.token[:8], recorded)
+
+
+def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
+    """A run only renews its lock on the hosts that it is working with, so all of its locks have to be expired."""
+    if run.holder.has_outlived(lock.holder) or any(lock.holder in each.released for each in others.values()):
+        return True
+    locks = [each.lock for each in others.values() if each.lock and each.lock.holder == lock.holder]
+    return bool(others) and all(each.is_expired for each in (lock, *locks))

@@ -1,0 +1,66 @@
+"""Releases the lock, whether or not the run has failed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+
+from ..base.errors import UnreachableError
+from ..run import history
+from ..run.run import Run
+from ..run.task import Call, Result, Task
+
+
+def release(close: Callable[[Task], Sequence[str]], task: Task) -> Result:
+    """`close` is the operation's last work under the lock, and returns the arguments of the host's command."""
+    run = task.run
+    if run.is_check_mode or run.cluster.facts_of(task.host.name).unreachable:
+        return {}
+    words: Sequence[str] = ()
+    try:
+        words = close(task)
+    finally:
+        _release_lock(task, words)
+    has_failed_step = any(each.step is not None for each in run.failures.all().values())
+    if run.scope.maintenance or run.interrupted.get() or has_failed_step:
+        _probe_for_summary(task)
+    return {}
+
+
+def release_calls(run: Run) -> list[Call]:
+    """The hosts that aren't in the play. If a host may still have the lock, the others note that this run has ended."""
+    if run.is_check_mode:
+        return []
+    facts, in_play = run.cluster.gathered.all(), set(run.scope.hosts)
+    calls = [Call("release", host) for host in facts if host not in in_play and not facts[host].unreachable]
+    released = run.released.all()
+    may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
+    witnesses = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
+    return [*calls, *(Call("note_release", host) for host in witnesses)]
+
+
+def note_release(task: Task) -> Result:
+    """The next run can then take over a lock that this one couldn't remove."""
+    run = task.run
+    if all(run.released.get(host) for host in run.cluster.gathered.names()):
+        return {}
+    try:
+        task.host.call("", "note_release")
+    except UnreachableError as error:
+        return {"msg": [f"{task.host.name} can't be reached: {error}"]}
+    return {}
+
+
+def _release_lock(task: Task, words: Sequence[str]) -> None:
+    """A lock that remains is no reason to fail a finished run."""
+    with suppress(UnreachableError):
+        reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
+        task.run.released.put(reply.status == 0, task.host.name)
+
+
+def _probe_for_summary(task: Task) -> None:
+    """The last health check predates a failure, a rollback or a stop."""
+    run, host = task.run, task.host
+    services = [group.service for group in run.plan.groups if host.name in group.members]
+    if run.released.get(host.name) is not None:
+        run.final_health.put({service: host.probe(service) for service in services}, host.name)

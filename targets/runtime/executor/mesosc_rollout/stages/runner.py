@@ -1,0 +1,218 @@
+"""Runs the tasks of loop.py through a driver, and reports them as events."""
+
+from __future__ import annotations
+
+import traceback
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
+from itertools import groupby
+from typing import Protocol, Union, cast
+
+from ..base import advice
+from ..base.errors import RolloutError
+from ..decisions.bundles import BundleChange
+from ..inputs.types_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
+from ..run import review, schedule
+from ..run.run import ROLLBACK, Run, Scope
+from ..run.task import Call, Result
+from .summary import Summary, failure_lines, summaries, warning_lines
+
+Event = Union[ReviewEvent, ActionEvent, EndEvent]
+INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
+
+
+class Driver(Protocol):
+    """The SSH adapter provides one, and so does the failure simulation."""
+
+    def new_run(self, scope: Scope) -> Run: ...
+
+    def perform(self, name: str, host: str, step: int, scope: Scope) -> Result:
+        """Calls `tasks.perform` with a connection to the host."""
+        ...
+
+    def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
+        """Starts the calls in order, `Scope.forks` at a time, and waits for all of them."""
+        ...
+
+    def is_interrupted(self) -> bool: ...
+
+    def emit(self, event: Event) -> None: ...
+
+
+class Runner:
+    """`limit` has the nodes that may change. Without `approval`, the run is a review."""
+
+    def __init__(self, driver: Driver, scope: Scope, limit: Iterable[str] | None, approval: str | None) -> None:
+        self.driver, self.approval = driver, approval
+        self.scope = replace(scope, has_review=True, is_dry_run=approval is None)
+        self.limit = None if limit is None else frozenset(limit)
+        self.is_outdated = self.has_begun = False
+
+    @cached_property
+    def nodes(self) -> tuple[str, ...]:
+        nodes = self.selected(self.run().plan.nodes)
+        if not nodes:
+            raise RolloutError("No node is selected.")
+        return nodes
+
+    def selected(self, hosts: Iterable[str]) -> tuple[str, ...]:
+        """A limit that includes all nodes also includes the hosts that have left the cluster."""
+        if self.limit is None or self.limit.issuperset(self.run().plan.nodes):
+            return tuple(hosts)
+        return tuple(host for host in hosts if host in self.limit)
+
+    def run(self, hosts: tuple[str, ...] = (), batch: tuple[str, ...] = ()) -> Run:
+        """A `Run` caches what it reads, so it must not be used after another task has run."""
+        return self.driver.new_run(replace(self.scope, hosts=hosts, batch=batch) if hosts else self.scope)
+
+    def perform(
+        self, name: str, host: str, hosts: tuple[str, ...], batch: tuple[str, ...] = (), step: int = 0
+    ) -> Result:
+        with self.noting_errors(host, step):
+            return self.driver.perform(name, host, step, replace(self.scope, hosts=hosts, batch=batch))
+        return {}
+
+    def on_each(self, name: str, hosts: Iterable[str], step: int = 0) -> None:
+        selected = self.selected(hosts)
+        self.driver.in_parallel(lambda host: self.perform(name, host, selected, step=step), selected)
+
+    def in_order(
+        self, calls: Iterable[Call], hosts: tuple[str, ...], batch: tuple[str, ...] = (), step: int = 0
+    ) -> Result:
+        """Returns the result of the last call."""
+        result: Result = {}
+        for call in calls:
+            result = self.perform(call.do, call.node, hosts, batch, step)
+        return result
+
+    def at_once(self, calls: Iterable[Call], hosts: tuple[str, ...]) -> None:
+        """Consecutive calls of one task run in parallel. With a limit, they can be for thousands of other hosts."""
+        for name, same in groupby(calls, lambda call: call.do):
+            self.driver.in_parallel(partial(self.perform, name, hosts=hosts), [call.node for call in same])
+
+    @contextmanager
+    def noting_errors(self, host: str = "", step: int = 0) -> Iterator[None]:
+        """Even a bug must not skip the release of the lock."""
+        try:
+            yield
+        except RolloutError as error:
+            self.run().fail(host, error, None)
+        except Exception:
+            crash = RolloutError(f"{INTERNAL_ERROR}\n{traceback.format_exc(-4)}")
+            self.run().fail(host, crash, ROLLBACK if step == ROLLBACK else None)
+
+    def stops(self) -> bool:
+        """Whether the operator has interrupted the run. Call it only where the run can end safely."""
+        if not self.driver.is_interrupted():
+            return False
+        self.run().interrupted.put(True)
+        if self.scope.is_restore:
+            # A restore can't pause, because its success means that the data was replaced.
+            self.run().fail("", RolloutError("The restore was interrupted."), None)
+        return True
+
+    def begin(
+        self,
+        step: int | BundleChange | review.Entry | None,
+        hosts: Sequence[str],
+        text: str,
+        *,
+        is_check: bool = False,
+        is_rollback: bool = False,
+    ) -> Action:
+        run = self.run()
+        phase: ActionEventPhase = "verify" if is_check else "rollback" if is_rollback or step == ROLLBACK else "step"
+        action = Action(self, phase, *review.find(run, run.failed_step() if step == ROLLBACK else step))
+        self.has_begun = True
+        for host in hosts:
+            self.emit(action.event(host, [text]))
+        return action
+
+    def emit(self, event: Event) -> None:
+        """Puts the advice in all texts into the words of the command."""
+        terms, options = advice.RESTORE if self.scope.is_restore else advice.APPLY, self.run().options
+        if self.scope.maintenance:
+            terms = advice.maintenance_terms(self.scope.maintenance["command"])
+
+        def rendered(value: object) -> object:
+            if isinstance(value, str):
+                return advice.render(value, terms, options)
+            if isinstance(value, dict):
+                return {key: rendered(each) for key, each in value.items()}
+            return list(map(rendered, value)) if isinstance(value, list) else value
+
+        self.driver.emit(cast("Event", rendered(event)))
+
+    def end(self) -> None:
+        """Updates the state file, and reports the outcome."""
+        result, run = self.perform("report", "", ()), self.run()
+        summary = summaries(run).get() or Summary(result.get("msg") or failure_lines(run))
+        if self.is_outdated:
+            summary = Summary(failure_lines(run), warnings=warning_lines(run))
+        outcome = self._outcome(run, has_failed=result.get("failed", True))
+        # The offers in warnings don't concern what has stopped the run.
+        offers = advice.decisions(
+            "" if outcome == "finished" else "\n".join([*summary.lines, summary.next_step]), run.options
+        )
+        offers = [each for each in offers if not (self.scope.maintenance and each.variable in advice.DEPLOYING)]
+        decisions = [Decision(question=each.question, variable=each.variable, value=each.value) for each in offers]
+        self.emit(
+            EndEvent(
+                type="end",
+                outcome=outcome,
+                summary=summary.text,
+                causes=failure_lines(run),
+                health=list(summary.health),
+                next=summary.next_step,
+                decisions=decisions,
+            )
+        )
+
+    def _outcome(self, run: Run, *, has_failed: bool) -> EndEventOutcome:
+        if self.is_outdated:
+            return "outdated"
+        if run.interrupted.get() and (self.scope.is_restore or not has_failed):
+            return "interrupted"
+        if has_failed:
+            return "failed" if self.has_begun and not self.scope.is_review else "refused"
+        if self.scope.is_review or self.scope.is_restore:
+            return "finished"
+        return "paused" if schedule.pending_groups(run) or run.remaining_bundles() else "finished"
+
+
+@dataclass(frozen=True)
+class Action:
+    """A step or a health check that has begun."""
+
+    runner: Runner
+    phase: ActionEventPhase
+    number: int
+    subject: str
+
+    def event(self, host: str, lines: Sequence[str]) -> ActionEvent:
+        return ActionEvent(
+            type="action",
+            state="started",
+            phase=self.phase,
+            step=self.number,
+            subject=self.subject,
+            host=host,
+            text=lines[0],
+            details=list(lines[1:]),
+        )
+
+    def end(self, host: str, result: Result, *, is_done: bool | None = None, outcome: str = "done") -> None:
+        """By default, the action is done if its task has changed the host. `outcome` is for a task without a message."""
+        if result.get("changed") if is_done is None else is_done:
+            is_own = self.phase == "verify" or result.get("changed")
+            default = "passed" if self.phase == "verify" else outcome
+            lines = (result.get("msg") if is_own else None) or [default]
+            event = self.event(host, lines)
+            event["state"] = "done"
+        else:
+            # Without a message of its own, the task was halted by the failure of another one.
+            event = self.event(host, result.get("msg", [])[1:] or failure_lines(self.runner.run())[:1] or ["skipped"])
+            event["state"] = "failed"
+        self.runner.emit(event)

@@ -1,0 +1,115 @@
+"""The report at the end of a run."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import START_AT_THE_TOP, listed
+from ..facts.report import Report
+from ..run import review, state_sync
+from ..run.preflight import Preflight
+from ..run.run import ROLLBACK, Run
+from ..run.task import Result, Task
+from ..steps import backup_tasks
+from ..steps.step_tasks import forget_copied_data
+
+
+class Account(NamedTuple):
+    """What an operation has done, or would do."""
+
+    lines: Sequence[str]
+    next_step: str = ""
+    would_change: bool = False
+
+
+class Summary(NamedTuple):
+    """Everything that a run reports at its end."""
+
+    lines: Sequence[str]
+    health: Sequence[str] = ()
+    """A line for each service, if they were probed after the release."""
+    warnings: Sequence[str] = ()
+    next_step: str = ""
+
+    @property
+    def text(self) -> list[str]:
+        return [*self.lines, *(f"Current state of {each}" for each in self.health), *self.warnings]
+
+
+def summaries(run: Run) -> Table[Summary]:
+    return Table(run.store, "summary")
+
+
+def report(describe: Callable[[Run], Account], task: Task) -> Result:
+    """The only task that fails. Up to here, a failure is just noted, so that the lock is released."""
+    run = task.run
+    forget_copied_data(run)
+    try:
+        if run.survey.get() is None and not run.has_failed:
+            raise RolloutError(START_AT_THE_TOP)
+        if run.survey.get() is not None and (not run.is_check_mode or review.is_final(run)):
+            state_sync.save(run, prune=run.has_succeeded)
+    except RolloutError as error:
+        run.fail(task.host.name, error, None)
+    next_step = next((each.next_step for each in run.failures.all().values() if each.next_step), "")
+    if run.survey.get() is None or (run.has_failed and run.scope.is_review):
+        backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
+        account, summary = Account(()), Summary([*failure_lines(run), *backups], next_step=next_step)
+    else:
+        account = describe(run)
+        summary = Summary(account.lines, _final_health(run), warning_lines(run), account.next_step or next_step)
+    summaries(run).put(summary)
+    lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
+    return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": account.would_change, "msg": lines}
+
+
+def warning_lines(run: Run) -> list[str]:
+    warnings = [
+        *run.rollout.warnings,
+        *Preflight(run, run.rollout).warnings(with_blockers=not run.has_failed and not run.rollout.refusal),
+        *run.warnings.all().values(),
+        *state_sync.write_error(run).all().values(),
+        *_lock_warnings(run),
+    ]
+    return [f"Warning: {warning}" for warning in warnings]
+
+
+def failure_lines(run: Run) -> list[str]:
+    failures = sorted(run.failures.all().values(), key=lambda each: each.time)
+    # The hosts of a batch can fail for one reason.
+    return [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+
+
+def elapsed_seconds(run: Run) -> int:
+    return round(run.controller.now() - min(run.began.all().values()))
+
+
+def replaced_lines(run: Run) -> list[str]:
+    """A rollback has restored the files of its hosts."""
+    restored = {f"{host} {run.step(ROLLBACK).service}" for host in run.done(ROLLBACK).names()}
+    hosts: dict[tuple[str, ...], list[str]] = {}
+    for key, paths in run.replaced.all().items():
+        if key not in restored:
+            hosts.setdefault(paths, []).append(key.partition(" ")[0])
+    return [
+        f"Replaced on {listed(each)}, and archived there in /var/lib/mesosc/replaced: {', '.join(paths)}"
+        for paths, each in hosts.items()
+    ]
+
+
+def _final_health(run: Run) -> list[str]:
+    found = run.final_health.all()
+    reports = {
+        (host, group.service): found.get(host, {}).get(group.service, Report("unreachable"))
+        for group in run.plan.groups
+        for host in group.members
+    }
+    return review.health_lines(run, reports) if found else []
+
+
+def _lock_warnings(run: Run) -> list[str]:
+    locked = [] if run.is_check_mode else sorted(host for host in run.cluster.reached if not run.released.get(host))
+    return [f"The lock on {listed(locked)} couldn't be released. The next run takes it over."] if locked else []

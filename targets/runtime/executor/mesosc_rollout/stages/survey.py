@@ -1,0 +1,120 @@
+"""Completes the picture of the cluster, and refuses hosts that no operation may change. Each operation then adds its steps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from ..base.advice import flag
+from ..base.errors import RolloutError
+from ..base.wording import START_AT_THE_TOP, listed
+from ..cluster.cluster import Cluster
+from ..cluster.ownership import conflicts
+from ..decisions.after_restore import mark_late_members, require_finished_restores
+from ..decisions.bundles import BundleChange
+from ..inputs.plan import Step
+from ..inputs.state_file import State
+from ..run import history, state_sync
+from ..run.run import Rollout, Run
+from ..run.task import Result, Task
+from .gather import find_ownership
+
+
+def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
+    run = task.run
+    try:
+        _inspect_hosts(run)
+        return determine_steps(run)
+    except RolloutError as error:
+        # A stale checkout is the likely cause, and no review follows that would report it.
+        stale = history.standing(run).reverts if run.scope.is_review else ""
+        raise RolloutError(f"{stale}\n{error}\nNothing was changed.".lstrip(), next_step=error.next_step) from error
+
+
+def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
+    nodes, owner = set(run.plan.nodes.values()), run.cluster.ownership.owner
+    return Rollout(
+        steps=tuple(steps),
+        # Ansible also lists the departed hosts that the play has added, whatever --limit says.
+        selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
+        unrecorded=frozenset(
+            host for host, each in run.cluster.facts.items() if not nodes <= each.hosts.get(owner, frozenset())
+        ),
+        warnings=(*warnings, *history.standing(run).warnings),
+        has_awaited_clients=history.standing(run).own.awaited_clients,
+        bundles=tuple(bundles),
+    )
+
+
+def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
+    hosts = [host for host in departed if host not in cluster.facts]
+    warning = (
+        f"{listed(hosts)} has left the cluster and can't be reached, so its services may come back. "
+        f"If it is permanently gone, add {flag('gone', *hosts)}"
+    )
+    return [warning] if hosts else []
+
+
+def _inspect_hosts(run: Run) -> None:
+    cluster = run.cluster
+    if not cluster.gathered.names():
+        raise RolloutError(START_AT_THE_TOP)
+    state = run.project.read_state()
+    if run.scope.operation == "rollout":
+        _require_former_voters_removed(cluster, state)
+    _check_variables(run)
+    found = find_ownership(run)
+    mark_late_members(cluster, found.owner)
+    cluster.complete(found)
+    _require_usable_hosts(cluster)
+    history.inspect(run, state)
+    state_sync.save_facts(run)
+    if not run.scope.is_restore:
+        require_finished_restores(cluster)
+
+
+def _require_usable_hosts(cluster: Cluster) -> None:
+    if cluster.reached.isdisjoint(cluster.plan.nodes):
+        raise RolloutError("No host can be reached.")
+    locks = [each.lock.describe(host) for host, each in cluster.facts.items() if each.lock]
+    problems = [each.problem for each in cluster.facts.values() if each.problem]
+    for problem in [*locks, *problems, *conflicts(cluster.plan, cluster.facts, cluster.ownership)]:
+        raise RolloutError(problem)
+
+
+def _check_variables(run: Run) -> None:
+    """A misspelled value would have no effect. Variables without the prefix may be another playbook's."""
+    plan = run.plan
+    members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
+    backed_up = [host for host, facts in run.cluster.gathered.all().items() if facts.bundles]
+    known = {
+        "restart": [group.service for group in plan.groups],
+        "full_restart": [group.service for group in plan.groups if not group.is_batched],
+        "resync": [*(host for host, _ in members), *map(":".join, members)],
+        "skip_backup": ["all", *(host for group in plan.groups for host in group.backup_nodes), *backed_up],
+        "start_empty": [group.role for group in plan.groups if group.voters],
+    }
+    for variable, names in known.items():
+        given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
+        if given and not any(name in names for name in given):
+            choices = listed(dict.fromkeys(name for name in names if (":" in name) == (":" in given[0]))) or "nothing"
+            raise RolloutError(
+                f"[[variable {variable}]] is {', '.join(given)}, but in this cluster it applies to {choices}."
+            )
+    # These raise for a value of the wrong type.
+    _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
+    _ = run.options.drain_timeout, run.options.drain_batch, run.options.names("ignore_preflight")
+    _ = run.options.flag("ignore_lost_tasks"), run.options.reboot_timeout, run.options.run_timeout
+
+
+def _require_former_voters_removed(cluster: Cluster, state: State) -> None:
+    """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
+    facts = cluster.facts
+    for group in cluster.plan.groups:
+        left = {each.address for each in state if each.name == group.service and "unreached" in each.fields}
+        hosts = [host for host in group.voters if cluster.plan.address(host) in left]
+        hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
+        if 0 < len(hosts) < len(group.voters):
+            raise RolloutError(
+                f"{listed(hosts)} was unreachable when it left {group.role}, so it may vote with outdated data. Roll out "
+                f"the previous cluster file while it is reachable, which removes {group.service} there. Then add it again."
+            )

@@ -1,1 +1,0 @@
-"""The deployed state: the records on the hosts, and the state file."""

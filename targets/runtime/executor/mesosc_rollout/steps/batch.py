@@ -1,0 +1,238 @@
+"""Collects the facts for the gate: which hosts to probe before a batch takes a step, and what they reported."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import cached_property
+
+from ..cluster.cluster import Member
+from ..cluster.data_order import first_data_id
+from ..cluster.membership import Membership, quorum_in
+from ..decisions.gate import Turn, is_known_relapse
+from ..facts.report import Report
+from ..inputs.plan import Step
+from ..mesos import registration
+from ..run import schedule, software
+from ..run.host import Host
+from ..run.run import ROLLBACK, Probe, Run
+from ..run.task import Call, Result, Task
+
+ELECTION_SECONDS = 30
+"""How long the gate waits for a member that was healthy before."""
+
+
+class Batch:
+    """The hosts that take a step now."""
+
+    def __init__(self, run: Run, index: int) -> None:
+        self.run, self.index, self.step = run, index, run.step(index)
+        self.group = run.plan.group(self.step.group)
+        self.hosts = run.scope.batch
+        self.turn = self.hosts[0]
+
+    @cached_property
+    def joining(self) -> frozenset[str]:
+        return schedule.joining_hosts(self.run, self.group.name)
+
+    @cached_property
+    def previous(self) -> dict[str, Report | None]:
+        """The earlier hosts of the step that the gate probes. The masters vouch for registered agents."""
+        step = self.step
+        if not step.starts_service or step.wait != "each" or step.kind.undoes:
+            return {}
+        if registration.registrar_for(self.run, step):
+            return {}
+        done = {host: each for host, each in self.run.done(self.index).all().items() if each.turn != self.turn}
+        hosts = schedule.last_batch(self.run, self.index, self.turn) if self.group.is_batched else list(done)
+        return {host: done[host].report for host in hosts}
+
+    @property
+    def is_probed_together(self) -> bool:
+        """Voters that change at the same time get one verdict, from before the first of them stops."""
+        return bool(self.group.voters) and (len(self.hosts) > 1 or bool(self.step.source))
+
+    def calls(self) -> list[Call]:
+        """Everything that runs before the batch's hosts take the step."""
+        if self.run.is_halted(self.index):
+            return []
+        if not self.step.kind.disrupts:
+            return [Call("announce", self.turn)]
+        calls = [*registration.calls_before_batch(self.run, self.index, self.turn), *self._drain_calls()]
+        installs = self.step.installs_on(self.turn) and self.run.options.install_command(self.step.service)
+        replaces = any(software.replacements(self.run, self.step, host) for host in self.hosts)
+        if (installs or replaces) and not self.group.is_batched:
+            calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
+        if resynced := [host for host in self.hosts if host in self.step.resync]:
+            calls += [*self._probes(with_batch=True), *(Call("stop_for_resync", host) for host in resynced)]
+        calls += self.gate_calls()
+        if self.step.source:
+            calls.append(Call("hand_over", self.step.source))
+        return [*calls, Call("announce", self.turn)]
+
+    def gate_calls(self) -> list[Call]:
+        return self._probes(with_batch=self.is_probed_together)
+
+    def identity_variables(self, host: str) -> dict[str, str]:
+        """For the commands that need the ID of an agent that is drained."""
+        return {"former_identity_file": self.step.identity_files.get(self.run.plan.node(host), "")}
+
+    def identities(self) -> dict[str, str]:
+        """The ID of each agent, according to the probes."""
+        turn = self.facts(self.turn)
+        return {host: turn.report(host).identity for host in self.hosts}
+
+    def probe(self, host: Host) -> Report:
+        is_own_turn = host.name in self.hosts
+        rejoin = is_own_turn and self.step.connects_to_peers
+        # For the step that removes leftovers, any of them shows whether the host is still locked.
+        service = self.step.service or self.step.leftovers[host.name][0]
+        report = host.probe(
+            service,
+            self._patience(host.name),
+            # A new member has no deployed files that show how it connects in this phase.
+            self.step.files if rejoin and self.step.kind.grows else "",
+            rejoin=rejoin,
+            **self.identity_variables(host.name),
+        )
+        # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
+        is_discarded = host.name in self.joining or (is_own_turn and self.step.kind.shrinks)
+        return replace(report, position=None) if is_discarded else report
+
+    def facts(self, host: str, own: Report | None = None) -> Turn:
+        """`own` is a probe of the host that is newer than those of the calls."""
+        run, step = self.run, self.step
+        probes = [*(run.probes(self.index).get() or ()), *([Probe(self.turn, host, own)] if own else [])]
+        order, done = run.scope.hosts, set(run.done(self.index).names())
+        reports = {probe.host: probe.report for probe in probes if probe.turn == self.turn}
+        return Turn(
+            step=step,
+            group=self.group,
+            batch=self.hosts,
+            hosts=(*self.hosts, *filter(None, [step.source])) if self.is_probed_together else (host,),
+            probes=[(probe.host, probe.report) for probe in probes],
+            reports=reports,
+            previous=self.previous,
+            unfinished=[each for each in order[: order.index(self.turn)] if each not in done],
+            joining=self.joining,
+            missing=self._missing(),
+            excluded=self._excluded(),
+            upcoming=self._upcoming(),
+            simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
+            leaving=self._leaving if self.group.voters else (),
+            configured_quorum=self._configured_quorum(host),
+            present=self._present(reports),
+            owner=run.cluster.ownership.owner,
+            first_data_id=first_data_id(run.cluster.ownership.owner, step.group, self._founders()),
+            forks=run.scope.forks,
+            timeout=run.options.timeout,
+            now=run.controller.now(),
+        )
+
+    def others(self) -> list[str]:
+        """The reached hosts outside the batch whose state the gate reads."""
+        members = [host for host in self.group.members if host not in self.joining] if self.group.voters else []
+        members += self.step.hosts if self.step.abandons else ()
+        # Servers leave first. Masters have no list of their peers, so they vote until their turn.
+        members += self._leaving if self.group.is_registrar else ()
+        candidates = dict.fromkeys(
+            [*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous, *self._upcoming()]
+        )
+        return [host for host in candidates if host in self.run.cluster.reached and host not in self.hosts]
+
+    def _drain_calls(self) -> list[Call]:
+        registrar = registration.registrar_for(self.run, self.step) if self.step.drains else ""
+        if not registrar:
+            return []
+        # The first probes identify the agents. Those for the gate have to follow the wait.
+        probes = [Call("probe", host) for host in self.hosts]
+        return [*probes, Call("await_relocation", registrar), *copy_calls(self.run), *probes, Call("drain", registrar)]
+
+    def _probes(self, *, with_batch: bool) -> list[Call]:
+        """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""
+        run, group = self.run, self.group
+        hosts = sorted(self.others(), key=self._was_healthy)
+        if not group.voters or run.probes(self.index).get():
+            return [Call("probe", host) for host in [*hosts, *(self.hosts if with_batch else ())]]
+        # The gate compares consecutive probes. In a step's first turn, they form a circle, so every host has a predecessor.
+        is_first = with_batch or (self._was_healthy(self.turn) and bool(hosts))
+        hosts = sorted([*(self.hosts if is_first else ()), *hosts], key=self._was_healthy)
+        healthy = [host for host in hosts if self._was_healthy(host) and host not in self.joining]
+        closes = len(healthy) > 1 and (with_batch or healthy[0] != self.turn)
+        return [Call("probe", host) for host in [*hosts, *(healthy[:1] if closes else ())]]
+
+    def _was_healthy(self, host: str) -> bool:
+        return host in self.previous or self.run.cluster.report(host, self.step.service).is_serving is True
+
+    def _patience(self, host: str) -> int:
+        """An election follows the restart or the removal of a leader. After a step with downtime, none can succeed."""
+        is_needed = host in self.step.needs_of and self.step.needs_count > 0 and self.step.settles
+        return ELECTION_SECONDS if host in self.previous or (is_needed and self._was_healthy(host)) else 0
+
+    @cached_property
+    def _leaving(self) -> list[str]:
+        steps = enumerate(self.run.rollout.steps)
+        stops = [index for index, step in steps if step.group == self.group.name and step.kind.shrinks]
+        return [host for index in stops for host in self.run.remaining(index)]
+
+    def _configured_quorum(self, host: str) -> int:
+        run, step = self.run, self.step
+        if not self.group.is_registrar:
+            return 0
+        planned = [run.project.record(host, step.service, step.files)]
+        records = planned if step.starts_service else [each.record for each in self._present_members]
+        return max((quorum_in(each) for each in records if each), default=0)
+
+    @property
+    def _present_members(self) -> list[Member]:
+        hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
+        return self.run.cluster.members(self.group, hosts)
+
+    def _founders(self) -> list[str]:
+        is_first_start = self.step.joins and self.step.wait == "together"
+        return sorted(map(self.run.plan.address, self.group.voters)) if is_first_start else []
+
+    def _present(self, reports: dict[str, Report]) -> Membership:
+        if not self.group.voters:
+            return Membership()
+        members = self._present_members
+        waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
+        return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
+
+    def _missing(self) -> list[str]:
+        # A membership change that can't be finished doesn't begin.
+        end = None if self.step.changes_membership else self.index + 1
+        steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
+        changes = [each for each in steps if each.group == self.step.group and each.changes_membership]
+        unreached = {host for each in changes if not each.kind.shrinks for host in each.unreachable}
+        return sorted(unreached)
+
+    def _downtime(self) -> list[Step]:
+        """The steps from this one until the group is healthy again; none if this one has no downtime."""
+        if self.step.wait == "each" and self.step.ends_healthy:
+            return []
+        own = [each for each in self.run.rollout.steps[self.index :] if each.group == self.step.group and each.hosts]
+        last = next((number for number, step in enumerate(own) if step.ends_healthy), len(own))
+        return own[: last + 1]
+
+    def _upcoming(self) -> list[str]:
+        """The hosts whose service has to start in a later step to end the downtime of this one."""
+        return [host for step in self._downtime()[1:] if step.starts_service for host in step.hosts]
+
+    def _excluded(self) -> list[str]:
+        hosts = [host for step in self._downtime() for host in step.hosts]
+        selected = {*self.run.rollout.selected, *self.run.scope.hosts}
+        is_limited = not selected.issuperset(self.run.plan.nodes)
+        return [host for host in dict.fromkeys(hosts) if is_limited and host not in selected]
+
+
+def copy_calls(run: Run) -> list[Call]:
+    return [Call("copy_displaced", host) for host in run.plan.masters.members if host in run.cluster.reached]
+
+
+def probe(task: Task) -> Result:
+    batch, probes = Batch(task.run, task.step), task.run.probes(task.step)
+    host, report = task.host, batch.probe(task.host)
+    probes.put([*(probes.get() or ()), Probe(batch.turn, host.name, report)])
+    if host.name in batch.previous and is_known_relapse(host.name, batch.previous[host.name], report):
+        host.note_errors(batch.step.service)
+    return {}

@@ -1,0 +1,123 @@
+"""Drains agents through the masters' API, before their hosts retire them (host/rollout/retire.sh).
+
+The masters keep a drain in their registry, and a repeated request does no harm, so an interrupted drain resumes.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.store import Table
+from ..base.wording import listed
+from ..decisions import gate
+from ..facts.report import words_after
+from ..facts.roster import Roster, parse_absence
+from ..mesos.registration import list_agents
+from ..run.connection import Command
+from ..run.run import Run
+from ..run.task import Result, Task
+from .batch import Batch
+
+ACKNOWLEDGEMENT_SECONDS = 20
+"""How long an agent without tasks may stay in its drain. The masters end that only when the frameworks acknowledge the kills."""
+PROGRESS_SECONDS = 10
+
+
+def drained(run: Run) -> Table[bool]:
+    """The hosts whose agent has no tasks left, according to the masters."""
+    return Table(run.store, "drained")
+
+
+def drain(task: Task) -> Result:
+    """Runs on a master, for all agents of the batch."""
+    run, batch = task.run, Batch(task.run, task.step)
+    roster = list_agents(task, task.step, "No agent was drained.")
+    turn = replace(batch.facts(batch.turn), hosts=batch.hosts)
+    # The others get SIGUSR1 from their hosts.
+    ids = {host: each for host, each in batch.identities().items() if _has_api(roster, each)}
+    if not ids:
+        return {}
+    own = task.host.probe(run.plan.masters.service)
+    permit = gate.permit(replace(turn, reports={task.host.name: own, **turn.reports}), task.host.name)
+    accepted = _request(task, permit, ids)
+    confirmed = _await_drained(task, accepted)
+    for host in confirmed:
+        drained(run).put(True, host)
+    return {"changed": True, "msg": [f"Drained {listed(confirmed)}."]} if confirmed else {}
+
+
+def _has_api(roster: Roster, identity: str) -> bool:
+    if re.fullmatch(r"[\w.-]+", identity) is None:
+        return False
+    return identity in roster.recovering or (identity in roster.agents and roster.agents[identity].can_be_drained)
+
+
+def _request(task: Task, permit: gate.Permit, ids: Mapping[str, str]) -> dict[str, str]:
+    """Returns the agents that the leader drains."""
+    service = task.run.step(task.step).service
+    command = Command(task.host.script(task.run.plan.masters.service), ("drain", *ids.values()), seconds=120)
+    lines = task.host.checked(task.host.disrupt(permit, command), "The request for a drain failed")
+    absence, accepted = parse_absence(lines), {}
+    for host, identity in ids.items():
+        status, _, body = " ".join(words_after(f"drain {identity}", lines)).partition(" ")
+        if status == "200":
+            accepted[host] = identity
+        elif "not capable of draining" not in body:
+            reason = absence.message if absence else REFUSALS.get(status, f"HTTP status {status}: {body}")
+            raise RolloutError(
+                f"The leading master didn't drain {host}. {reason}\n"
+                f"To end its tasks with SIGUSR1 instead, add {offer('unchecked', service)}"
+            )
+    return accepted
+
+
+UNACKNOWLEDGED = (
+    "The tasks on {} were killed, but a framework hasn't acknowledged that, so the agent was shut down without waiting for it. "
+    "Check that the framework is connected, and replaces its tasks."
+)
+DROPPED = "The masters lost {} during its drain. Check it for leftover tasks."
+REFUSALS = {
+    "0": "It didn't answer.",
+    "401": "It rejects the credentials of the cluster file.",
+    "403": "`drain_agents` in `acls`, or `firewall_rules`, forbids the request.",
+}
+
+
+def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
+    """Returns the hosts whose agents the masters report as drained."""
+    run, timeout = task.run, task.run.options.drain_timeout
+    remaining, shown, last_busy = "", 0.0, 0.0
+    for elapsed in run.polls(timeout):
+        roster = list_agents(task, task.step, "The drain continues. [[Again]].", "frameworks")
+        draining = {host: each for host, each in ids.items() if _is_draining(roster, each)}
+        remaining = ", ".join(_describe(host, roster, each) for host, each in draining.items())
+        if any(each not in roster.agents or roster.agents[each].tasks != 0 for each in draining.values()):
+            last_busy = elapsed
+        if not draining or elapsed - last_busy >= ACKNOWLEDGEMENT_SECONDS:
+            for host in ids:
+                if host in draining or ids[host] not in roster.agents:
+                    run.warnings.put((UNACKNOWLEDGED if host in draining else DROPPED).format(host), f"drain {host}")
+            return [host for host, each in ids.items() if each in roster.agents and host not in draining]
+        if elapsed >= shown:
+            run.controller.show(f"draining {remaining}; {round(elapsed)} of {timeout} s")
+            shown = elapsed + PROGRESS_SECONDS
+    raise RolloutError(
+        f"The drain of {remaining} hasn't finished after {timeout} s ([[variable drain_timeout]]). A task may have a long grace "
+        "period, or its framework may be disconnected.\nThe drain continues, and the next run resumes it. "
+        "To keep an agent instead, send the masters REACTIVATE_AGENT once it is drained."
+    )
+
+
+def _is_draining(roster: Roster, identity: str) -> bool:
+    """The masters drop an agent that stays down, and report its tasks as unreachable."""
+    agent = roster.agents.get(identity)
+    return identity in roster.recovering or (agent is not None and agent.drain_state != "DRAINED")
+
+
+def _describe(host: str, roster: Roster, identity: str) -> str:
+    tasks = roster.agents[identity].tasks if identity in roster.agents else None
+    return host if tasks is None else f"{host} ({tasks} {'task' if tasks == 1 else 'tasks'} left)"

@@ -1,0 +1,108 @@
+"""Compares the new files with those on a host, and records there that a rollout begins. No service is touched yet."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..base.advice import offer
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..facts.report import words_after
+from ..inputs.records import BUNDLE, incomparable_secrets
+from ..run import software
+from ..run.run import Run
+from ..run.task import Difference, Result, Task
+
+
+def hosts(run: Run) -> list[str]:
+    """Usually none."""
+    if run.survey.get() is None or run.has_failed:
+        return []
+    return [host for host in run.rollout.selected if host in run.cluster.reached and _has_work(run, host)]
+
+
+def prepare(task: Task) -> Result:
+    run, host = task.run, task.host
+    services = _changing(run, host.name)
+    for service in services if _shares_host(run, host.name) else ():
+        clashes = host.checked(host.call(service, "clashes", run.cluster.ownership.owner), "Comparing files failed")
+        if words_after("clash", clashes):
+            lines = [f"Other clusters on {host.name} require different contents in files of {service}:"]
+            raise RolloutError("\n".join([*lines, *words_after("clash", clashes), "Nothing was changed."]))
+    for service in services:
+        _compare_secrets(task, service)
+    if _records_intent(run, host.name):
+        # An earlier run may have started a node that is unreachable now.
+        earlier = run.cluster.facts_of(host.name).intended.get(run.cluster.ownership.owner, frozenset())
+        nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
+        # No record of an imported cluster lists the hosts that it leaves, but a restore needs their data.
+        nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
+        words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
+        host.checked(host.call("", "intend", *words), "Recording the rollout failed")
+    removed = _bundles(run, host.name, are_removed=True)
+    lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
+    if not (services or removed) or not run.scope.shows_diff or lacks_tar:
+        return {}
+    replies = {service: host.call(service, "lines") for service in services}
+    replies.update({bundle: host.call("", "removed_lines", bundle) for bundle in removed})
+    shown = {name.replace(BUNDLE, ""): host.checked(each, "Comparing files failed") for name, each in replies.items()}
+    return {"changed": True, "diff": [_difference(title, lines) for title, lines in shown.items()]}
+
+
+def _has_work(run: Run, host: str) -> bool:
+    is_compared = run.scope.shows_diff or _shares_host(run, host)
+    if run.scope.shows_diff and _bundles(run, host, are_removed=True):
+        return True
+    return _records_intent(run, host) or any(
+        is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host)
+    )
+
+
+def _changing(run: Run, host: str) -> list[str]:
+    """The services and bundles that get new files."""
+    services = {step.service for step in run.rollout.steps if step.starts_service and host in step.host_set}
+    return [*sorted(services), *_bundles(run, host, are_removed=False)]
+
+
+def _bundles(run: Run, host: str, *, are_removed: bool) -> list[str]:
+    own = [each for each in run.rollout.bundles if each.host == host]
+    return [each.bundle for each in own if (each.action == "remove" if are_removed else each.delivers)]
+
+
+def _shares_host(run: Run, host: str) -> bool:
+    return any(where == host for where, _ in run.cluster.ownership.foreign)
+
+
+def _records_intent(run: Run, host: str) -> bool:
+    """If this run is killed, the next one has to find the new nodes, even if the cluster file no longer has them."""
+    has_steps = any(step.hosts for step in run.rollout.steps)
+    return has_steps and not run.is_check_mode and host in run.rollout.unrecorded
+
+
+def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:
+    facts, planned = run.cluster.facts_of(host), run.project.record(host, service)
+    record = facts.bundles[service].record if service in facts.bundles else facts.records.get(service)
+    if record is None or planned is None or run.options.flag("replace_secrets"):
+        return []
+    return incomparable_secrets(record, planned)
+
+
+def _compare_secrets(task: Task, service: str) -> None:
+    """The plan can't compare digests from another output directory. The host has the secrets, so it can."""
+    names = _unknown_secrets(task.run, task.host.name, service)
+    if not names:
+        return
+    lines = task.host.checked(task.host.call(service, "compare_secrets"), "Comparing secrets failed")
+    different = [name for name in names if name not in words_after("equal", lines) and "all-equal" not in lines]
+    if different:
+        verb, title = "may differ" if "incomparable" in lines else "differs", service.replace(BUNDLE, "")
+        raise RolloutError(
+            f"The secret in {listed(different)} of {title} on {task.host.name} {verb} from yours, which `mesosc plan` "
+            "couldn't see. A colleague may have rotated it. Update your secrets. Then [[recompile]]. "
+            f"To replace the host's secret, add {offer('replace_secrets')}\nNothing was changed."
+        )
+
+
+def _difference(title: str, lines: Sequence[str]) -> Difference:
+    before, after = ("".join(f"{line[4:]}\n" for line in lines if line.startswith(side)) for side in ("old ", "new "))
+    return {"before_header": title, "after_header": title, "before": before, "after": after}

@@ -1,1 +1,0 @@
-"""Everything before the first step: reading the hosts, and determining the remaining work."""
