@@ -42,7 +42,17 @@ const unfinished: Row = [stuck(true), 2, /z3 hasn't returned.*same boot ID.*Rebo
 const storedOn = (state: string) => ({ hosts: { z1: { storage: [`zookeeper ${state} /data: a reason`] } } });
 const all = /Rebooted z., z. and z.\./;
 
+const interruptsMasters: unknown = expect.stringMatching(
+  /^for zookeeper, this interrupts mesos-master \(its leader exits/,
+);
+
 const cases: Readonly<Record<string, readonly Row[]>> = {
+  "an action names the services that it interrupts, as `apply` does": [
+    deployed(mesos()),
+    [{ maintain: "restart zookeeper" }, 0, "", { review: { steps: [{ details: [] }] } }],
+    [{ maintain: "stop zookeeper" }, 0, "", { review: { steps: [{ details: [interruptsMasters] }] } }],
+    [{ maintain: "start zookeeper" }, 0, "Started"],
+  ],
   "a finished restart starts afresh, and the leader goes last": [
     deployed(ensemble(3)),
     [reboot, 0, "Rebooted z2, z3 and z1."],

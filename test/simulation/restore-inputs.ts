@@ -3,7 +3,15 @@ import { changeOf, kinds, type Kind, type Rollout } from "./inputs.ts";
 
 interface Restore extends Rollout {
   /** See `_suffer_disaster` in restore_scenario.py. Without one, the servers are healthy, and only their data is unwanted. */
-  readonly disaster?: "wiped" | "destroyed" | "failed-upgrade" | "removed" | "misplaced";
+  readonly disaster?:
+    | "wiped"
+    | "destroyed"
+    | "failed-upgrade"
+    | "removed"
+    | "misplaced"
+    | "filtered"
+    | "one-filtered"
+    | "stale";
   /** The cluster file of the upgrade that fails. */
   readonly upgrade?: string;
 }
@@ -47,6 +55,15 @@ export const withMisplacedData: Restore = {
   ...withText(restore("misplaced data", three), "packaging", 'dataLogDir = "/txlog"  packaging'),
   disaster: "misplaced",
 };
+
+export const withFindings: readonly Restore[] = [
+  { ...restore("filtered ports", three), disaster: "filtered" },
+  { ...restore("one server with filtered ports", three), disaster: "one-filtered" },
+];
+
+const backedUp = restore("a stale checkout", three);
+const keepsTwo = backedUp.before.replace("packaging", 'backup { to = "/backup"  keep = 2 }  packaging');
+export const fromStaleCheckout: Restore = { ...backedUp, before: keepsTwo, after: keepsTwo, disaster: "stale" };
 
 export const restores: readonly Restore[] = [
   restore("the same hosts", three),

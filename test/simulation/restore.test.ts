@@ -4,7 +4,14 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
-import { afterRemoval, restores, unmodeled, withMisplacedData } from "./restore-inputs.ts";
+import {
+  afterRemoval,
+  fromStaleCheckout,
+  restores,
+  unmodeled,
+  withFindings,
+  withMisplacedData,
+} from "./restore-inputs.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
@@ -64,12 +71,15 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
       "wiped hosts / plan / leader 0 / heap-is-too-small at the start": "Next: raise `jvm { heap }`",
       "a removed ensemble / plan / leader 0": "Restored ensemble main",
       "misplaced data / plan / leader 0": "Restored ensemble main",
+      "filtered ports / plan / leader 0": "The servers couldn't form a quorum",
+      "one server with filtered ports / plan / leader 0": "Restored ensemble main",
+      "a stale checkout / plan / leader 0": /^Restored ensemble main(?![^]*Updated zookeeper-backup)[^]*is stale/,
       "with masters / plan / leader 0": "-e mesosc_restart=mesos-master",
     };
     const scenarios = Object.keys(expected).map((each) => `restore: ${each} / wait`);
-    const changes = [...restores, ...unmodeled, afterRemoval, withMisplacedData];
+    const changes = [...restores, ...unmodeled, ...withFindings, afterRemoval, withMisplacedData, fromStaleCheckout];
     const summaries = await simulate<string[]>({ do: "summaries", ...request(), changes, scenarios });
-    for (const [index, text] of Object.values(expected).entries()) expect(summaries[index]).toContain(text);
+    for (const [index, text] of Object.values(expected).entries()) expect(summaries[index]).toMatch(text);
     const excerpts = summaries.map((each) => each.split("Unable to load database").length - 1);
     expect(Math.max(...excerpts)).toBe(1);
   });

@@ -139,6 +139,13 @@ class RestoreSimulation(Simulation):
             self._fail_upgrade()
         for host in servers if disaster == "misplaced" else ():
             host.outcomes = {"misplaced": "found"}
+        for host in servers[: {"filtered": 3, "one-filtered": 1}.get(disaster, 0)]:
+            host.outcomes = {"connect": "unreachable timed out"}
+        if disaster == "stale":
+            colleague = self.checkout(
+                "bob", self.change.before.replace("keep = 2", "keep = 48"), self.operator.project.state
+            )
+            colleague.run()
         if disaster == "removed":
             self.operator.compile(self.change.before.partition("ensemble ")[0])
             self.operator.run(Flags({"mesosc_confirm": "main"}))

@@ -20,6 +20,8 @@ interface Event {
   readonly hosts?: Readonly<Record<string, object>>;
   /** The hosts whose ZooKeeper server is stopped before the run. */
   readonly stopped?: readonly string[];
+  /** A new ID for the data of a ZooKeeper server, by host. */
+  readonly dataIds?: Readonly<Record<string, string>>;
   /** The hosts that lose their services, data and records before the run. */
   readonly reinstalled?: readonly string[];
   /** How many of the masters that are elected next never read the registry. */
@@ -242,6 +244,18 @@ const cases: Readonly<Record<string, Case>> = {
   "a firewall that would cut off a connected client is refused, also during a repair": [
     [deployed, { ...ignoring("connected:10.9.0.2"), stopped: ["z1"] }],
     { ...refused("on z2:\nz2: the firewall would cut off 10.9.0.3, which is connected to port 2181"), bundles: [] },
+  ],
+  "a firewall doesn't count a host that is declared down or gone as a client": [
+    [deployed, { ...withClients, variables: { mesosc_down: "10.9.0.2", mesosc_gone: "10.9.0.3" } }],
+    admitting("123"),
+  ],
+  "a resync of a whole node spares the only copy of a later restore": [
+    [deployed, { dataIds: { z3: "restore-9" }, stopped: ["z3"], variables: { mesosc_resync: "z3" } }],
+    refused("z3 has restore-9"),
+  ],
+  "a resync that names the service replaces that copy": [
+    [deployed, { dataIds: { z3: "restore-9" }, stopped: ["z3"], variables: { mesosc_resync: "z3:zookeeper" } }],
+    { status: 0, changed: ["change z3"] },
   ],
   "a firewall cuts off the clients that the operator names": [
     [deployed, ignoring("connected:10.9.0.2,connected:10.9.0.3")],

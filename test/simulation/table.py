@@ -6,6 +6,7 @@ import errno
 import shutil
 import subprocess
 from contextlib import nullcontext
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -60,6 +61,29 @@ class Case:
         shutil.copytree(original, self.folder / name, symlinks=True)
         return compiled
 
+    def _disturb(self, event: dict[str, Any]) -> None:
+        world = self.world
+        for host in world.hosts.values():
+            host.history = [line.replace(*event.get("historyEdit", ("", ""))) for line in host.history]
+        for host, attributes in event.get("hosts", {}).items():
+            vars(world.host(host)).update(attributes)
+        world.agents.set_frameworks(**event.get("frameworks", {}))
+        for host in event.get("stopped", ()):
+            world.host(host).service("zookeeper").stop()
+        for host, data_id in event.get("dataIds", {}).items():
+            service = world.host(host).service("zookeeper")
+            service.data = replace(service.data, id=data_id)
+        for host in map(world.host, event.get("reinstalled", ())):
+            host.service("zookeeper").stop()
+            host.services, host.machines, host.history = {}, {}, []
+        for host in event.get("lostLogs", ()):
+            world.host(host).service(world.masters.name).stop()
+            world.masters.destroy(world.host(host).service(world.masters.name))
+        if "copiedLog" in event:
+            world.masters.copy_log(*map(world.host, event["copiedLog"]))
+        world.clock.sleep(event.get("after", 0))
+        world.masters.stalls = event.get("stalls", 0)
+
     def play(self, event: dict[str, Any]) -> dict[str, object]:
         """`Event` in rollout-answers.test.ts describes the fields."""
         name, world = event.get("by", "alice"), self.world
@@ -73,23 +97,7 @@ class Case:
             subprocess.run(
                 ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
             )
-        for host in world.hosts.values():
-            host.history = [line.replace(*event.get("historyEdit", ("", ""))) for line in host.history]
-        for host, attributes in event.get("hosts", {}).items():
-            vars(world.host(host)).update(attributes)
-        world.agents.set_frameworks(**event.get("frameworks", {}))
-        for host in event.get("stopped", ()):
-            world.host(host).service("zookeeper").stop()
-        for host in map(world.host, event.get("reinstalled", ())):
-            host.service("zookeeper").stop()
-            host.services, host.machines, host.history = {}, {}, []
-        for host in event.get("lostLogs", ()):
-            world.host(host).service(world.masters.name).stop()
-            world.masters.destroy(world.host(host).service(world.masters.name))
-        if "copiedLog" in event:
-            world.masters.copy_log(*map(world.host, event["copiedLog"]))
-        world.clock.sleep(event.get("after", 0))
-        world.masters.stalls = event.get("stalls", 0)
+        self._disturb(event)
         flags = Flags(
             event.get("variables", {}),
             tuple(event.get("limit", ())),

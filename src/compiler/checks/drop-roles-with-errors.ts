@@ -60,7 +60,7 @@ export function dropRolesWithErrors(
       // Drop all ensembles, or URLs of a dropped ensemble would be compared with the servers of a different one.
       for (const { syntax } of cluster.ensembles) withErrors.add(syntax);
       // Its users can still be checked, unless it may be an alias, whose servers differ from those of the masters.
-      if (declaration.selector !== undefined) continue;
+      if (declaration.selector !== undefined || declaration.block === undefined) continue;
     }
     for (const { span } of uses.get(declaration) ?? []) {
       const user = declarationAt(span);

@@ -15,14 +15,14 @@ import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "../plan/steps/step.ts";
 import { drains, kindOf } from "../plan/steps/step-kinds.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
-import { stepText } from "../plan/steps/step-text.ts";
+import { describeDependents, stepText } from "../plan/steps/step-text.ts";
 import { stepsFor } from "../plan/steps/steps.ts";
 import { rollingStrategy } from "../plan/strategy/strategy.ts";
 import { hasVoters } from "../plan/strategy/membership.ts";
 
-/** The playbook's input, which alone determines the order of a rollout. */
+/** The executor's input, which alone determines the order of a rollout. */
 export interface ExecutorPlan {
-  /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the playbook uses the steps in `groups`. */
+  /** Whether the deployed state is known. If it isn't, `steps` has only backups, and the executor uses the steps in `groups`. */
   readonly isKnown: boolean;
   readonly steps: readonly PlannedStep[];
   /** All steps of `mesosc plan`, including those for node-level files. */
@@ -116,6 +116,9 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly before: readonly string[];
   /** Empty if the service has no quorum. */
   readonly voters: readonly string[];
+  /** The services that a rolling restart interrupts, and those that a downtime does; "" if there are none. */
+  readonly interrupts: string;
+  readonly interruptsByDowntime: string;
   /** Whether a canary restarts first, and then batches of 10 %. */
   readonly isBatched: boolean;
   /** Whether the registrar has to list the members after their restart. */
@@ -152,7 +155,7 @@ export function executorPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
     ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
     imported: importedFacts(plan?.changes ?? []),
-    groups: groups.map((group) => playbookGroup(group, groups, plan)),
+    groups: groups.map((group) => plannedGroup(group, groups, plan)),
   };
 }
 
@@ -162,7 +165,7 @@ function plannedSteps({ steps, strategies, changes }: Plan, groups: readonly Ser
     const text = stepText({ ...step, omitsFallback: true });
     const phases = strategies.get(step.group)?.phases ?? [];
     return {
-      ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]),
+      ...plannedStep({ ...step, text, textForOne: text }, steps[index - 1]),
       number: index + 1,
       files: step.phase === undefined ? "" : phaseDirectory(phases.indexOf(step.phase)),
       identityFiles: identityFiles(step, changes),
@@ -195,12 +198,12 @@ function clientChanges({ clients, steps }: Plan): readonly PlannedClientChange[]
   });
 }
 
-/** The playbook skips these steps unless it finds a risky change. */
+/** The executor skips these steps unless it finds a risky change. */
 function possibleBackups(groups: readonly ServiceGroup[]): readonly PlannedStep[] {
   const servers = groups.filter(({ role }) => role.kind === "ensemble").flatMap(({ backedUp }) => backedUp);
   return backupStepsOn(servers).map((step) => {
     const text = stepText(step);
-    return playbookStep({ ...step, text, textForOne: text }, undefined);
+    return plannedStep({ ...step, text, textForOne: text }, undefined);
   });
 }
 
@@ -217,7 +220,7 @@ function phaseDirectory(index: number): string {
   return `round${String(index + 1)}/`;
 }
 
-function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlannedGroup {
+function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlannedGroup {
   const { id, name, service, role, target, members } = group;
   const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
   const voters = hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [];
@@ -228,6 +231,8 @@ function playbookGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: 
     members: membersOf(group),
     before: plan === undefined ? [] : previousMembers(group, plan),
     voters,
+    interrupts: describeDependents(group.dependents.filter(({ onlyByDowntime }) => !onlyByDowntime)),
+    interruptsByDowntime: describeDependents(group.dependents),
     isBatched: restart === "batches",
     registers: drained,
     until,
@@ -257,7 +262,7 @@ function overlapFacts(
     const cause = step.wait === "together" ? `${leaving.node} is not a healthy voter with known settings` : undefined;
     const text = stepText(withDependents({ ...step, cause }, dependents));
     const number = plan.steps.findLastIndex(({ group, action }) => group === id && action === step.action) + 1;
-    return { ...playbookStep({ ...step, text, textForOne: text }, steps[index - 1]), number };
+    return { ...plannedStep({ ...step, text, textForOne: text }, steps[index - 1]), number };
   });
   return { retained: leaving.node, addedLine: line, fallback };
 }
@@ -275,12 +280,12 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlannedGroup["inAd
   for (const { counts, steps: all } of stepsInAdvance(group)) {
     if (hasPlan && counts !== "any" && counts !== "0 0") continue;
     const steps = hasPlan ? all.filter((step) => kindOf(step).restartsInPlace) : all;
-    found[counts] = steps.map((step, index) => playbookStep(step, steps[index - 1]));
+    found[counts] = steps.map((step, index) => plannedStep(step, steps[index - 1]));
   }
   return found;
 }
 
-function playbookStep(step: AdvanceStep, previous: Step | undefined): PlannedStep {
+function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep {
   const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs } = step;
   const { adds = false, removes = false } = kindOf(step);
   // After a copy, the new members have the data that they need.

@@ -1,5 +1,6 @@
 // Finds the parts of a daemon's files and command that weren't imported, so that nothing is dropped silently.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { reservedDirectives } from "../../compiler/targets/directives.ts";
 import { launchersIn } from "./syntax/command-words.ts";
 import { fillPath, isGeneratedFile, startCommandsOf } from "./layouts/layouts.ts";
 import type { DaemonDraft } from "./daemon-draft.ts";
@@ -36,12 +37,12 @@ function unusedSettings(daemon: DaemonDraft, file: string): readonly Unused[] {
   const restart = names.some((name) => name.startsWith("Restart="))
     ? ", and restarts the service after every failure"
     : "";
-  const advice = restart + (adviceFor[service.init ?? ""] ?? "");
+  const advice = restart + adviceFor(service.init, names);
   const unused = [{ names, file, reason: `mesosc doesn't import ${names.join(", ")}${advice}` }];
   if (found.instance !== undefined || service.name === generated.name) return unused;
   for (const dropIn of service.dropIns ?? []) {
     const lost = [...new Set(dropIn.unhandled)].filter(isLacking);
-    const reason = `mesosc doesn't import ${lost.join(", ")}; move this to a drop-in for ${generated.name}.service`;
+    const reason = `mesosc doesn't import ${lost.join(", ")}${dropInAdvice(lost, `${generated.name}.service`)}`;
     unused.push({ names: lost, file: dropIn.file, reason });
   }
   return unused;
@@ -58,7 +59,18 @@ function coversOnlyState(paths: string, { found, options }: DaemonDraft): boolea
     .every((path) => directories.some((directory) => directory.startsWith(path) || path.startsWith(directory)));
 }
 
-const adviceFor: Readonly<Record<string, string>> = { systemd: "; use a drop-in", upstart: "; use an override file" };
+function adviceFor(init: string | undefined, settings: readonly string[]): string {
+  return init === "systemd" ? dropInAdvice(settings) : init === "upstart" ? "; use an override file" : "";
+}
+
+/** A rollout removes a drop-in that overrides what mesosc generates. */
+export function dropInAdvice(settings: readonly string[], unit = ""): string {
+  const allowed = settings.filter((each) => !reservedDirectives.has(each.replace(/=.*/s, "")));
+  if (allowed.length === 0) return "; mesosc controls that, so don't use a drop-in";
+  const isAll = allowed.length === settings.length;
+  if (unit !== "") return `; move ${isAll ? "this" : formatList(allowed)} to a drop-in for ${unit}`;
+  return isAll ? "; use a drop-in" : `; use a drop-in for ${formatList(allowed)}`;
+}
 
 /** The working directory of the generated service. */
 function workingDirectoryOf({ found }: DaemonDraft): string {

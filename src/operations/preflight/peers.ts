@@ -55,6 +55,7 @@ export function peerRequirements(context: ServiceContext): readonly ServiceRequi
           arguments: [host, String(port), String(connectSeconds)],
           claim: `port ${port} of ${host} is reachable`,
           failures: { unreachable: failure(portFiltered, false, message, remedy) },
+          peer: host,
           span,
         };
       }),

@@ -24,6 +24,8 @@ export interface Requirement {
   readonly framework?: string | undefined;
   /** A failure stops any rollout that installs or updates a firewall, although that starts no service. */
   readonly isForFirewall?: true;
+  /** For a connection: the host at its other end. */
+  readonly peer?: string;
   readonly span: Span;
   /** Only for the clock: the seconds by which it may differ from the other hosts. */
   readonly tolerance?: number;

@@ -37,7 +37,11 @@ test("a layer imports only from itself and from the layers before it", () => {
 });
 
 test.each([
-  ["which hosts are down or gone", /names\("(down|gone)"\)/, ["cluster/cluster.py", "cluster/ownership.py"]],
+  [
+    "which hosts are down or gone",
+    /(names|_is_declared)\("(down|gone)"/,
+    ["cluster/cluster.py", "cluster/ownership.py"],
+  ],
   ["which data is from a restore", /"restore-[({]/, ["cluster/data_order.py"]],
 ])("only the picture of the cluster decides %s", (_, pattern, expected) => {
   const deciding = modules.filter((path) => pattern.test(sourceOf(path).replaceAll(/Table\(.*/g, "")));

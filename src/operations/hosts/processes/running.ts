@@ -1,4 +1,5 @@
 // Pairs running processes with services. A process's arguments are authoritative, whereas start files need interpretation.
+import { dropInAdvice } from "../find-unused.ts";
 import { imageName } from "../containers/container-images.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
 import { ownServiceOf } from "../init/services.ts";
@@ -127,7 +128,7 @@ function withUnit(process: DaemonArguments, files: NodeFiles): DaemonArguments {
     ({ file, unhandled: names }) => ({
       names,
       file,
-      reason: `mesosc doesn't import ${names.join(", ")}${unit.init === "upstart" ? "" : "; use a drop-in"}`,
+      reason: `mesosc doesn't import ${names.join(", ")}${unit.init === "upstart" ? "" : dropInAdvice(names)}`,
     }),
   );
   const unused = [...daemon.unused, ...unhandled, ...otherCommands(daemon, commandsOf(unit, files))];

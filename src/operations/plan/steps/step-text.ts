@@ -4,7 +4,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { handoverText } from "./handovers.ts";
 import { kindOf } from "./step-kinds.ts";
-import type { Step } from "./step.ts";
+import type { Dependent, Step } from "./step.ts";
 
 /** Formats the names of services and nodes. */
 export interface NameStyle {
@@ -37,8 +37,11 @@ function predecessorText({ handovers }: Step, style: NameStyle): string {
 }
 
 function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
-  const services = interrupts.map(({ service, effect }) => `${style.service(service)} (${effect})`);
-  return services.length === 0 ? "" : `; this interrupts ${formatList(services)}`;
+  return interrupts.length === 0 ? "" : `; this interrupts ${describeDependents(interrupts, style)}`;
+}
+
+export function describeDependents(dependents: readonly Dependent[], style: NameStyle = plain): string {
+  return formatList(dependents.map(({ service, effect }) => `${style.service(service)} (${effect})`));
 }
 
 function clientsText({ awaitsClients, presumesClients, clientChanges = [] }: Step, style: NameStyle): string {

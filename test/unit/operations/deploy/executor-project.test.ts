@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { contentOf } from "../../../../src/compiler/emit/output.ts";
 import { ansibleFiles } from "../../../../src/compiler/workspace/builtin-targets.ts";
 import { executorProject } from "../../../../src/operations/deploy/executor-project.ts";
+import type { ExecutorPlan } from "../../../../src/operations/deploy/plan-file.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { planChange } from "../../../../src/operations/plan/plan.ts";
 import { printPlan } from "../../../../src/operations/plan/output/print-plan.ts";
@@ -145,4 +146,12 @@ ensemble main on z* { packaging = tarball }
 `;
   const { scripts } = executorProject(checkedCluster(text), ansibleFiles());
   expect(scripts("z1", () => "").get("zookeeper")?.text).toContain(`\npeer_host=${name}\n`);
+});
+
+test("a restart of a group names the same services as a planned one", () => {
+  const { playbook } = projectFor(cluster, cluster.replace("on m*\n", "on m* { maxClientCnxns = 9 }\n"));
+  const file = String(playbook.find(({ path }) => path === "plan.json")?.content);
+  const { steps, groups } = JSON.parse(file) as ExecutorPlan;
+  expect(groups[0]?.interrupts).toMatch(/marathon \(it exits/);
+  expect(steps[0]?.text).toContain(`; this interrupts ${groups[0]?.interrupts}`);
 });

@@ -625,7 +625,9 @@ test("a start script that can't be followed raises no question about what it doe
   });
   expect(text).toContain('working_directory = "/opt/acme"');
   expect(text).toContain("Nice");
-  expect(report).toBe("/etc/systemd/system/zookeeper.service: mesosc doesn't import PAMName; use a drop-in");
+  expect(report).toBe(
+    "/etc/systemd/system/zookeeper.service: mesosc doesn't import PAMName; use a drop-in for PAMName",
+  );
 });
 
 test("a manually started daemon raises no question, and its passwords become secrets", async () => {

@@ -52,7 +52,7 @@ class Backup:
 
 @dataclass(frozen=True)
 class Mark:
-    """How far a restart has come on a host; see maintenance/progress.py."""
+    """How far a restart has come on a host; see run/restart_progress.py."""
 
     key: str = ""
     id: int = 0
@@ -120,7 +120,7 @@ class Facts:
     """Before a reboot: the service, `volatile` or `unknown`, and a description of each data directory at risk."""
     marks: tuple[Mark, ...] = ()
     displaced: tuple[int, str] = (0, "[]")
-    """On a master: the version and the JSON of the record in mesos/relocation.py."""
+    """On a master: the version and the JSON of the record in steps/relocation.py."""
     deployments: tuple[Deployment, ...] = ()
     """The latest one of each cluster."""
     connections: tuple[tuple[int, str], ...] | None = ()

@@ -1,4 +1,4 @@
-"""Reads the output of the preflight script (targets/runtime/host/preflight/run.sh). The compiler has decided what each outcome means."""
+"""Reads the output of the preflight script (host/preflight/run.sh). The compiler has decided what each outcome means."""
 
 from __future__ import annotations
 
@@ -29,6 +29,8 @@ class Finding:
     blocks_firewall: bool = False
     cuts_clients: bool = False
     installs: Software | None = None
+    blocked_peer: str = ""
+    """The host that a connection failed to reach."""
     """What corrects it, if the cluster has `install = true`."""
 
 
@@ -110,5 +112,6 @@ def _findings(requirement: RequirementJson, outcome: str, detail: str) -> Iterat
             is_error=failure["severity"] == "error",
             may_change_by_installing=failure["software"],
             installs=failure.get("installs"),
+            blocked_peer=requirement.get("peer", "") if outcome != UNKNOWN else "",
             blocks_firewall=requirement.get("isForFirewall", False) and outcome != UNKNOWN,
         )

@@ -157,6 +157,8 @@ class Group:
     risk: str = ""
     data_settings: tuple[str, ...] = ()
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+    interrupts: str = ""
+    interrupts_by_downtime: str = ""
     retained: str = ""
     added_line: str = ""
     fallback: tuple[Step, ...] = ()
@@ -196,6 +198,8 @@ class Group:
             risk=group["risk"],
             data_settings=tuple(group["dataSettings"]),
             in_advance={counts: tuple(map(Step.parse, steps)) for counts, steps in group["inAdvance"].items()},
+            interrupts=group["interrupts"],
+            interrupts_by_downtime=group["interruptsByDowntime"],
             retained=group.get("retained", ""),
             added_line=group.get("addedLine", ""),
             fallback=tuple(map(Step.parse, group.get("fallback", ()))),

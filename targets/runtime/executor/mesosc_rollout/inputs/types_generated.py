@@ -90,6 +90,8 @@ class PlannedGroup(_PlannedGroup):
     members: list[str]
     before: list[str]
     voters: list[str]
+    interrupts: str
+    interruptsByDowntime: str
     isBatched: bool
     registers: bool
     until: str
@@ -253,6 +255,7 @@ class _RequirementJson(TypedDict, total=False):
     ifUnknown: str
     framework: str
     isForFirewall: bool
+    peer: str
     tolerance: int
 
 

@@ -220,9 +220,18 @@ class _Survey:
             return
         subject = "host" if action in ("run", "reboot") else steps[0].service
         consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
-        self.entries.append(review.Entry(action, subject, hosts, text, tuple(details), consents))
+        details = (*details, *filter(None, map(self._interruption, steps)))
+        self.entries.append(review.Entry(action, subject, hosts, text, details, consents))
         self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
         self.warnings += [warning for step in steps if step.starts_service for warning in self._outdated(step)]
+
+    def _interruption(self, step: Step) -> str:
+        """What `mesosc apply` announces for the same action."""
+        group = self.run.plan.group(step.group)
+        services = group.interrupts if step.needs_count >= group.quorum else group.interrupts_by_downtime
+        is_disruptive = (step.kind.restarts_in_place or step.kind.halts) and not step.drains
+        may_serve = any(self.cluster.report(host, step.service).status not in NOT_RUNNING for host in step.hosts)
+        return f"for {step.service}, this interrupts {services}" if services and is_disruptive and may_serve else ""
 
     def _order(self, steps: Sequence[Step]) -> str:
         if len(_hosts_of(steps)) < 2:

@@ -10,7 +10,7 @@ from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import listed
 from ..cluster.data_order import restored_data_id
-from ..decisions.bundles import bundle_changes
+from ..decisions.bundles import BundleChange, bundle_changes
 from ..decisions.firewall import FirewallSurvey, is_firewall
 from ..facts.facts import Facts
 from ..facts.report import Report
@@ -18,7 +18,7 @@ from ..facts.restore_progress import UNDO_PHASES, RestoreProgress
 from ..inputs.plan import Step
 from ..inputs.records import differences
 from ..inputs.types_generated import Consent
-from ..run import preflight, review, stopped
+from ..run import history, preflight, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run
 from ..run.task import Result, Task
@@ -307,8 +307,7 @@ class RestoreSurvey:
         bundles = [
             each
             for each in changes
-            if (each.service in restore.services_on(each.host) and each.host not in restore.left_out)
-            or (each.is_early and each.host in restore.servers)
+            if self._belongs_to(restore, each) or (each.is_early and each.host in restore.servers)
         ]
         # No play takes this step. It keeps the records and the hosts that only a rollout may remove.
         others = {each.host for each in changes if each not in bundles}
@@ -323,9 +322,15 @@ class RestoreSurvey:
         rollout = rollout_of(run, steps, warnings, bundles)
         return replace(rollout, left_out=tuple((host, self.plan.services[host]) for host in restore.left_out))
 
+    def _belongs_to(self, restore: Restore, change: BundleChange) -> bool:
+        """A stale checkout must not revert a colleague's change, such as how many backups to keep, unless the server needs that."""
+        is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
+        is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
+        return is_restored and (is_needed or not history.standing(self.run).is_stale)
+
     def _checked(self, rollout: Rollout) -> Rollout:
         preflight.compare_clocks(self.run)
-        refusal = Preflight(self.run, rollout).refusal()
+        refusal = Preflight(self.run, rollout).refusal() or preflight.partition(self.run, self.plan.voters)
         if refusal and not self.run.is_check_mode:
             raise RolloutError("\n".join(refusal))
         return replace(rollout, refusal=tuple(refusal))

@@ -33,6 +33,8 @@ class Standing(NamedTuple):
     reverts: str = ""
     """Why a change from this checkout would undo somebody's work; empty if it wouldn't."""
     warnings: tuple[str, ...] = ()
+    is_stale: bool = False
+    """For a restore, which continues with a stale checkout."""
 
 
 def standing(run: Run) -> Standing:
@@ -67,7 +69,7 @@ def inspect(run: Run, state: State) -> None:
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
     if result.reverts and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
-        result = result._replace(reverts="", warnings=(result.reverts,))
+        result = result._replace(reverts="", warnings=(result.reverts,), is_stale=True)
     if run.scope.maintenance:
         result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen)
     _standings(run).put(result)

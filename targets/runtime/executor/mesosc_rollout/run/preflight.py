@@ -72,9 +72,9 @@ class Preflight:
         if results.missing and self._awaits_software(host, finding):
             return "installed"
         if finding.cuts_clients:
-            return "warns" if self._is_ignored(host, finding) else "blocks"
+            return "warns" if _is_ignored(self.run, host, finding) else "blocks"
         # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
-        if finding.blocks_firewall and self._changes_firewall and not self._is_ignored(host, finding):
+        if finding.blocks_firewall and self._changes_firewall and not _is_ignored(self.run, host, finding):
             return "blocks"
         own = {index: step for index, step in self._steps.items() if host in step.host_set}
         starts = [index for index, step in own.items() if finding.service in ("", step.service)]
@@ -89,7 +89,7 @@ class Preflight:
         ]
         if finding.may_change_by_installing and any(i <= starts[0] and i not in results.installed for i in installs):
             return "deferred"
-        return "blocks" if finding.is_error and not self._is_ignored(host, finding) else "warns"
+        return "blocks" if finding.is_error and not _is_ignored(self.run, host, finding) else "warns"
 
     def _awaits_software(self, host: str, finding: Finding) -> bool:
         planned = software.additions(self.run, self.rollout, host)
@@ -112,11 +112,6 @@ class Preflight:
 
     def _errors(self, step: Step, host: str) -> Found:
         return [each for each in self.found("blocks", [host]) if each[1].service in ("", step.service)]
-
-    def _is_ignored(self, host: str, finding: Finding) -> bool:
-        options = self.run.options
-        is_named = not {"all", host, finding.code}.isdisjoint(options.names("ignore_preflight"))
-        return is_named or (bool(finding.framework) and options.flag("unsafe"))
 
     def _repairs(self, step: Step) -> list[str]:
         """The hosts on which the step restarts a service that is down. One agent that is down is not an outage."""
@@ -152,6 +147,23 @@ def check(task: Task) -> Result:
     return {}
 
 
+def partition(run: Run, voters: Sequence[str]) -> list[str]:
+    """The refusal to stop all voters if none of them can reach a quorum. Their present connections may predate a firewall."""
+    results = {host: run.preflight.get(host) or Results(()) for host in voters}
+    found = [(host, each) for host in voters for each in results[host].findings if each.blocked_peer]
+    blocked = {(host, each.blocked_peer) for host, each in found if not _is_ignored(run, host, each)}
+
+    def is_blocked(host: str, peer: str) -> bool:
+        return (host, peer) in blocked or (host, run.plan.address(peer)) in blocked
+
+    votes = [sum(not (is_blocked(host, peer) and is_blocked(peer, host)) for peer in voters) for host in voters]
+    return (
+        []
+        if 2 * max(votes) > len(voters)
+        else _explained("The servers couldn't form a quorum. Preflight failed", found)
+    )
+
+
 def compare_clocks(run: Run) -> None:
     add_findings(run, skewed_clocks({host: each.clock for host, each in run.preflight.all().items() if each.clock}))
 
@@ -171,6 +183,11 @@ def check_again(task: Task, attempted: Sequence[Finding], *, is_in_step: bool) -
     findings = tuple(_still_missing(each) if each in attempted else each for each in findings)
     installed = before.installed | {task.step} if is_in_step else before.installed
     task.run.preflight.put(replace(before, findings=findings, installed=installed, missing=missing), task.host.name)
+
+
+def _is_ignored(run: Run, host: str, finding: Finding) -> bool:
+    is_named = not {"all", host, finding.code}.isdisjoint(run.options.names("ignore_preflight"))
+    return is_named or (bool(finding.framework) and run.options.flag("unsafe"))
 
 
 def _still_missing(finding: Finding) -> Finding:

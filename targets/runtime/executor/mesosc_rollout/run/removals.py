@@ -81,7 +81,7 @@ def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
 
 
 def last_quorum(run: Run, step: Step, host: str) -> str:
-    """What the host records for survey/returning_data.py; empty if it is unknown whether the group ends."""
+    """What the host records for decisions/returning_data.py; empty if it is unknown whether the group ends."""
     if step.abandons:
         return str(step.quorums.get(run.plan.node(host), 0))
     return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""

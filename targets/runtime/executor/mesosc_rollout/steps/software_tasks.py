@@ -1,4 +1,4 @@
-"""Installs the software that survey/software.py has selected, and runs the operator's install commands."""
+"""Installs the software that run/software.py has selected, and runs the operator's install commands."""
 
 from __future__ import annotations
 
