@@ -1,6 +1,6 @@
 // Evaluates relations between options: conflicts, requirements, and settings that have no effect.
 import { ownCondition, type Conditional } from "../catalog/condition.ts";
-import type { OptionFacts } from "../catalog/option.ts";
+import type { Option, OptionFacts } from "../catalog/option.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import type { Member, Role, Setting } from "./cluster.ts";
 import { applies } from "./conditions.ts";
@@ -19,9 +19,17 @@ export const optionsWith: (target: DaemonTarget, fact: keyof OptionFacts) => rea
 /** The keys of a role's settings whose options declare `fact`. The cost doesn't grow with the option data. */
 export function keysWith(role: Role, fact: keyof OptionFacts): readonly string[] {
   const keys: string[] = [];
-  for (const { option } of optionsSetIn(role).values()) if (option.facts[fact] !== undefined) keys.push(option.name);
+  for (const { name, declared } of factsSetIn(role)) if (declared.has(fact)) keys.push(name);
   return keys;
 }
+
+/** Options have many different shapes, which makes it slow to look for a missing property. */
+const declaredFacts = memoize(({ name, facts }: Option) => {
+  const entries = Object.entries(facts).filter(([, value]) => value !== undefined);
+  return { name, declared: new Set(entries.map(([fact]) => fact)) };
+});
+
+const factsSetIn = memoize((role: Role) => [...optionsSetIn(role).values()].map(({ option }) => declaredFacts(option)));
 
 /** Whether the cluster file sets the option for a member of the role. */
 export function isWrittenIn(role: Role, key: string): boolean {

@@ -5,7 +5,7 @@ import { optionIn, type Option, type OptionFacts } from "../../catalog/option.ts
 import type { RoleKind } from "../../catalog/data-types.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
 import type { SectionArea } from "./blocks.ts";
-import { memoize } from "../../../support/memoize.ts";
+import { memoize, memoizeText } from "../../../support/memoize.ts";
 import type { declarationWords, modifierWords } from "../../syntax/syntax.ts";
 
 /** The kinds of blocks. */
@@ -48,8 +48,12 @@ export function describeSetting(
 
 /** The names of mesosc's settings in a kind of block. */
 export function languageNames(place: Place): readonly string[] {
-  return settings.filter(({ places }) => places.includes(place)).map(({ facts }) => facts.name);
+  return namesIn(place);
 }
+
+const namesIn = memoizeText((place) =>
+  settings.filter(({ places }) => places.includes(place as Place)).map(({ facts }) => facts.name),
+);
 
 /** The names of the settings that enable a feature in a kind of block. */
 export function featureNames(place: Place): readonly string[] {
