@@ -136,9 +136,10 @@ export const parts: readonly Part[] = [
   },
   {
     name: "backups",
-    contents: "backups and their load check, on five versions of ZooKeeper",
-    ...scenarios("backup backup-* load-check"),
+    contents: "backups, on five versions of ZooKeeper",
+    ...scenarios("backup backup-*"),
   },
+  { name: "load-check", contents: "the load check of backups, on the same versions", ...scenarios("load-check") },
   {
     name: "restores",
     contents: "restores, corrupt data and lost majorities",

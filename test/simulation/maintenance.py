@@ -84,7 +84,7 @@ class Maintain(Apply):
     def _execute(self) -> None:
         self.watch = MaintenanceWatch(self)
         super()._execute()
-        self.output = "\n".join(self.events[-1]["summary"])
+        self.output = "\n".join([*self.events[-1]["summary"], self.events[-1]["next"]]).strip()
 
     def emit(self, event: Event) -> None:
         super().emit(event)

@@ -1,5 +1,5 @@
 # Converts a backup, in any form that people keep it in, to a tar file with the names that `take` writes.
-# src/operations/restore/plain-archive.ts accepts the same forms, and test/helpers/archive-forms.ts has the cases for both.
+# src/surfaces/cli/commands/restore/plain-archive.ts accepts the same forms, and test/helpers/archive-forms.ts has the cases for both.
 #: sets plain repacked
 
 repacked=""

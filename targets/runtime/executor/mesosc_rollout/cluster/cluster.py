@@ -16,6 +16,7 @@ from ..facts.report import Report
 from ..inputs.plan import Group, Plan
 from ..inputs.project import Project
 from ..inputs.records import Record
+from .data_order import DataOrder
 from .ownership import Ownership
 
 Reports = Mapping[tuple[str, str], Report]
@@ -90,6 +91,11 @@ class Cluster:
     def serving(self, service: str, hosts: Iterable[str]) -> list[str]:
         """Those on which the service is known to be healthy."""
         return [host for host in hosts if self.report(host, service).is_serving]
+
+    def data_order(self, group: Group) -> DataOrder:
+        return DataOrder(
+            self.ownership.owner, group, {host: self.report(host, group.service) for host in group.members}
+        )
 
     def is_gone(self, host: str) -> bool:
         """Whether the operator has declared that the host will never return."""

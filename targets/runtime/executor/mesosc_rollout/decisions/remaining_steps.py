@@ -9,7 +9,6 @@ from dataclasses import replace
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster.cluster import Cluster
-from ..cluster.data_order import DataOrder
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
@@ -123,14 +122,10 @@ class Survey:
     def _requested_resyncs(self, group: Group) -> list[str]:
         """`NODE:SERVICE` always applies. `NODE` spares healthy services and the newest data, so it does no harm if it stays set."""
         requested = self.options.names("resync") if group.voters else ()
-        reports = {host: self.cluster.report(host, group.service) for host in group.members if host in self.facts}
-        order = DataOrder(self.ownership.owner, group, reports)
-        return [
-            host
-            for host, report in reports.items()
-            if f"{host}:{group.service}" in requested
-            or (host in requested and not report.is_serving and not order.is_newest(host))
-        ]
+        order = self.cluster.data_order(group)
+        named = [host for host in group.members if f"{host}:{group.service}" in requested]
+        down = [host for host in group.members if host in requested and not order.reports[host].is_serving]
+        return [host for host in [*named, *(host for host in down if not order.is_newest(host))] if host in self.facts]
 
     def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
         """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""

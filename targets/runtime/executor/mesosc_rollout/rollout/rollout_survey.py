@@ -144,8 +144,10 @@ def _warnings(run: Run) -> list[str]:
             "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
         )
     for host in run.options.names("resync"):
-        services = [group.service for group in run.plan.groups if group.voters and host in group.members]
-        if services and all(cluster.report(host, each).is_serving for each in services):
-            flags = " or ".join(flag("resync", f"{host}:{service}") for service in services)
-            warnings.append(f"{host} is healthy, so it keeps its data. To resync it anyway, use {flags}")
+        groups = [group for group in run.plan.groups if group.voters and host in group.members]
+        newest = [group for group in groups if cluster.data_order(group).is_newest(host)]
+        if newest or (groups and all(cluster.report(host, each.service).is_serving for each in groups)):
+            reason = "has a later restore than the majority" if newest else "is healthy"
+            flags = " or ".join(flag("resync", f"{host}:{each.service}") for each in newest or groups)
+            warnings.append(f"{host} {reason}, so it keeps its data. To resync it anyway, use {flags}")
     return [*warnings, *departed_warnings(cluster, departed)]
