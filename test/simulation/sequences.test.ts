@@ -23,11 +23,12 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 1 / z2 dies / restore / replace z3 by z4",
   // `start` refused a server that had missed a restore without naming it, and `apply` skipped that server.
   "sequence: 3 servers / leader 1 / stop z1 / z1 dies / restore",
+  // `start` refused the server that the resync of a late one needed.
+  "sequence: 3 servers / leader 0 / z2 dies / restore / stop z1 / z2 returns / start z1",
 ];
 
 /** Open bugs. The resync of a server that has missed a restore needs a second source, which can't start before that resync. */
 const deadlocks: readonly string[] = [
-  "sequence: 3 servers / leader 0 / z2 dies / restore / stop z1 / z2 returns / start z1",
   "sequence: 3 servers / leader 1 / z1 dies / restore / z3 dies / remove / z1 returns / declare",
 ];
 

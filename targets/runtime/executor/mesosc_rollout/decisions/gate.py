@@ -258,8 +258,10 @@ def members_share_one_history(turn: Turn) -> str | None:
         advice = f"To compare their data, [[restore]]. {advice}"
     if turn.foreign:
         advice = f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
-    ids = turn.order.ids
-    if len(set(ids.values())) > 1:
+    ids, late = turn.order.ids, turn.order.late
+    # The resync of a late member needs the stopped ones. Their data has a later epoch, so its old data can't prevail.
+    awaits_resync = late if turn.step.kind.resumes and set(late).isdisjoint(turn.hosts) else ()
+    if len({each for host, each in ids.items() if host not in awaits_resync}) > 1:
         return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
     leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
     if len(leaders) > 1 and turn.step.needs_count > 0:

@@ -40,6 +40,8 @@ class Kind:
     """The hosts leave their group."""
     halts: bool = False
     """The service stays down until `mesosc start`, and its hosts remain members."""
+    resumes: bool = False
+    """A service that is down starts with the files and the data that it has."""
     undoes: bool = False
     """The files are those from before a failed step."""
     delivers: bool = False
@@ -60,7 +62,7 @@ KINDS: dict[Action, Kind] = {
     "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
     "cycle": Kind("restart", "Restarted", "maintain", starts=True, restarts_in_place=True),
     "halt": Kind("stop", "Stopped", "maintain", halts=True),
-    "resume": Kind("start", "Started", "maintain", starts=True),
+    "resume": Kind("start", "Started", "maintain", starts=True, resumes=True),
     "backup": Kind("back up", "Backed up", "back_up", done_when="backed_up", disrupts=False),
     "install": Kind("install", "Installed", "update_bundles", disrupts=False, delivers=True),
     "update": Kind("update", "Updated", "update_bundles", disrupts=False, delivers=True),
