@@ -251,7 +251,7 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "a resync of a whole node spares the only copy of a later restore": [
     [deployed, { dataIds: { z3: "restore-9" }, stopped: ["z3"], variables: { mesosc_resync: "z3" } }],
-    refused("z3 has a later restore than the majority, so it keeps its data"),
+    refused("z3 has a later restore than other members, so it keeps its data"),
   ],
   "the resync of foreign data succeeds in one run": [
     [deployed, { dataIds: { z3: "other" }, variables: { mesosc_resync: "z3:zookeeper" } }],

@@ -63,7 +63,7 @@ export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []
   return { services, allTags, plays };
 }
 
-/** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. survey.py assigns them. */
+/** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. remaining_steps.py assigns them. */
 function spareSlots({ steps, groups }: ExecutorPlan): readonly Slot[] {
   const slots: Slot[] = [];
   for (const { service, inAdvance } of groups) {

@@ -161,7 +161,7 @@ test_class_path() {
 
 # jvm_options COMMAND SEARCH_PATH USER OPTION...: rejected MESSAGE, no-java
 #
-# The options must have no side effects (src/operations/preflight/trial-options.ts).
+# The options must have no side effects (src/operations/preflight/java.ts).
 test_jvm_options() {
   local java output
   java=$(find_executable "$1" "$2") || { outcome no-java; return; }

@@ -126,12 +126,14 @@ archive() {
 }
 
 intend() {
+  await_other_copy
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
   store "$records/intended-${1/ /-}" print_hosts "$@" && sync
 }
 
 release() {
   local undo saved result=0
+  await_other_copy
   [ "$(lock_holder)" = "$holder" ] || return 0
   cd "$records" || exit
   record_deployment

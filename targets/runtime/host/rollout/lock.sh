@@ -55,6 +55,11 @@ for_lock() {
   exit 1
 }
 
+# For a command that is sent again if its connection stalls. The first copy may still arrive, and write the same files.
+await_other_copy() {
+  [ ! -e "$records/rollout" ] || { exec 7<"$records/rollout" && flock_if_installed -w 20 7; } 2>/dev/null
+}
+
 holds_lock() {
   [ -n "${holder-}" ] && [ "$(lock_holder)" = "$holder" ] && touch -c "$records/rollout"
 }

@@ -23,6 +23,13 @@ describe.skipIf(lacks("namespaces", "iproute2", "util-linux"))("a host", () => {
     expect(await printedBy(steps.join("\n"))).toBe("locked one\nlocked one\nlocked two\nfree");
   });
 
+  test("runs several copies of a repeatable command one after the other", async () => {
+    const copies = (command: string): string =>
+      `for _ in {1..8}; do { holder=one bash /node.sh ${command} 'c 1' $(seq 4000) || echo failed; } & done; wait`;
+    const steps = [take("one"), copies("intend"), copies("release"), "cd /var/lib/mesosc; wc -l *"];
+    expect(await printedBy(steps.join("\n"))).toBe("2000 machines-c-1");
+  });
+
   test("reports an empty lock as held, and leaves none behind on a full disk", async () => {
     const steps = `mkdir /var/lib/mesosc; mount -t tmpfs -o size=8k none /var/lib/mesosc; : >/var/lib/mesosc/rollout
 ${take("one")}; rm /var/lib/mesosc/rollout; head -c 9k /dev/zero >/var/lib/mesosc/fill 2>/dev/null

@@ -100,7 +100,7 @@ class DataOrder:
         return self.hosts("foreign") or self.late
 
     def is_newest(self, host: str) -> bool:
-        """Whether it has a later restore than the majority, so that a resync could lose the only copy."""
+        """Whether it has a restore that no majority is known to have, so that a resync could lose the only copy."""
         return self.standing(host) == "current" and bool(self.hosts("older")) and not self.late
 
     def describe(self) -> str:

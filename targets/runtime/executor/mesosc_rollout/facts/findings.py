@@ -29,9 +29,9 @@ class Finding:
     blocks_firewall: bool = False
     cuts_clients: bool = False
     installs: Software | None = None
+    """What corrects it, if the cluster has `install = true`."""
     blocked_peer: str = ""
     """The host that a connection failed to reach."""
-    """What corrects it, if the cluster has `install = true`."""
 
 
 @dataclass(frozen=True)

@@ -312,7 +312,7 @@ class _Survey:
     def _is_complete(self, host: str, group: Group) -> bool:
         """Whether a rollout has deployed the service, and no later one was interrupted."""
         member = self.cluster.member(group, host)
-        return member.presence == "deployed" and member.pending is None and member.report.status != "paused"
+        return group.service in member.facts.reports and member.pending is None and member.report.status != "paused"
 
     def _is_from_older_version(self, host: str, group: Group) -> bool:
         """The scripts of a service with pending edits can't be compared, but 0.5 and older wrote no history."""

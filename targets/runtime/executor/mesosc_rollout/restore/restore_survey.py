@@ -330,7 +330,9 @@ class RestoreSurvey:
 
     def _checked(self, rollout: Rollout) -> Rollout:
         preflight.compare_clocks(self.run)
-        refusal = Preflight(self.run, rollout).refusal() or preflight.partition(self.run, self.plan.voters)
+        refusal = Preflight(self.run, rollout).refusal()
+        if not refusal and any(step.starts_service and step.hosts for step in rollout.steps):
+            refusal = preflight.partition(self.run, self.plan.voters)
         if refusal and not self.run.is_check_mode:
             raise RolloutError("\n".join(refusal))
         return replace(rollout, refusal=tuple(refusal))

@@ -143,11 +143,13 @@ def _warnings(run: Run) -> list[str]:
             f"{listed(nodes)} can't be reached, and was skipped. [[Again]] after the repair. "
             "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
         )
-    for host in run.options.names("resync"):
-        groups = [group for group in run.plan.groups if group.voters and host in group.members]
+    requested = run.options.names("resync")
+    for host in requested:
+        own = [group for group in run.plan.groups if group.voters and host in group.members]
+        groups = [group for group in own if f"{host}:{group.service}" not in requested]
         newest = [group for group in groups if cluster.data_order(group).is_newest(host)]
         if newest or (groups and all(cluster.report(host, each.service).is_serving for each in groups)):
-            reason = "has a later restore than the majority" if newest else "is healthy"
+            reason = "has a later restore than other members" if newest else "is healthy"
             flags = " or ".join(flag("resync", f"{host}:{each.service}") for each in newest or groups)
             warnings.append(f"{host} {reason}, so it keeps its data. To resync it anyway, use {flags}")
     return [*warnings, *departed_warnings(cluster, departed)]

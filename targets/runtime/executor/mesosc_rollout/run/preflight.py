@@ -149,19 +149,18 @@ def check(task: Task) -> Result:
 
 def partition(run: Run, voters: Sequence[str]) -> list[str]:
     """The refusal to stop all voters if none of them can reach a quorum. Their present connections may predate a firewall."""
-    results = {host: run.preflight.get(host) or Results(()) for host in voters}
-    found = [(host, each) for host in voters for each in results[host].findings if each.blocked_peer]
+    reached = [host for host in voters if host in run.cluster.reached]
+    results = {host: run.preflight.get(host) or Results(()) for host in reached}
+    found = [(host, each) for host in reached for each in results[host].findings if each.blocked_peer]
     blocked = {(host, each.blocked_peer) for host, each in found if not _is_ignored(run, host, each)}
 
     def is_blocked(host: str, peer: str) -> bool:
         return (host, peer) in blocked or (host, run.plan.address(peer)) in blocked
 
-    votes = [sum(not (is_blocked(host, peer) and is_blocked(peer, host)) for peer in voters) for host in voters]
-    return (
-        []
-        if 2 * max(votes) > len(voters)
-        else _explained("The servers couldn't form a quorum. Preflight failed", found)
-    )
+    votes = [sum(not (is_blocked(host, peer) and is_blocked(peer, host)) for peer in reached) for host in reached]
+    if not blocked or 2 * max(votes) > len(voters):
+        return []
+    return _explained("The servers couldn't form a quorum. Preflight failed", found)
 
 
 def compare_clocks(run: Run) -> None:
