@@ -4,6 +4,7 @@ import {
   Comma,
   endOf,
   isOf,
+  LeftBrace,
   LetReference,
   MultilineString,
   Opener,
@@ -65,8 +66,9 @@ export function cursorAt(position: FilePosition) {
   const { path, item, head } = syntaxAround(position, string === undefined ? word : undefined);
   const parent = path[item - 1];
   const isKey = parent !== undefined && "key" in parent && parent.key === path[item];
-  // No other key can go between a key and its separator.
-  const isInside = isKey && string === undefined && word.start === word.end && isOf(following[0], Separator);
+  // No other key can go between a key and its separator or block.
+  const continuesKey = isOf(following[0], Separator) || (isOf(following[0], LeftBrace) && isOf(before, Word));
+  const isInside = isKey && string === undefined && word.start === word.end && continuesKey;
   const outer = isKey ? path.slice(0, item - 1) : path;
   return {
     ...surroundingsOf(outer),

@@ -42,6 +42,8 @@ function filledIn(snippet: string): string {
   return snippet
     .replace(/\$\{\d+:((?:\\.|[^}\\])*)\}/g, "$1")
     .replace(/((?:[=:,]|on|at|as|except) )\$\d+/g, "$1x")
+    .replace(/^amend \$0/, "amend let x = 1")
+    .replace(/^drop \$0/, "drop let x")
     .replace(/(?<!\\)\$\d+/g, "")
     .replace(/\\([$}\\])/g, "$1");
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { CompletionItem, TextEdit } from "vscode-languageserver";
 import { someOf } from "../../../helpers/fuzz.ts";
 import { parse } from "../../../../src/compiler/syntax/parse.ts";
-import { accept, accepted, offeredAt } from "./accept.ts";
+import { accept, accepted, labelsAt, offeredAt } from "./accept.ts";
 import { openTexts, placeAt, type Opened } from "./in-memory.ts";
 
 test.each([
@@ -24,6 +24,10 @@ test.each([
 ])("%s, %s", async (marked, label, expected) => {
   const around = (setting: string) => `cluster c\nnode m1 at 10.0.0.1 { rack = r1 }\nmasters on m1 { ${setting} }\n`;
   expect(await accept(around(marked), label)).toBe(around(expected));
+});
+
+test("no key is offered between a section's name and its block", async () => {
+  expect(await labelsAt("cluster c { versions |{ mesos = 1.11.0 } }\n")).toEqual([]);
 });
 
 const files = [
