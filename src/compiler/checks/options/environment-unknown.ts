@@ -92,9 +92,11 @@ function* checkVariable(
 /** Recognizes a directive, an option, or a variable of a different packaging. */
 function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> | undefined {
   const { options, packagings } = member.role.target;
-  if (directives.has(name) || reservedDirectives.has(name))
+  // A single word, such as `Environment` or `port`, is a plausible name for the user's own variable.
+  const isCompound = /[a-z][A-Z]/.test(name);
+  if (isCompound && (directives.has(name) || reservedDirectives.has(name)))
     return { label: "a systemd directive", help: reservedDirectives.get(name) ?? "move it to `service { … }`" };
-  if (options.has(name) && /[a-z][A-Z]/.test(name)) return { label: "an option", help: "move it out of `environment`" };
+  if (isCompound && options.has(name)) return { label: "an option", help: "move it out of `environment`" };
   const reads = (layout: LayoutFacts | undefined): boolean => variablesReadBy(layout).includes(name);
   const other = Object.keys(packagings).find((packaging) => packagings[packaging]?.some(reads));
   // A daemon with a launch of its own can have any start script.
