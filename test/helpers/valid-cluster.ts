@@ -1,6 +1,7 @@
 // Generates valid clusters of many sizes, versions and packagings, with values that try to break out of their quotes.
 import fc from "fast-check";
 import { isPrintable } from "../../src/compiler/catalog/types/text.ts";
+import { findArtifact } from "../../src/compiler/text/decode.ts";
 import { hostileText } from "./hostile-text.ts";
 import { targets } from "./init.ts";
 
@@ -19,6 +20,12 @@ export function literal(text: string): string {
     /[ !#%-[\]-~]/.test(character) ? character : `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
   );
   return `"${written.join("")}"`;
+}
+
+/** Whether a value has a character that mesosc removes, with a warning, when it reads a host's files. */
+export function hasInvisibleValue(source: string): boolean {
+  const escaped = [...source.matchAll(/\\u\{([\da-f]+)\}/g)].map(([, code = ""]) => Number.parseInt(code, 16));
+  return escaped.some((code) => findArtifact(String.fromCodePoint(code)) !== undefined);
 }
 
 /** Any string that a setting accepts, except for trailing whitespace, which one-option files would lose. */

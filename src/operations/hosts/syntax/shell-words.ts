@@ -113,6 +113,12 @@ function readExpansion(cursor: Cursor, context: Context, braces: number): string
   if (name !== undefined && take(cursor, /\[[@*]\]\}/y) !== undefined)
     return valueOf(name, values).replaceAll(" ", split);
 
+  const suffix = name === undefined ? undefined : take(cursor, /%[\w/.]+\}/y)?.slice(1, -1);
+  if (name !== undefined && suffix !== undefined) {
+    const value = values.variable(name) ?? unknownText;
+    return value.endsWith(suffix) ? value.slice(0, -suffix.length) : value;
+  }
+
   const operator = take(cursor, /:?[-+=?]/y);
   if (braces > maxBraces) cursor.at = cursor.text.length;
   const alternative = readText(cursor, /\}/, context, braces + 1);

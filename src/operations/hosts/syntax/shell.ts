@@ -106,7 +106,7 @@ function run(text: string, shell: Shell, depth: number, file?: string): void {
   }
 }
 
-/** Evaluates a command substitution. Only `cat` and `dirname` are supported. */
+/** Evaluates a command substitution. Only `cat`, `dirname` and `printf` with plain lines are supported. */
 function outputOf(
   command: string,
   { files, variables, folder, path: definition, positional }: Shell,
@@ -116,7 +116,9 @@ function outputOf(
   run(command, inner, depth);
   const [executable, path = "", ...more] = inner.commands[0] ?? [];
   if (executable === "dirname" && path.startsWith("/")) return path.replace(/\/[^/]*$/, "");
-  const content = executable === "cat" && more.length === 0 ? files.read(path) : undefined;
+  const isPrintf = executable === "printf" && inner.commands.length === 1 && !/^-|%|\\(?!n)/.test(path);
+  const printed = isPrintf ? path.replaceAll(String.raw`\n`, "\n") : undefined;
+  const content = executable === "cat" && more.length === 0 ? files.read(path) : printed;
   return (content ?? unknownText).replace(/(?<!\n)\n+$/, "");
 }
 

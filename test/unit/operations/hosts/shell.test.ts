@@ -29,6 +29,13 @@ test.each([
   ["if true; then A=1; fi", "1"],
   ["B=-Xmx1g (production)\nA=1", "1"],
   [String.raw`A=$'a\tb'`, unknownText],
+  ["B=$(printf '\\n.')\nA=x${B%.}y", "x\ny"],
+  ["B=/a/b; A=${B%/c}", "/a/b"],
+  ["B=/a/b; A=${B%/*}", unknownText],
+  ["A=${B%/}", unknownText],
+  ["A=$(printf %s x)", unknownText],
+  [String.raw`A=$(printf 'a\tb')`, unknownText],
+  ["A=$(printf a | tr a b)", unknownText],
 ])("%j sets A to %j", (text, expected) => {
   expect(read(text).variables.get("A")).toBe(expected);
 });

@@ -12,7 +12,7 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 import { fewOf, runs } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
-import { validCluster } from "../../../helpers/valid-cluster.ts";
+import { hasInvisibleValue, validCluster } from "../../../helpers/valid-cluster.ts";
 import { importHosts, unit, zooKeeperHost } from "./hosts.ts";
 
 /** Removes the derived options that `drops` selects, as if the hosts had been configured by hand. */
@@ -87,7 +87,7 @@ test("generated clusters, in which each node lacks different defaults", async ()
   await fc.assert(
     fc.asyncProperty(validCluster(), fc.func(fc.boolean()), async (source, drops) => {
       const { checked } = analysisOf(source);
-      fc.pre(checked !== undefined);
+      fc.pre(checked !== undefined && !hasInvisibleValue(source));
       await expectNoChange(withoutDerived(checked, (name, { node }) => drops(name, node.name)));
     }),
     runs(150),
