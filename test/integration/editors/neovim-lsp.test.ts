@@ -80,6 +80,8 @@ test.skipIf(!isInstalled)("a mistake has the same position and message as on the
     ["version-end-of-life", 4, 26, 3],
     ["version-vulnerable", 4, 26, 3],
     ["version-end-of-life", 4, 41, 3],
+    ["tasks-unrestricted", 12, 1, 3],
+    ["state-path-differs", 23, 1, 3],
     ["framework-single", 23, 23, 3],
   ]);
 

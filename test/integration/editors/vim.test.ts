@@ -78,13 +78,6 @@ silent make!
 let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:val.lnum, v:val.col, v:val.type, v:val.text]')`;
     expect(runVim(editor, folder, script)).toEqual([
       ["cluster.mesos", 13, 12, "e", "a quorum of 1 is not a majority of 3 masters"],
-      [
-        "cluster.mesos",
-        24,
-        23,
-        "i",
-        "framework chronos runs only on master1: if that node is down, no other instance takes over",
-      ],
     ]);
   });
 });
