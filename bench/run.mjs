@@ -169,8 +169,8 @@ function ansibleMegabytes(count, distance) {
 
 async function measureEditor() {
   const measure = (racks) => (build) => measureKeystrokes(build.program, join(build.directory, `racks${racks}`), racks);
-  await compare("diagnostics after a keystroke, 1,000 lines", 3, measure(4));
-  await compare("diagnostics after a keystroke, 10,000 lines", 1, measure(40));
+  await compare("diagnostics after a keystroke, 1,000 lines", 7, measure(4));
+  await compare("diagnostics after a keystroke, 10,000 lines", 3, measure(40));
 }
 
 async function measurePlan() {
