@@ -320,6 +320,14 @@ const cases: Readonly<Record<string, Case>> = {
     [...addedPassword, confirmed],
     { ...restarted, ...saying("has finished") },
   ],
+  "a confirmation outlasts a killed run": [
+    [...addedPassword, { ...confirmed, killed: "before the restart of zookeeper on z2" }, { after: 3600 }],
+    { status: 0, ...saying("has finished") },
+  ],
+  "a confirmation before the stop isn't recorded": [
+    [addedPassword[0], { ...addedPassword[1], ...confirmed }, {}],
+    { ...unchanged, ...matching(/has paused[^]*mesosc_clients_updated=solr/) },
+  ],
   "a new plan remembers the clients of a paused rollout": [
     [...addedPassword, withSolr(withPassword("one"))],
     refused("mesosc_clients_updated=solr"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from hashlib import sha256
 
 from ..base.advice import offer
 from ..base.store import Table
@@ -33,6 +34,35 @@ def has_reached_stop(run: Run) -> bool:
     return is_due and not run.has_failed and not run.interrupted.get()
 
 
+def were_awaited(run: Run) -> bool:
+    """Whether an earlier run with this goal has paused for the clients. Its summary made the next run the confirmation."""
+    earlier = run.resumed.get()
+    return earlier is not None and (earlier.awaited_clients or earlier.outcome == "finished")
+
+
+def confirmed(run: Run) -> str:
+    """For the history. A confirmation that precedes the stop for a change doesn't count, because the client can't change yet."""
+    changes = run.plan.client_changes if run.scope.operation == "rollout" else ()
+    possible = [each for each in changes if not (each["stop"] and run.step(each["stop"] - 1).hosts)]
+    keys = {_key(each) for each in possible if each["confirm"] and _is_confirmed(run, each)}
+    return " ".join(sorted({*keys, *_recorded(run)}))
+
+
+def _is_confirmed(run: Run, change: PlannedClientChange) -> bool:
+    """No host shows whether a client has changed, so only the operator's word counts, in this run or an earlier one."""
+    given = run.options.names("clients_updated")
+    return change["client"] in given or "all" in given or _key(change) in _recorded(run)
+
+
+def _recorded(run: Run) -> list[str]:
+    earlier = run.resumed.get()
+    return earlier.confirmed.split() if earlier else []
+
+
+def _key(change: PlannedClientChange) -> str:
+    return sha256(f"{change['client']} {change['action']}".encode()).hexdigest()[:16]
+
+
 def _missed_stop(run: Run, index: int) -> str:
     """The servers may have the settings of a stop for clients, although no run has stopped there."""
     step, group = run.step(index), run.plan.group(run.step(index).group)
@@ -41,13 +71,13 @@ def _missed_stop(run: Run, index: int) -> str:
         each.clients for each in earlier if not each.hosts
     ]
     has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
-    if not any(choices) or not step.hosts or has_own_request or run.rollout.has_awaited_clients:
+    if not any(choices) or not step.hosts or has_own_request or were_awaited(run):
         return ""
     record = run.project.record(group.members[0], step.service) if group.members else None
     declared = record.service.get("clients") if record else None
     names = [each["name"] for each in declared] if isinstance(declared, list) and declared else ["all"]
-    confirmed = run.options.names("clients_updated")
-    if "all" in confirmed or set(names) <= set(confirmed):
+    given = run.options.names("clients_updated")
+    if "all" in given or set(names) <= set(given):
         return ""
     return (
         f"Now {next(filter(None, choices))}, but the next step ends that. Give the clients the settings that "
@@ -56,9 +86,8 @@ def _missed_stop(run: Run, index: int) -> str:
 
 
 def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
-    """No host shows whether a client has changed, so the operator confirms it. Empty if all changes are confirmed."""
-    confirmed = run.options.names("clients_updated")
-    lines = _lines((each["client"], _text(run, each)) for each in due if {each["client"], "all"}.isdisjoint(confirmed))
+    """Empty if all changes are confirmed."""
+    lines = _lines((each["client"], _text(run, each)) for each in due if not _is_confirmed(run, each))
     names = [each["client"] for each in due]
     return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 

@@ -65,7 +65,7 @@ def inspect(run: Run, state: State) -> None:
         client_advice=inherited or _client_advice(run),
     )
     if latest and _is_same_goal(own.goal, latest.goal):
-        own = own._replace(awaited_clients=latest.awaited_clients or latest.outcome == "finished")
+        run.resumed.put(latest)
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
     if result.reverts and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
@@ -81,7 +81,8 @@ def begin(run: Run, steps: Sequence[str]) -> None:
     """From here on, each command that changes a host first records the deployment there."""
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
     if not run.is_check_mode:
-        run.deployment.put(standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…"))
+        own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
+        run.deployment.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
 
 
 def final_line(run: Run) -> str:

@@ -89,8 +89,6 @@ class Rollout:
     unrecorded: frozenset[str]
     """The hosts that haven't stored the address of each node."""
     warnings: tuple[str, ...]
-    has_awaited_clients: bool = False
-    """Whether an earlier run with the same cluster file has paused for the clients."""
     refusal: tuple[str, ...] = ()
     """The findings that stop the rollout. --check reports them at its end, after the differences."""
     has_lost_majority: bool = False
@@ -164,6 +162,8 @@ class Run:
         self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""
         self.deployment: Table[Deployment] = Table(store, "deployment")
+        self.resumed: Table[Deployment] = Table(store, "resumed")
+        """The hosts' latest deployment, if it has the same goal."""
 
     def within(self, scope: Scope) -> Run:
         return Run(self.project, self.store, self.controller, self.holder, scope)

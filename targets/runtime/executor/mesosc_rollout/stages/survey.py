@@ -40,7 +40,6 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
             host for host, each in run.cluster.facts.items() if not nodes <= each.hosts.get(owner, frozenset())
         ),
         warnings=(*warnings, *history.standing(run).warnings),
-        has_awaited_clients=history.standing(run).own.awaited_clients,
         bundles=tuple(bundles),
     )
 
