@@ -5,7 +5,7 @@ import { fewOf } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 import { changesIn } from "./named-changes.ts";
-import { openBugs, regressions, restoreRegressions } from "./regressions.ts";
+import { regressions, restoreRegressions } from "./regressions.ts";
 
 async function failuresIn(scenarios: readonly string[], restores = false): Promise<readonly object[]> {
   const request = { do: "run", folder: temporaryFolder(), changes: changesIn(scenarios), scenarios, restores } as const;
@@ -19,10 +19,6 @@ describe.skipIf(lacks("python3"))("the scenarios that once failed", () => {
   ] as const)("keep the invariants: %s", async (_, bugs, restores) => {
     const all = bugs.flatMap(({ scenarios, variants = [] }) => [...scenarios, ...variants]);
     expect(await failuresIn(fewOf(all), restores)).toEqual([]);
-  });
-
-  test("still fail if their bug is open", async () => {
-    expect(await failuresIn(openBugs)).toMatchObject(openBugs.map((scenario) => ({ scenario, invariant: "no end" })));
   });
 
   test("fail if one of their faults doesn't happen", async () => {

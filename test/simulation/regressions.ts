@@ -331,12 +331,12 @@ export const regressions: readonly Regression[] = [
     fix: "missed_phase",
     scenarios: ["TLS: 3 stay, 0 join, 0 leave / resync with apply / leader 9 / s1 dies at the start / stale-revert"],
   },
-];
-
-/** Bugs that aren't fixed. A test checks that each still fails, and a sample that draws exactly this scenario goes on. */
-export const openBugs: readonly string[] = [
-  // The masters' planned step precedes any repair of their only ZooKeeper server, and the advice doesn't mention its lost data.
-  "masters with agents / plan / leader 4 / s1 loses-data before the 8th roster on s2 in the check after the restart of mesos-master / revert",
+  // The masters' planned step preceded any repair of their only ZooKeeper server, and the advice didn't mention its lost data.
+  {
+    scenarios: [
+      "masters with agents / plan / leader 4 / s1 loses-data before the 8th roster on s2 in the check after the restart of mesos-master / revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

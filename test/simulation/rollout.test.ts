@@ -16,7 +16,6 @@ import {
   type Kind,
 } from "./inputs.ts";
 import { changesIn } from "./named-changes.ts";
-import { openBugs } from "./regressions.ts";
 
 const { SIMULATE: size, SCENARIO: traced } = process.env;
 /** How many times larger than the sample of CI. */
@@ -41,7 +40,7 @@ function sampleOf<Item>(items: readonly Item[], count: number): readonly Item[] 
 async function expectNoFailures(title: string, request: object): Promise<void> {
   const { counts, failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...request });
   if (scale > 1) process.stdout.write(`${title}: ${JSON.stringify(counts)}\n`);
-  expect(failures.filter(({ scenario }) => !openBugs.includes(scenario))).toEqual([]);
+  expect(failures).toEqual([]);
   expect(counts["faults"]).toBeGreaterThan(0);
 }
 

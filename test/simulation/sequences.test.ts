@@ -25,10 +25,7 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 1 / stop z1 / z1 dies / restore",
   // `start` refused the server that the resync of a late one needed.
   "sequence: 3 servers / leader 0 / z2 dies / restore / stop z1 / z2 returns / start z1",
-];
-
-/** Open bugs. The resync of a server that has missed a restore needs a second source, which can't start before that resync. */
-const deadlocks: readonly string[] = [
+  // The resync of a server that had missed a restore needed a second source, which couldn't start before that resync.
   "sequence: 3 servers / leader 1 / z1 dies / restore / z3 dies / remove / z1 returns / declare",
 ];
 
@@ -53,12 +50,6 @@ describe.skipIf(lacks("python3"))("a sequence of operations", scale > 1 ? { time
 
   test("keeps the invariants in the sequences that once failed", async () => {
     expect(await run({ scenarios: regressions })).toMatchObject({ failures: [] });
-  });
-
-  test("still has no way out of the known deadlocks", async () => {
-    expect(await run({ scenarios: deadlocks })).toMatchObject({
-      failures: deadlocks.map(() => ({ invariant: "no end" })),
-    });
   });
 
   test("serves data from before a restore unless returning servers compare their data", async () => {

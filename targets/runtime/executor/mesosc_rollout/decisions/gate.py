@@ -141,7 +141,7 @@ def permit(turn: Turn, host: str) -> Permit:
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
-    data_id = next(iter(turn.order.ids.values()), turn.first_data_id)
+    data_id = turn.order.current_id or turn.first_data_id
     return Permit((boot, uptime + seconds), data_id, is_group_down, turn.report(host).status)
 
 
@@ -258,10 +258,8 @@ def members_share_one_history(turn: Turn) -> str | None:
         advice = f"To compare their data, [[restore]]. {advice}"
     if turn.foreign:
         advice = f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
-    ids, late = turn.order.ids, turn.order.late
-    # The resync of a late member needs the stopped ones. Their data has a later epoch, so its old data can't prevail.
-    awaits_resync = late if turn.step.kind.resumes and set(late).isdisjoint(turn.hosts) else ()
-    if len({each for host, each in ids.items() if host not in awaits_resync}) > 1:
+    ids = turn.order.ids
+    if len({each for host, each in ids.items() if host not in _awaiting_sources(turn)}) > 1:
         return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
     leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
     if len(leaders) > 1 and turn.step.needs_count > 0:
@@ -288,6 +286,18 @@ def members_share_one_history(turn: Turn) -> str | None:
                 f"and then {other} was at {later:#x}. {advice}"
             )
     return None
+
+
+def _awaiting_sources(turn: Turn) -> list[str]:
+    """The members that have missed a restore, and whose resync needs the hosts of this turn."""
+    late = [host for host in turn.order.late if host not in turn.hosts]
+    if turn.step.kind.resumes:
+        # The stopped members have a later epoch, so the old data can't prevail.
+        return late
+    if turn.step.kind.grows and all(map(turn.step.is_fresh, turn.hosts)):
+        # An empty member gets a whole snapshot, never the old logs of a server that has caught up.
+        return [host for host in late if host in turn.caught_up]
+    return []
 
 
 def membership_change_reaches_all(turn: Turn) -> str | None:

@@ -9,6 +9,7 @@ from ..base.advice import flag, offer, placeholder
 from ..base.errors import RolloutError
 from ..base.options import check_names
 from ..base.wording import listed
+from ..cluster import lost_majority
 from ..cluster.cluster import Cluster
 from ..decisions.backups import BackupSurvey
 from ..decisions.bundles import bundle_changes, script_updates
@@ -48,6 +49,7 @@ def _rollout(run: Run) -> Rollout:
     require_old_majority(cluster, steps, unrecorded)
     _require_leavers_down(run, steps, unrecorded)
     _require_handovers_possible(run)
+    _require_zookeeper_data(cluster, steps)
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
     warnings = [*_warnings(run), *stops, *skipped.check(run, steps)]
     firewalls = FirewallSurvey(cluster, steps)
@@ -105,6 +107,17 @@ def _shared_id_advice(run: Run, step: Step, leavers: Sequence[str]) -> str:
     heirs = [host for host, each in planned.items() if each and each.service.get("id") in ids - {None}]
     advice = f"If it can ever start again, first {placeholder('new_id', step.service, *heirs)}"
     return f"{advice}: two servers with one ID can lose writes. " if heirs else ""
+
+
+def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
+    """No master can become healthy without ZooKeeper, and the gate only probes the masters."""
+    first = next((step for step in steps if step.hosts and step.starts_service), None)
+    if first is None or first.group != cluster.plan.registrar:
+        return
+    ensembles = filter(lost_majority.is_ensemble, cluster.plan.groups)
+    losses = [lost_majority.certain_loss(group, cluster.data_order(group).reports) for group in ensembles]
+    if losses and all(losses):
+        raise RolloutError(losses[0])
 
 
 def _require_handovers_possible(run: Run) -> None:
