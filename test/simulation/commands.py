@@ -448,7 +448,7 @@ class Shell:
     def take_backup(self, service: Service) -> Waiting[bool]:
         host, wanted = self.host, [self.variables[f"backup_{name}"] for name in ("id", "reason", "origin")]
         if self.has_last_backup(service) and host.is_mounted and not service.data:
-            self.lines.append("There is no data to back up.")
+            self.lines.append(f"report {service.name} no-data")
             return True
         archive = self.find_archive(service)
         has_script = (

@@ -56,7 +56,8 @@ export function describeSetting(name: string, change: Pick<Change, "before" | "a
   if (after === undefined) return [`${name} removed`];
   if (before === undefined) return [isSecret(after) ? `${name} added` : `${name} = ${shorten(after)}`];
   if (isSecret(before) || isSecret(after)) return [`${name} changed`];
-  if (lineOf(before) === lineOf(after) && lineOf(before).includes("(secret)")) return [`${name} changed`];
+  const isHidden = printRecordValue(before) === printRecordValue(after);
+  if (isHidden) return [`${name} changed`];
   if (isServerList(before) && isServerList(after)) return [`${name} ${changedServers(before, after)}`];
   if (hasParts(before) && hasParts(after)) return changedParts(name, before, after);
   if (isList(before) && isList(after)) return [`${name} ${changedWords(before, after)}`];

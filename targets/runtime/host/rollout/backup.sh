@@ -37,7 +37,7 @@ has_last_backup() {
 take_backup() {
   local output entry earlier
   if has_last_backup && [[ $(as_deployed data_state "$(data_directories)") =~ ^(lost|none)\ / ]]; then
-    echo "There is no data to back up."
+    report_fact no-data
     return
   fi
   earlier=$(print "$service.backups" | cut -d ' ' -f 4-)

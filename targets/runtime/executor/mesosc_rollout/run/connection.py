@@ -12,7 +12,7 @@ from ..inputs.scripts import ANY_SERVICE, Read, around_common_code
 
 UNHEALTHY = 3
 """The exit status of a command whose service has started, but isn't healthy."""
-REPEATABLE = ("probe", "roster", "intend", "release")
+REPEATABLE = ("preflight", "probe", "roster", "intend", "release")
 """These commands do no harm if they run twice, or late: they only read, or do nothing once the run has released its lock."""
 
 

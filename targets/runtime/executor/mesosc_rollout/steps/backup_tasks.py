@@ -20,7 +20,6 @@ from ..run.run import Done, Run
 from ..run.task import Result, Task
 
 BACKUP_SECONDS = 3600
-NO_DATA = "There is no data to back up."
 WAS_HEALTHY, WAS_NOT_HEALTHY = "last", "stopped"
 """The occasions of a backup after the stop of a removal. src/operations/backup/metadata.ts reads them from its ID."""
 
@@ -34,7 +33,7 @@ def back_up(task: Task) -> Result:
     else:
         reply = host.run_locked(with_backup(task, Command(host.script(service), ("back_up",))))
     backups = record(task, reply.lines)
-    if reply.status == 0 and NO_DATA in reply.lines:
+    if reply.status == 0 and f"report {service} no-data" in reply.lines:
         run.done(task.step).put(Done(run.controller.now(), host.name), host.name)
         run.warnings.put(f"{service} on {host.name} has no data to back up.", f"no data {host.name} {task.step}")
         return {"changed": True, "msg": ["It has no data"]}

@@ -252,6 +252,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     backup_tasks.record(task, reply.lines)
     removals.record(task, reply.lines)
     lines = [line for line in reply.lines if not line.startswith(("backup ", "kept ", "report "))]
+    lines += [f"{each} has no data to back up." for each in saved if f"report {each} no-data" in reply.lines]
     if any(f"report {each} backup-failed" in reply.lines for each in saved):
         lines.append(backup_tasks.skip_advice(host.name))
     return _finish(task, batch, Reply(reply.status, tuple(lines)))
