@@ -117,7 +117,7 @@ export const parts: readonly Part[] = [
   {
     name: "membership",
     contents: "membership changes and removals",
-    ...scenarios("membership missed-operations removal"),
+    ...scenarios("membership missed-operations removal shared-facts"),
   },
   {
     name: "security",
