@@ -1,13 +1,13 @@
 // Generates the tables of docs/reference/contracts.md.
 import { formatCondition } from "../../src/compiler/catalog/condition.ts";
 import type { Comparison } from "../../src/compiler/catalog/option.ts";
-import type { ContractRow } from "../../src/compiler/checks/check.ts";
 import { checks } from "../../src/compiler/checks/checks.ts";
 import type { Condition } from "../../src/compiler/catalog/condition.ts";
 import type { Contracts } from "../../src/compiler/targets/facts/contracts.ts";
 import type { VersionRange } from "../../src/compiler/catalog/version.ts";
 import type { RoleKind } from "../../src/compiler/catalog/data-types.ts";
 import type { DaemonTarget } from "../../src/compiler/targets/target.ts";
+import { checkContracts, type ContractRow } from "./check-contracts.ts";
 
 /** `option` is in Markdown. */
 interface Row extends ContractRow {
@@ -27,8 +27,8 @@ export function contractsTable(daemons: readonly DaemonTarget[]): string {
     ...daemons.flatMap((daemon) => [...demands(daemon, daemons), ...comparisons(daemon), ...versions(daemon)]),
     ...connections(daemons),
     ...taskUsers(daemons),
-    ...checks.flatMap(({ code, contracts = [] }) =>
-      contracts.map((row) => ({ ...row, option: `\`${row.option}\``, code })),
+    ...checks.flatMap(({ code }) =>
+      (checkContracts[code] ?? []).map((row) => ({ ...row, option: `\`${row.option}\``, code })),
     ),
   ];
   const lines = rows

@@ -30,18 +30,8 @@ export interface Finding extends Words {
   readonly otherFix?: Fix | undefined;
 }
 
-/** An option of one role, and its requirements on other roles. */
-export interface ContractRow {
-  readonly option: string;
-  readonly of: string;
-  readonly others: string;
-  readonly need: string;
-}
-
 /** Each check has its own file, named after its code. */
 interface Rule extends Omit<Code, "message" | "label" | "help"> {
-  /** For checks that compare roles: rows for docs/reference/contracts.md. Other rows come from the target data. */
-  readonly contracts?: readonly ContractRow[];
   /**
    * The check compares services that run at the same time, so it also applies during a rollout, when some services have
    * their new settings and others still have the old ones.

@@ -22,7 +22,6 @@ Instances of Marathon or Chronos also find each other only through their ensembl
 agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
                                                                       ^^^^^ should be /mesos`,
   good: "agents on a*",
-  contracts: [{ option: "zk", of: "masters", others: "agents, frameworks", need: "the same servers and path" }],
   *run(cluster) {
     const same = sameHost(cluster);
     const findEnsemble = ensembleFinder(cluster, same);

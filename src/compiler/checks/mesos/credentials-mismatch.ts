@@ -30,14 +30,6 @@ agents on a[1..2] { credential = { principal: "agents", secret: secret("env:AGEN
                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ unknown principal`,
   good: ['"agents"', '"agent"'],
   context: { environment: { AGENT: "s3cr3t" } },
-  contracts: [
-    {
-      option: "credentials",
-      of: "masters",
-      others: "agents, frameworks",
-      need: "the same principal and secret, if they authenticate",
-    },
-  ],
   *run({ masters, agents, frameworks }) {
     if (masters === undefined) return;
     for (const role of [...agents, ...frameworks]) {

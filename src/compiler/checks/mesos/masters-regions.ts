@@ -20,7 +20,6 @@ masters on m[1..3] {
                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ must be in region north
 }`,
   good: ["south }, zone: { name: s1", "north }, zone: { name: n2"],
-  contracts: [{ option: "domain", of: "masters", others: "masters", need: "the same region" }],
   *run({ masters }) {
     const regions = [...groupBy(masters?.members ?? [], regionOf)];
     const [most, ...rest] = regions.sort(([, left], [, right]) => right.length - left.length);

@@ -38,33 +38,6 @@ agents on a[1..2] {
 framework marathon on m[1..2]
 ^^^^^^^^^^^^^^^^^^ all agents have GPUs`,
   good: ["m[1..2]", "m[1..2] { enable_features = [gpu_resources] }"],
-  contracts: [
-    {
-      option: "filter_gpu_resources",
-      of: "masters",
-      others: "frameworks",
-      need: "GPU support, if all agents have GPUs",
-    },
-    { option: "whitelist", of: "masters", others: "agents", need: "a `hostname` that is on the list" },
-    {
-      option: "domain",
-      of: "masters",
-      others: "frameworks",
-      need: "support for remote regions, if all agents are in a remote region",
-    },
-    {
-      option: "default_role",
-      of: "agents",
-      others: "frameworks",
-      need: "the same role, if no resources are unreserved",
-    },
-    {
-      option: "resources",
-      of: "agents",
-      others: "frameworks",
-      need: "the role that the resources are reserved for, if none are unreserved",
-    },
-  ],
   *run({ masters, agents, frameworks }) {
     const members = membersOf(agents);
     if (masters === undefined || members.length === 0) return;

@@ -23,14 +23,6 @@ agents on a[1..2] { executor_registration_timeout = 10min }
                                                     ^^^^^ greater than task_launch_timeout (5 min)
 framework marathon on m[1..2] { task_launch_confirm_timeout = 15min }`,
   good: ["15min }", "15min  task_launch_timeout = 15min }"],
-  contracts: [
-    {
-      option: "jute.maxbuffer",
-      of: "ensemble",
-      others: "frameworks",
-      need: "the same value in their JVM, if it exceeds 4 MB",
-    },
-  ],
   *run(cluster) {
     yield* smallerBuffers(cluster);
     for (const found of contradictions(cluster, ({ must }) => must === "exceed" || must === "not-exceed")) {

@@ -24,20 +24,6 @@ export default declareRoleCheck({
 masters on m[1..3] { log_auto_initialize = false }
                                            ^^^^^`,
   good: "masters on m[1..3]",
-  contracts: [
-    {
-      option: "containerizers = docker",
-      of: "agents",
-      others: "executors",
-      need: "`executor_registration_timeout` with enough time to pull images",
-    },
-    {
-      option: "LIBPROCESS_SSL_ENABLED",
-      of: "agents",
-      others: "executors",
-      need: "the same variables in `executor_environment_variables`; mesosc passes them on if the option is not set",
-    },
-  ],
   *checkRole(role) {
     const cautions = [...cautionsOf(role, "risky")];
     for (const { setting, caution, span } of cautions) {

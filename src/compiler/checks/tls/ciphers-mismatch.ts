@@ -33,14 +33,6 @@ framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
     "ENABLED   = true",
     'ENABLED   = true\n    LIBPROCESS_SSL_CIPHERS   = "ECDHE-RSA-AES128-GCM-SHA256:AES128-SHA"',
   ],
-  contracts: [
-    {
-      option: "LIBPROCESS_SSL_CIPHERS",
-      of: "masters",
-      others: "agents, frameworks",
-      need: "one of these ciphers, if they use TLS",
-    },
-  ],
   *run(cluster) {
     const { masters, agents, frameworks } = cluster;
     const variables = masters?.target.contracts.cipherVariables;

@@ -33,20 +33,6 @@ masters on m[1..3] {
 }
 agents on a[1..2]`,
   good: ["= true", "= true\n    LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true"],
-  contracts: [
-    {
-      option: "LIBPROCESS_SSL_ENABLED",
-      of: "masters",
-      others: "agents, frameworks",
-      need: "the same, unless LIBPROCESS_SSL_SUPPORT_DOWNGRADE is set",
-    },
-    {
-      option: "LIBPROCESS_SSL_ENABLED",
-      of: "agents, frameworks",
-      others: "masters",
-      need: "the same, unless LIBPROCESS_SSL_SUPPORT_DOWNGRADE is set",
-    },
-  ],
   *run(cluster) {
     const { masters, agents, frameworks } = cluster;
     if (masters === undefined || masters.members.length === 0) return;

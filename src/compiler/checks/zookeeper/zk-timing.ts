@@ -20,20 +20,6 @@ A client requests a session timeout, and the server silently clamps it to the ra
 ensemble main on m[1..3] { initLimit = 5  syncLimit = 10 }
                                                       ^^ greater than initLimit (5)`,
   good: ["5  syncLimit = 10", "10  syncLimit = 5"],
-  contracts: [
-    {
-      option: "minSessionTimeout",
-      of: "ensemble",
-      others: "masters, agents, frameworks",
-      need: "a session timeout that is not shorter",
-    },
-    {
-      option: "maxSessionTimeout",
-      of: "ensemble",
-      others: "masters, agents, frameworks",
-      need: "a session timeout that is not longer",
-    },
-  ],
   *run(cluster) {
     for (const ensemble of cluster.ensembles) {
       const problem = limitProblem(ensemble);

@@ -8,7 +8,7 @@ import { builtinTargets } from "../../../../src/compiler/workspace/builtin-targe
 import { validateTargets } from "../../../../src/compiler/targets/validate/validate-targets.ts";
 import { linkTargets } from "../../../../src/compiler/targets/link.ts";
 import type { JsonPath } from "../../../../src/compiler/targets/parse-json.ts";
-import { yamlLineAt } from "../../../../src/compiler/targets/parse-yaml.ts";
+import { yamlLineAt } from "../../../helpers/yaml-lines.ts";
 import { readTargetFolder } from "../../../../src/compiler/targets/read-folder.ts";
 import type { RawTargets } from "../../../../src/compiler/targets/target-files.ts";
 import { builtinFormat } from "../../../../src/compiler/workspace/builtin-format.ts";
