@@ -1,14 +1,13 @@
 // Sorts diagnostics by file and position.
 import type { Diagnostic } from "./code.ts";
 import { messageOf } from "./describe.ts";
+import { firstOfEach } from "../../support/group-by.ts";
 
 /** Sorts by file name, position and code, and removes duplicates from files that several cluster files include. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  const seen = new Set<string>();
-  return [...diagnostics].sort(compare).filter((diagnostic) => {
+  return firstOfEach(diagnostics.toSorted(compare), (diagnostic) => {
     const { span, code } = diagnostic;
-    const key = JSON.stringify([span.source.uri, span.start, span.end, code.code, messageOf(diagnostic)]);
-    return !seen.has(key) && seen.add(key);
+    return JSON.stringify([span.source.uri, span.start, span.end, code.code, messageOf(diagnostic)]);
   });
 }
 

@@ -2,6 +2,7 @@
 // Otherwise, a second command would treat a running compile as interrupted, and remove its staged files.
 import { readFileSync, readlinkSync, renameSync, symlinkSync, unlinkSync } from "node:fs";
 import { attempt } from "./system.ts";
+import { tryTo } from "../../support/try-to.ts";
 
 /**
  * Acquires a lock. Returns the PID of the owner if the lock is held, or "gone" if the lock's directory was removed.
@@ -50,10 +51,6 @@ function isAlive(holder: string): boolean {
 
 /** The start time of a process, in clock ticks since boot; "" if it isn't available. */
 function startOf(pid: number): string {
-  try {
-    const text = readFileSync(`/proc/${pid}/stat`, "utf8");
-    return text.slice(text.lastIndexOf(")") + 2).split(" ")[19] ?? "";
-  } catch {
-    return "";
-  }
+  const text = tryTo(() => readFileSync(`/proc/${pid}/stat`, "utf8")) ?? "";
+  return text.slice(text.lastIndexOf(")") + 2).split(" ")[19] ?? "";
 }

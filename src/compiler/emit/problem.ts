@@ -1,19 +1,9 @@
 // Declares and prints errors about the output directory. Unlike diagnostics, they have no location in a cluster file.
 import type { Palette } from "../diagnostics/palette.ts";
 import { visible } from "../diagnostics/visible.ts";
+import type { Code } from "../diagnostics/code.ts";
 
-/** The declaration of a problem. */
-export interface OutputCode<Data> {
-  readonly code: string;
-  /** A noun phrase for lists of codes, without a period. */
-  readonly title: string;
-  /** Why it matters: one or more paragraphs of plain text. */
-  readonly why: string;
-  /** What is wrong, with the user's values. Starts in lowercase and has no period. */
-  message(data: Data): string;
-  /** What to do. */
-  help?(data: Data): string | undefined;
-}
+export type OutputCode<Data> = Pick<Code<Data>, "code" | "title" | "why" | "message" | "help">;
 
 /** Why nothing was written. Never contains the content of a file. */
 export interface OutputProblem {

@@ -4,13 +4,8 @@ import type { ClusterTrees, NodeTree } from "../generate/tree.ts";
 import { nodeEntry } from "./manifest.ts";
 import { Secret } from "../../support/secret.ts";
 import { contentOf, parentOf, type ClusterOutput, type Digest } from "./output.ts";
-import { writeOutput, type WriteOptions, type WriteOutcome } from "./write.ts";
 
-/** Writes `<node>.tar` for each node and the manifest, or nothing. Archives with a secret have mode 0600. */
-export function writeTars(trees: ClusterTrees, directory: string, options: WriteOptions): Promise<WriteOutcome> {
-  return writeOutput(tarOutput(trees), directory, options);
-}
-
+/** Archives with a secret have mode 0600. */
 export function tarOutput(trees: ClusterTrees): ClusterOutput {
   return {
     trees,

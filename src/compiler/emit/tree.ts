@@ -2,13 +2,8 @@
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { nodeEntry } from "./manifest.ts";
 import { contentOf, type ClusterOutput, type NodeOutput } from "./output.ts";
-import { writeOutput, type WriteOptions, type WriteOutcome } from "./write.ts";
 
-/** Writes all nodes and the manifest, or nothing. Files get their modes regardless of the umask, and belong to the current user. */
-export function writeTree(trees: ClusterTrees, directory: string, options: WriteOptions): Promise<WriteOutcome> {
-  return writeOutput(treeOutput(trees), directory, options);
-}
-
+/** Files get their modes regardless of the umask, and belong to the current user. */
 export function treeOutput(trees: ClusterTrees): ClusterOutput {
   return {
     trees,

@@ -8,7 +8,6 @@ import { draftsOf, servicesOn } from "./node-drafts.ts";
 import { Quoter, readMarks } from "./quoter.ts";
 
 export interface FileOrigins {
-  readonly path: string;
   readonly kind: "file" | "link";
   readonly secret: boolean;
   /** A value with a secret is shown as `(secret)`. So is every line of a service definition that contains a secret. */
@@ -45,7 +44,6 @@ export function originsOf(
       ...nodeOrigins(each, node),
     ]);
   return {
-    path,
     kind: draft.kind,
     secret: quoter.hasSecret,
     lines: lines.map(({ text, indices }, index) => ({

@@ -4,8 +4,7 @@ import { recommendedVersion } from "./recommended-version.ts";
 import type { Member } from "./cluster.ts";
 import { meets } from "./conditions.ts";
 import type { Traits } from "../targets/target.ts";
-import { effectiveText, optionOf } from "./member-settings.ts";
-import { withRelease } from "./member-settings.ts";
+import { effectiveText, optionOf, withRelease } from "./member-settings.ts";
 
 /**
  * Why a member lacks an ability: the unmet conditions, or an empty list if its version doesn't support it. Undefined if

@@ -2,11 +2,10 @@
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
-import type { Cluster } from "../../compiler/model/cluster.ts";
+import type { Cluster, SshSection } from "../../compiler/model/cluster.ts";
 import { compare } from "../../compiler/record/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import type { SshSection } from "../../compiler/model/cluster.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { PemReader } from "../../support/pem.ts";
 import { allowErrors } from "./allow-errors.ts";

@@ -3,9 +3,9 @@ import { resolve } from "node:path";
 import { readDeployedCluster } from "../../operations/hosts/stores/deployed-state.ts";
 import { OutputError } from "../../compiler/emit/problem.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import { writeTars } from "../../compiler/emit/tar.ts";
-import { writeTree } from "../../compiler/emit/tree.ts";
-import type { Counts } from "../../compiler/emit/write.ts";
+import { tarOutput } from "../../compiler/emit/tar.ts";
+import { treeOutput } from "../../compiler/emit/tree.ts";
+import { writeOutput, type Counts } from "../../compiler/emit/write.ts";
 import type { TreeFile } from "../../compiler/generate/tree.ts";
 import {
   analyzeInput,
@@ -102,9 +102,9 @@ export async function compile(input: Input & { readonly output?: string }): Prom
           { code: "errors", message: "the cluster file has errors, so nothing was written", help: undefined },
         ]);
       }
-      const writer = format === "tar" ? writeTars : writeTree;
+      const output = format === "tar" ? tarOutput(trees) : treeOutput(trees);
       const options = { version, force, nodes: nodes && new Set(nodes) };
-      const { result, problems } = await writer(trees, resolve(folder, directory), options);
+      const { result, problems } = await writeOutput(output, resolve(folder, directory), options);
       if (result === undefined) throw new WriteError(problems);
       const { written, unchanged, removed } = result;
       return { written, unchanged, removed };

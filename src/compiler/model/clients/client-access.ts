@@ -18,7 +18,7 @@ export interface ClientAccess extends ClientTls {
   /** The ensemble whose settings apply. If it is external, its requirements are unknown, and none are reported. */
   readonly original: Ensemble;
   /** The connection string. It lists only voters: observers change often, and some clients must not use them. */
-  readonly servers: readonly ClientEndpoint[];
+  readonly servers: readonly HostPort[];
   /** The voters that lack the kind of port that the client uses. `servers` omits them. */
   readonly withoutPort: readonly EnsembleServer[];
   readonly tls: boolean;
@@ -38,10 +38,6 @@ export interface ClientAccess extends ClientTls {
   readonly user: string | undefined;
   /** The client's `jute.maxbuffer` in bytes. Defaults to the servers'. */
   readonly maxBuffer: number | undefined;
-}
-
-export interface ClientEndpoint extends HostPort {
-  readonly server: EnsembleServer;
 }
 
 /** What is known about a client, which doesn't have to be declared. */
@@ -121,13 +117,13 @@ function credentialsOf(
 }
 
 /** A server's TLS or plaintext port for clients, if it has one. An external ensemble lists the ports that its clients use. */
-export function endpointOf(server: EnsembleServer, tls: boolean): ClientEndpoint | undefined {
+export function endpointOf(server: EnsembleServer, tls: boolean): HostPort | undefined {
   const { member, host, clientHost, clientPort } = server;
-  const main = { server, host: clientHost, port: clientPort };
+  const main = { host: clientHost, port: clientPort };
   if (member === undefined) return main;
   if (!tls) return isTlsOnly(member) ? undefined : main;
   const port = numericValue(settingOf(member, "secureClientPort")?.value);
-  if (port !== undefined) return { server, host: otherNetwork(member, host, "secureClientPortAddress") ?? host, port };
+  if (port !== undefined) return { host: otherNetwork(member, host, "secureClientPortAddress") ?? host, port };
   return effectiveText(member, "client.portUnification") === "true" ? main : undefined;
 }
 

@@ -2,6 +2,7 @@
 import java from "../../../compiler/targets/java.generated.json" with { type: "json" };
 import { isJava } from "./command-words.ts";
 import type { NodeFiles } from "../files/node-files.ts";
+import { escapes } from "./properties.ts";
 
 export interface JavaCommand {
   /** The words before Java, such as `nohup`. */
@@ -63,8 +64,6 @@ export function withArgumentFiles(words: readonly string[], directory: string, f
   }
   return expanded;
 }
-
-const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", f: "\f" };
 
 /** `#` starts a comment. A backslash is special only in quotes, where it can also continue the line. */
 function wordsInArgumentFile(text: string): readonly string[] {

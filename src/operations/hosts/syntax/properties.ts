@@ -1,6 +1,6 @@
 // Parses Java properties files such as zoo.cfg. Like ZooKeeper, it also trims trailing whitespace from values.
 
-const escapes: Readonly<Record<string, string>> = { f: "\f", n: "\n", r: "\r", t: "\t" };
+export const escapes: Readonly<Record<string, string>> = { f: "\f", n: "\n", r: "\r", t: "\t" };
 
 export function parseProperties(text: string): ReadonlyMap<string, string> {
   const properties = new Map<string, string>();

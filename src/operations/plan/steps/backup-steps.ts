@@ -9,7 +9,7 @@ import { voterChange } from "../strategy/membership.ts";
 import { changeFinder, movedDirectories, needsInstallation, type PlannedChange } from "../changes/planned-change.ts";
 import type { AbandonedData } from "../changes/abandoned-data.ts";
 import { kindOf } from "./step-kinds.ts";
-import type { BackupPurpose, Risk, Step } from "./step.ts";
+import { nodeLevelStep, type BackupPurpose, type Risk, type Step } from "./step.ts";
 import type { GroupChange } from "../strategy/strategy.ts";
 
 /** Undefined if the change leaves the stored data in its format, in its place, and with its voters. */
@@ -109,18 +109,9 @@ function backupStep(
   nodes: Step["nodes"],
 ): Step {
   return {
-    action: "backup",
+    ...nodeLevelStep("backup", service, nodes),
     wait: "each",
-    service,
     group,
-    nodes,
-    needs: { of: [], count: 0 },
-    isWhole: false,
-    installs: [],
-    phase: undefined,
-    final: undefined,
-    product: undefined,
-    moves: [],
     rollout: { ...rollout, until: "its archive is verified" },
   };
 }

@@ -2,10 +2,10 @@
 import { chownSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { trees } from "../../../unit/compiler/emit/trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 

@@ -1,6 +1,6 @@
 // Compiles in a separate process, for tests that kill or confine it: `child.js DIRECTORY NODES SALT`.
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { largeCluster } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const [directory = "", nodes = "1", salt = ""] = process.argv.slice(2);
 console.log("started");

@@ -4,14 +4,15 @@ import { chmodSync, rmSync, symlinkSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compareOutput } from "../../../../src/compiler/emit/compare.ts";
-import { tarOutput, writeTars } from "../../../../src/compiler/emit/tar.ts";
-import { treeOutput, writeTree } from "../../../../src/compiler/emit/tree.ts";
+import { tarOutput } from "../../../../src/compiler/emit/tar.ts";
+import { treeOutput } from "../../../../src/compiler/emit/tree.ts";
 import type { ClusterTrees } from "../../../../src/compiler/generate/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { contents, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { largeCluster, nodeTree, trees, treesOf, type GivenFile } from "./trees.ts";
+import { writeTars, writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 type Files = Readonly<Record<string, GivenFile>>;

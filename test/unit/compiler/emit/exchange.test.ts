@@ -5,11 +5,12 @@ import { describe, expect, test } from "vitest";
 import { compareOutput } from "../../../../src/compiler/emit/compare.ts";
 import { readDeployedCluster } from "../../../../src/operations/hosts/stores/deployed-state.ts";
 import { exchange, movesOf, recover, writeJournal, type Exchange } from "../../../../src/compiler/emit/exchange.ts";
-import { treeOutput, writeTree } from "../../../../src/compiler/emit/tree.ts";
+import { treeOutput } from "../../../../src/compiler/emit/tree.ts";
 import { contents, files, put } from "./folder.ts";
 import { targets } from "../../../helpers/init.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { nodeTree, trees, treesOf } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const changed: Exchange = { name: "changed/x", old: true, new: true };
 const gone: Exchange = { name: "gone/x", old: true, new: false };

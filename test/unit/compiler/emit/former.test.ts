@@ -4,8 +4,6 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { digestWith, readKey, secretDigests } from "../../../../src/compiler/emit/digest.ts";
 import { readDeployedCluster } from "../../../../src/operations/hosts/stores/deployed-state.ts";
-import { writeTars } from "../../../../src/compiler/emit/tar.ts";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import { compare } from "../../../../src/compiler/record/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
@@ -14,6 +12,7 @@ import { serviceLine } from "../../../../src/compiler/record/stored.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { targets } from "../../../helpers/init.ts";
+import { writeTars, writeTree } from "../../../helpers/write-trees.ts";
 
 const text = `cluster c { os = debian12  versions { mesos = 1.9.0 } }
 node m[1..3] at 10.0.0.[1..3]

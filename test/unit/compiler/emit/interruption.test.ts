@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { locate } from "../../../../src/compiler/emit/output-folder.ts";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { bundleChild } from "./bundled-child.ts";
 import { contents } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { waitTimeout } from "../../../helpers/timeouts.ts";
 import { runs } from "../../../helpers/fuzz.ts";
 import { largeCluster } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const NODES = 150;
 let folder: string;

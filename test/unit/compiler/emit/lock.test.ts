@@ -4,10 +4,10 @@ import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { once } from "node:events";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { contents, files, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { trees } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 const given = trees({ m1: { "/a": "1" } });

@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readManifest, writtenFiles, type Manifest } from "../../../../src/compiler/emit/manifest.ts";
 import { readDeployedCluster } from "../../../../src/operations/hosts/stores/deployed-state.ts";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { put } from "./folder.ts";
 import { targets } from "../../../helpers/init.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { largeCluster, nodeTree, trees, treesOf, type GivenFile } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1.2.3";
 

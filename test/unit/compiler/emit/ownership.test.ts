@@ -12,11 +12,11 @@ import {
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { contents, files, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { trees, type GivenFile } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 

@@ -2,11 +2,11 @@
 import { mkdirSync, readdirSync, renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { files, put } from "./folder.ts";
 import { nodeTree, trees, treesOf } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 

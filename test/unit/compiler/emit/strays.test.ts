@@ -3,11 +3,11 @@ import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compareOutput } from "../../../../src/compiler/emit/compare.ts";
-import { writeTars } from "../../../../src/compiler/emit/tar.ts";
-import { treeOutput, writeTree } from "../../../../src/compiler/emit/tree.ts";
+import { treeOutput } from "../../../../src/compiler/emit/tree.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { files } from "./folder.ts";
 import { nodeTree, treesOf } from "./trees.ts";
+import { writeTars, writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 const given = treesOf(

@@ -4,12 +4,12 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { digestWith } from "../../../../src/compiler/emit/digest.ts";
-import { packNode, writeTars } from "../../../../src/compiler/emit/tar.ts";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
+import { packNode } from "../../../../src/compiler/emit/tar.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { contents, files, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { largeCluster, nodeTree, trees, type GivenFile } from "./trees.ts";
+import { writeTars, writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1";
 const tar = (...given: readonly string[]) =>

@@ -2,11 +2,11 @@
 import { chmodSync, chownSync, readFileSync, rmSync, statSync, symlinkSync, unlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { writeTree } from "../../../../src/compiler/emit/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { contents, files, put } from "./folder.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { largeCluster, nodeTree, trees, treesOf } from "./trees.ts";
+import { writeTree } from "../../../helpers/write-trees.ts";
 
 const version = "1.2.3";
 /** A group that differs from the default group of new files, if this user has one. */
