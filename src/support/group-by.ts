@@ -39,7 +39,6 @@ export function groupsOfSeveral<Item, Key>(
   });
 }
 
-/** The first item with each key. */
 export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
   return [...groupBy(items, keyOf).values()].map(([first]) => first);
 }

@@ -10,7 +10,6 @@ export const maxMissingFiles = 1000;
 export const maxWildcards = 8;
 /** Alternatives that the braces in a glob expand to. */
 export const maxAlternatives = 1000;
-/** The nesting depth of includes. */
 export const maxIncludeDepth = 100;
 /** Nodes in a cluster, and names that one pattern expands to. */
 export const maxNodes = 100_000;
@@ -26,7 +25,6 @@ export const maxJsonFileDepth = 1000;
 export const maxValueSize = 4_000_000;
 /** The length of a chain of variables, or of groups, that refer to each other. */
 export const maxReferences = 200;
-/** Files in the archive of a node. */
 export const maxArchiveFiles = 1_000_000;
 /** In bytes: the total size of the text files in a node's archive. Binary files and files over `maxFileSize` are skipped. */
 export const maxArchiveSize = 512e6;

@@ -120,7 +120,6 @@ export class SecretDigest extends Hidden {
   }
 }
 
-/** A string that may be a secret. */
 export type Text = string | Secret;
 
 /** The plain string, even if it is a secret. */

@@ -31,7 +31,6 @@ export function valuesByVersion<T>(versions: readonly Version[], valueIn: (versi
   return found;
 }
 
-/** The intervals of versions that satisfy `predicate`. */
 export function versionIntervals(
   versions: readonly Version[],
   predicate: (version: Version) => boolean,

@@ -28,7 +28,6 @@ export interface DatumEntry {
   readonly value: Datum;
 }
 
-/** The text of a word or a quoted string; undefined for other kinds. */
 export function plainText(datum: Datum): string | undefined {
   return datum.kind === "word" || datum.kind === "string" ? datum.text : undefined;
 }

@@ -55,7 +55,6 @@ export interface Shapes {
   get(name: string): Shape | undefined;
 }
 
-/** The fields that a version supports. */
 export function fieldsIn({ fields = [] }: Shape, version: Version): readonly FieldFacts[] {
   return fields.filter((field) => inVersionRange(field, version));
 }

@@ -77,7 +77,6 @@ function validateComment({ instead, code, reason }: Allow, codes: Codes): Words 
 
 const allowsIn = memoize(findAllows);
 
-/** Diagnostics with one code on one line have the same key. */
 function lineKey(code: string, source: Source, line: number): string {
   return `${code} ${line} ${source.uri}`;
 }

@@ -26,7 +26,6 @@ export interface Finding extends Words {
   /** Overrides the check's severity for a less certain finding. */
   readonly severity?: Severity;
   readonly fix?: Fix | undefined;
-  /** An alternative fix. */
   readonly otherFix?: Fix | undefined;
 }
 

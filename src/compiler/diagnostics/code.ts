@@ -164,7 +164,6 @@ function replaceName(span: Span, name: string): Fix {
   return replaceText(span, before + name + after);
 }
 
-/** A fix that replaces a span. */
 export function replaceText(span: Span, text: string): Fix {
   return { title: `Write \`${text}\``, edits: [{ span, text }] };
 }

@@ -6,7 +6,6 @@ import type { Source, Span } from "../text/source.ts";
 import { drawLine, type Range, type DrawnLine } from "./drawn-line.ts";
 import { visible } from "./visible.ts";
 
-/** A span to underline, and its label. */
 export interface Pointer extends Pick<Mark, "kind" | "label"> {
   readonly span: Span;
 }

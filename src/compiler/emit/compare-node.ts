@@ -52,7 +52,6 @@ export interface FileComparison {
   readonly problems: readonly OutputProblem[];
 }
 
-/** Rejects the output directory of another cluster. */
 export function validateCluster(shown: string, old: Manifest | undefined, cluster: string): OutputProblem | undefined {
   if (old === undefined || old.cluster === cluster) return undefined;
   return outputProblem(otherCluster, { directory: shown, found: old.cluster, cluster });

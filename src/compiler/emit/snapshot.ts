@@ -11,7 +11,6 @@ import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } fr
 
 const title = "# mesosc snapshot of cluster ";
 
-/** A node, or one of its files, one of its services or its operating system. */
 export interface Entry {
   readonly host: Host;
   readonly kind: "node" | "os" | "service" | "file" | "link" | "library";

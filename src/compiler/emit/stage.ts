@@ -4,7 +4,6 @@ import { tryTo } from "../../support/try-to.ts";
 import { parentOf, type Output } from "./output.ts";
 import { attempt, pathOf } from "./system.ts";
 
-/** The directory for the new files. */
 export interface Stage {
   readonly path: string;
   /** Reflects the umask, and whether new files inherit the directory's group. */

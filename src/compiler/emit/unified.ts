@@ -2,7 +2,6 @@
 import { structuredPatch } from "diff";
 import { tryTo } from "../../support/try-to.ts";
 
-/** One side of a comparison. */
 export interface Side {
   readonly kind: "file" | "link" | "other";
   /** Permission bits, for files only. */

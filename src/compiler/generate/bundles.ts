@@ -19,7 +19,6 @@ export function bundlesOn(installed: readonly InstalledService[]): readonly Bund
     .map(({ name, service, settings, onChange, libraries }) => ({ name, service, settings, onChange, libraries }));
 }
 
-/** The files of all bundles on the node. */
 export function bundleDrafts(installed: readonly InstalledService[]): readonly Draft[] {
   return sources.flatMap((source) => source(installed)).flatMap(fileDrafts);
 }

@@ -116,7 +116,6 @@ export function draftMetadata(
   };
 }
 
-/** The content of a link, of a file with a single setting, or of a template. */
 function contentOf(facts: FileFacts, installation: Installation): Draft["write"] {
   const { link, setting, template = "", view = {}, except } = facts;
   if (link !== undefined) return () => fillPlaceholders(link, installation);
@@ -157,7 +156,6 @@ function optionFiles({ except }: FileFacts, folder: Metadata, installation: Inst
   return [createDraft(folder, (quoter) => `${quoter.quote(argument)}\n`, setting, `${folder.path}/${name}`)];
 }
 
-/** The file of a value that `isPassedInFile`. */
 function settingFile(installation: Installation, setting: Setting): Draft[] {
   if (!isPassedInFile(installation.member, setting) || ownFile(installation, setting.option.name) !== undefined)
     return [];

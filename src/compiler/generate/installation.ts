@@ -12,7 +12,6 @@ export interface Installation {
   readonly platform: Node["platform"];
 }
 
-/** An installed daemon and the service that runs it. */
 export interface InstalledService extends Installation {
   readonly service: Service;
 }

@@ -45,7 +45,6 @@ export function overridesIn(
   return [...next, ...others.flatMap(({ paths, line }) => paths.map((path) => ({ path, line })))];
 }
 
-/** The path of a sibling file. */
 export function siblingPath(path: string, name: string): string {
   return path.slice(0, path.lastIndexOf("/") + 1) + name;
 }

@@ -21,7 +21,6 @@ const placeholders = new Map<string, (installation: Installation) => string | un
   ["user", ({ member, layout }) => serviceUser(member, layout)],
 ]);
 
-/** The value of a placeholder; undefined if the member has none. */
 export function placeholderText(name: string, installation: Installation): string | undefined {
   if (!name.startsWith("setting:")) return placeholders.get(name)?.(installation);
   const text = settingOf(installation.member, name.slice("setting:".length))?.text;
@@ -53,7 +52,6 @@ export function fillPlaceholders(text: string, installation: Installation): stri
   return filled;
 }
 
-/** Whether every placeholder in the string has a value. */
 export function placeholdersKnown(text: string, installation: Installation): boolean {
   return partsOf(text).every(({ name }) => name === undefined || placeholderText(name, installation) !== undefined);
 }

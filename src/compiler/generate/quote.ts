@@ -20,7 +20,6 @@ const quotes: Readonly<Record<QuoteStyle, (text: string) => string>> = {
 // Matches nearly every value, and avoids Unicode property tables, which are slow to load.
 const alwaysValid = /^[!-[\]-~](?:[ -~]*[!-[\]-~])?$/;
 
-/** Whether `text` can be written in this style at all. */
 export function canQuote(style: QuoteStyle, text: string): boolean {
   if (alwaysValid.test(text)) return true;
   // No format can express NUL, and half a surrogate pair is not a character in UTF-8.

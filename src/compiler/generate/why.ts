@@ -94,7 +94,6 @@ function nodeOrigins(origin: Origin, node: Node): readonly Origin[] {
   return used.map(({ key, span }) => ({ kind: "derived", how: `the ${key} of ${node.name}`, from: [span] }));
 }
 
-/** The paths of all files of a node. */
 export function pathsOf(cluster: CheckedCluster, node: Node): string[] {
   return draftsOf(servicesOn(cluster, node)).map(({ path }) => path);
 }

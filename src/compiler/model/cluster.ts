@@ -302,7 +302,6 @@ export function featureOf({ features }: Member, name: string): Feature | undefin
   return features.find((feature) => feature.name === name);
 }
 
-/** The member's setting of an option. */
 export function settingOf(member: Member, key: string): Setting | undefined {
   return member.settings.get(key);
 }

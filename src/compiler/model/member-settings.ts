@@ -10,7 +10,6 @@ import { optionIn, type Option } from "../catalog/option.ts";
 import { dataVersion } from "../catalog/newer-version.ts";
 import type { Version } from "../catalog/version.ts";
 
-/** A setting, and the members that it applies to. */
 export interface SettingGroup {
   readonly setting: Setting;
   readonly members: Group<Member>;

@@ -36,7 +36,6 @@ const defaultOf = memoizeText((key): number => {
   return typeof value === "number" ? value : (parseDuration(String(value)) ?? 0) / 1000;
 });
 
-/** The user that runs the service. */
 export function serviceUser({ user }: Member, { service }: LayoutFacts): string {
   return user ?? service.user ?? "root";
 }

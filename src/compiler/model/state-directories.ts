@@ -66,7 +66,6 @@ export function guardPath(service: string): string {
   return `/etc/mesosc/${service}-guard.sh`;
 }
 
-/** Whether a command runs a guard script. */
 export function runsGuard(words: readonly string[]): boolean {
   return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh$/.test(words.join(" "));
 }

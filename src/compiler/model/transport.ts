@@ -7,7 +7,6 @@ import { isOnCommandLine, isPassedInFile } from "./secret-settings.ts";
 import type { Transport } from "../targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 
-/** The settings that `isRelevant` selects, each with its transport. */
 export function* passedSettings(role: Role, isRelevant: (setting: Setting) => boolean) {
   for (const { setting, member } of distinctSettings(role).filter((each) => isRelevant(each.setting))) {
     const transport = transportOf(setting, member);

@@ -8,7 +8,6 @@ export function votersOf(ensemble: Ensemble): EnsembleServer[] {
   return ensemble.external ? [] : ensemble.servers.filter((server) => !server.observer);
 }
 
-/** The name of its node, or the address of an external server. */
 export function nameOf({ member, host }: EnsembleServer): string {
   return member?.node.name ?? host;
 }

@@ -289,7 +289,6 @@ function isSameRecordText(left: RecordText, right: RecordText): boolean | undefi
   return isSame === true && !isKnown(left) ? undefined : isSame;
 }
 
-/** The names of the missing secrets in a value. */
 function missingSecretsOf(value: RecordValue | undefined): readonly string[] {
   if (value === undefined) return [];
   const texts = partsOf(value).filter((part): part is Text => !(part instanceof SecretDigest));

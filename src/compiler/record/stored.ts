@@ -79,7 +79,6 @@ export function readBundle(value: unknown, digestOf?: DigestOf): BundleRecord {
   return readBundleRecord(value, "bundle", digestOf);
 }
 
-/** The lines of all services. */
 export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: DigestOf): string {
   return nodes
     .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))

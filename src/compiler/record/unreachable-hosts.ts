@@ -18,7 +18,6 @@ export function unreachableHosts({ nodes }: ClusterRecord): readonly Unreachable
   return hosts;
 }
 
-/** Prints one warning for each host. */
 export function printUnreached(hosts: readonly UnreachableHost[], palette: Palette): string {
   return hosts
     .map(({ name, address, since }) => {

@@ -9,7 +9,6 @@ import { settingsInvalid } from "./codes.ts";
 import settingsSchema from "./settings.schema.json" with { type: "json" };
 import type { Settings } from "./settings.ts";
 
-/** The declared severity of each code. */
 type Codes = ReadonlyMap<string, { readonly severity: Severity }>;
 
 /** Never throws. Invalid entries are reported and ignored. */

@@ -74,7 +74,6 @@ export abstract class Reader extends GrammarParser<Parts> {
     return this.LA(1).startLine === this.LA(0).endLine;
   }
 
-  /** Whether the token at a distance starts a declaration. */
   startsDeclaration(distance = 1): boolean {
     if (!this.isNext(t.Keyword, distance) && !this.isNext(t.Modifier, distance)) return false;
     const look = (further: number): Token => this.LA(distance - 1 + further);

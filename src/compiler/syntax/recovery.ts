@@ -197,7 +197,6 @@ function name(reader: Reader, expected = "a name"): Part {
   };
 }
 
-/** The argument of a function. */
 function argument(reader: Reader): Part {
   return {
     after({ argument: values }) {

@@ -214,7 +214,6 @@ export const declarationWords = [
   "client",
 ] as const;
 
-/** The names of all sections. */
 export const sectionWords = [
   "versions",
   "service",

@@ -7,7 +7,6 @@ export function childrenOf(syntax: Syntax): readonly Syntax[] {
   return syntax.kind === "file" ? syntax.declarations : Object.values(syntax).flatMap(heldIn);
 }
 
-/** The children with the name of their field. */
 export function namedChildren(syntax: Syntax): readonly (readonly [field: string, child: Syntax])[] {
   const fields = Object.entries(syntax) as readonly (readonly [field: string, held: Held])[];
   return fields.flatMap(([field, held]) => heldIn(held).map((child) => [field, child] as const));

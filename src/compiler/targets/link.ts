@@ -51,7 +51,6 @@ export function linkTargets(raw: RawTargets): Targets {
   };
 }
 
-/** The platform, and one for each of its aliases. */
 function linkPlatform(platform: Platform): readonly Platform[] {
   const { aliases = {} } = platform;
   const systems = [platform.name, ...(platform.systems ?? [])];
@@ -79,7 +78,6 @@ function linkVariables(source: Source): VariableSet {
   };
 }
 
-/** Defaults for the keys that a manifest omits. */
 const manifestDefaults = {
   images: [],
   derived: {},

@@ -40,7 +40,6 @@ function helpersFor(template: Template) {
 
   return {
     condition: required,
-    /** Booleans and lists are printed as JSON. */
     print(value: View | undefined, name: string): string {
       return typeof value === "string" ? value : JSON.stringify(required(value, name));
     },

@@ -71,7 +71,6 @@ export function findArtifact(text: string): TextArtifact | undefined {
   return stripInvisible(text) === text ? undefined : "invisible characters";
 }
 
-/** Removes all artifacts. */
 export function stripArtifacts(text: string): string {
   return stripInvisible(withUnixLines(text));
 }

@@ -42,7 +42,6 @@ export function isWithin({ source, start, end }: Span, outer: Span): boolean {
   return outer.source === source && outer.start <= start && end <= outer.end;
 }
 
-/** The text that a span covers. */
 export function spanText(span: Span): string {
   return span.source.text.slice(span.start, span.end);
 }

@@ -132,7 +132,6 @@ function previousLines(cluster: string | undefined, known: readonly NodeRecord[]
   };
 }
 
-/** A node's files for each phase. */
 function phaseFiles(cluster: CheckedCluster, plan: Plan | undefined): AnsibleParts["phases"] {
   if (plan === undefined) return () => [];
   const filesByPhase = phasesSideBySide(plan.strategies).map((phases) => {

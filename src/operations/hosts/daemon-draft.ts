@@ -18,7 +18,6 @@ export interface DaemonDraft {
   readonly service: ServiceDefinition;
   /** Where the service is defined, or else its name. */
   readonly file: string;
-  /** The host's files. */
   readonly hostFiles: NodeFiles;
   /** The host's files, plus the package's defaults. */
   readonly files: NodeFiles;

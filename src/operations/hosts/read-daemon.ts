@@ -84,7 +84,6 @@ interface LocatedFile {
   readonly path: string;
 }
 
-/** The files of the layout that this service reads. */
 function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFile[] {
   // Without a start script, only the files that the daemon reads itself apply.
   const isDirect = service.isRunning === true || found.before.some(isJava);

@@ -12,7 +12,6 @@ import { unknownText } from "./syntax/shell-words.ts";
 import { readShell } from "./syntax/shell.ts";
 import { parseEnvironmentFile } from "./syntax/environment-file.ts";
 
-/** Reads the file or directory at `path`. */
 export function readSettingsFile(facts: FileFacts, path: string, daemon: DaemonDraft): void {
   const { reader = "plain", setting } = facts;
   if (facts.layout === "file-per-option") return readOptionDirectory(facts, path, daemon);

@@ -61,7 +61,6 @@ export function stepsTo(path: readonly Syntax[]): readonly Step[] {
   });
 }
 
-/** The span of a declaration's keyword. */
 export function keywordAt(declaration: DeclarationSyntax): Span | undefined {
   const { source, end } = declaration.span;
   const start = declaration.keywordStart ?? declaration.span.start;

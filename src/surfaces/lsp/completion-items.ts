@@ -42,7 +42,6 @@ export function inOrder(suggestions: Suggestions): Suggestions {
   });
 }
 
-/** Deprecated suggestions come last. */
 function rankOf({ rank = 1, deprecated }: Suggestion): number {
   return deprecated === true ? 9 : rank;
 }

@@ -76,7 +76,6 @@ export function cursorAt(position: FilePosition) {
     /** The keywords that can continue the declaration here. */
     clauses: head === undefined ? [] : clausesAfter(head, word.start),
     declaration: file.declarations.findLast(({ span }) => span.start <= offset),
-    /** Whether the word is the first token on its line. */
     startsLine: before === undefined || /[\n\r]/.test(source.text.slice(endOf(before), word.start)),
     /** The path from the setting's value to the cursor, through lists and maps. */
     steps: stepsTo(outer),

@@ -36,7 +36,6 @@ export function filesOfNodes({ program, node, role }: Omit<NodeFile, "path">, se
   return [];
 }
 
-/** All files of a node, or those of one member. */
 function filesOn(cluster: CheckedCluster, node: Node, member: Member | undefined): readonly GeneratedFile[] {
   const { files } = generateNode(cluster, node);
   if (member === undefined) return files.map(shown);

@@ -18,7 +18,6 @@ const kinds: Readonly<Record<Exclude<DeclarationSyntax["kind"], "unknown-declara
   client: SymbolKind.Interface,
 };
 
-/** Undefined for a declaration with an unknown keyword. */
 export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undefined {
   if (declaration.kind === "unknown-declaration") return undefined;
   const name = titleSpan(declaration);

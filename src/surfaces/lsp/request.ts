@@ -5,7 +5,6 @@ import type { Session } from "./session.ts";
 
 export interface EditorRequest {
   readonly method: string;
-  /** The capabilities that the server announces for this request. */
   capabilities(client: Client): ServerCapabilities;
   answer(params: never, session: Session): unknown;
 }

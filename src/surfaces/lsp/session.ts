@@ -97,7 +97,6 @@ function plainText(markdown: string): string {
     .trim();
 }
 
-/** Aligns the cells of a table in columns. */
 function aligned(table: string): string {
   const rows = table.split("\n").filter((line) => !/^[|\s-]+$/.test(line));
   const cells = rows.map((line) => line.slice(1, -1).split(/(?<!\\)\|/));

@@ -60,7 +60,6 @@ export interface SecretCredential {
   readonly secret: Text;
 }
 
-/** Parses the contents of a credentials file. */
 export function credentialsIn(content: Text): readonly SecretCredential[] {
   if (isOpaque(content)) return [{ principal: content, secret: content }];
   const all = parseCredentials(revealOutline(content)) ?? [];

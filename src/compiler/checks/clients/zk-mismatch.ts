@@ -177,7 +177,6 @@ interface Difference {
   readonly label?: string;
 }
 
-/** A server that a URL can contain, and whether it is required. */
 interface ExpectedServer extends HostPort {
   readonly required: boolean;
 }

@@ -3,7 +3,6 @@ import { settingOf, type Member, type Setting } from "../../model/cluster.ts";
 import { effectiveText } from "../../model/member-settings.ts";
 import { normalizePath } from "../../model/state-directories.ts";
 
-/** A service's directory. */
 export interface ServiceDirectory {
   readonly member: Member;
   readonly key: string;
@@ -14,7 +13,6 @@ export interface ServiceDirectory {
   readonly path: string;
 }
 
-/** The directories for a service's state and runtime data. */
 export function serviceDirectoriesOf(member: Member): ServiceDirectory[] {
   const { stateDirectories, runtimeDirectories } = member.role.target;
   return [...stateDirectories, ...runtimeDirectories].flatMap((key): ServiceDirectory[] => {
@@ -25,7 +23,6 @@ export function serviceDirectoriesOf(member: Member): ServiceDirectory[] {
   });
 }
 
-/** Directories that belong to the operating system. */
 const systemDirectories = new Set(
   (
     "/ /bin /boot /dev /etc /home /lib /lib64 /opt /proc /root /run /sbin /srv /sys /tmp /usr /usr/bin /usr/lib " +

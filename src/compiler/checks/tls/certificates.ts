@@ -50,7 +50,6 @@ function asIssued(
   return [{ ...problem, span: settings.get(problem.option)?.valueSpan ?? span }];
 }
 
-/** Runs `inspect` on each certificate file of a role. */
 export function* inspectCertificates(
   role: Role,
   reader: PemReader,

@@ -165,7 +165,6 @@ function nameSpan(declaration: DeclarationSyntax): Span {
   return nameOf(declaration)?.span ?? (isRole(declaration) ? keywordSpan(declaration) : declaration.span);
 }
 
-/** The keyword at the start of a declaration. */
 export function keywordSpan(declaration: RoleSyntax | ClientSyntax): Span {
   const { start, end } = declaration.span;
   return partOf(declaration.span, 0, Math.min(declaration.kind.length, end - start));

@@ -11,7 +11,6 @@ import { compileGlob, isGlob } from "../names/glob.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
-/** A selected node, and the term that selected it. */
 export interface SelectedNode {
   readonly draft: NodeDraft;
   readonly span: Span;
@@ -29,7 +28,6 @@ export interface Selectors {
   selectTerms(terms: readonly WordSyntax[]): Selection;
   /** The result for every selector and term so far. */
   readonly selections: ReadonlyMap<SelectorSyntax | WordSyntax, Selection>;
-  /** Whether a term is the name of a group. */
   namesGroup(term: WordSyntax): boolean;
 }
 

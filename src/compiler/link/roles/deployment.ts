@@ -121,7 +121,6 @@ function readText(entry: Entry, key: string, { node, context }: Service): Explic
   return context.report(diagnose(wrongType, entry.value.span, data));
 }
 
-/** The diagnostic for a value that is not one of `values`. */
 function unknownValue(key: string, text: string, values: readonly string[], span: Span): Diagnostic {
   return diagnose(notInEnum, span, { key, found: `\`${text}\``, values, nearest: nearest(text, values) });
 }

@@ -8,7 +8,6 @@ import type { SectionArea } from "./blocks.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import type { declarationWords, modifierWords } from "../../syntax/syntax.ts";
 
-/** The kinds of blocks. */
 export type Place = "cluster" | "node" | RoleKind;
 
 export interface LanguageSetting {

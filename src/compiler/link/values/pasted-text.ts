@@ -24,7 +24,6 @@ export function checkBlanks(secret: string, place: string, span: Span, report: R
   report(diagnose(invisibleCharacter, span, { place, character, help }));
 }
 
-/** Checks the strings of a cluster file. */
 export function checkStrings(file: FileSyntax, report: Report): void {
   const { text } = file.span.source;
   if (!nonAscii.test(text) && conflictIn(text) === undefined) return;

@@ -115,7 +115,6 @@ export function assignmentsIn(options: readonly JvmOption[]): readonly JvmAssign
   });
 }
 
-/** The assignments that take effect, by name. */
 export function effectiveAssignments(options: readonly JvmOption[]): ReadonlyMap<string, JvmAssignment> {
   return new Map(assignmentsIn(options).map((assignment) => [assignment.name, assignment]));
 }

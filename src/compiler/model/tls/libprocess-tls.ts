@@ -28,7 +28,6 @@ export function findEnabled(
 
 /** The cipher list of a member that uses libprocess for TLS. */
 export interface CipherList {
-  /** The name of the variable. */
   readonly name: string;
   readonly text: string;
   /** Undefined if the list is the default. */

@@ -31,7 +31,6 @@ export interface KnownImage {
   readonly version: Version;
 }
 
-/** Returns undefined for an unrecognized image. */
 export function findImage(image: string, { daemons }: Targets): KnownImage | undefined {
   for (const target of daemons.values()) {
     const version = versionOfImage(image, target) ?? target.defaultRelease;

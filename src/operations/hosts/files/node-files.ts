@@ -13,7 +13,6 @@ export interface FileStore {
   readonly entries: (directory: string) => ReadonlyMap<string, FileKind> | undefined;
   /** A file's contents, as a secret if only its owner can read it. */
   readonly read: (path: string) => Text;
-  /** The target of a link. */
   readonly readLink: (path: string) => string;
 }
 

@@ -28,7 +28,6 @@ interface ExpectedCommand {
   readonly fixed: readonly string[];
 }
 
-/** Returns undefined if the words match none of the layout's start commands. */
 export function matchCommand(words: readonly string[], layout: DaemonLayout): CommandMatch | undefined {
   for (const expected of expectedCommands(layout)) {
     const match = matchOne(words, expected, layout);

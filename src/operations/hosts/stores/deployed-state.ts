@@ -59,7 +59,6 @@ function manifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
   return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
 }
 
-/** Reads the record of the last compile. */
 async function compiledCluster(
   output: OpenedOutput,
   targets: Targets,

@@ -8,7 +8,6 @@ export interface UnitSetting {
   readonly value: string;
 }
 
-/** Returns a unit's settings in order. */
 export function parseUnit(text: string): readonly UnitSetting[] {
   const settings: UnitSetting[] = [];
   let section = "";

@@ -24,7 +24,6 @@ interface NodeContext {
   readonly seenImages: Set<string>;
 }
 
-/** The words of a command. */
 type Words = readonly string[];
 
 export function unknownServices(

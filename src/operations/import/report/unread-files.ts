@@ -12,7 +12,6 @@ import { parseProperties } from "../../hosts/syntax/properties.ts";
 /** Configuration on a host that isn't in the cluster file. */
 export interface Unread {
   readonly path: string;
-  /** The line numbers, if known. */
   readonly lines?: readonly number[];
   readonly reason: string;
 }

@@ -75,7 +75,6 @@ export function inferRoles(given: readonly ImportedNode[]): ImportedCluster {
   };
 }
 
-/** One role for each instance. */
 function rolesOfKind(members: readonly ImportedMember[], kind: "masters" | "agents"): readonly ImportedRole[] {
   return byInstance(membersOfKind(members, kind)).map((own) => roleOf(kind, own[0].daemon.instance ?? kind, own));
 }

@@ -3,7 +3,6 @@ import { plainText, writeValue, type NewValue } from "../../../compiler/syntax/w
 import type { ImportedNode } from "../nodes/imported-node.ts";
 import { stringOf, type StringPart } from "./setting-values.ts";
 
-/** The value of a setting on a node. */
 export type OnNode = readonly [node: ImportedNode, value: NewValue];
 
 /** Uses references only if they make some of the values equal, or if there is a single node. */

@@ -8,7 +8,6 @@ import { selectorText, type Selector } from "../nodes/node-names.ts";
 import { withReferences, type OnNode } from "./node-references.ts";
 import type { Setting } from "./setting-values.ts";
 
-/** Each daemon's settings, by name. */
 export type DaemonSettings = ReadonlyMap<ImportedDaemon, ReadonlyMap<string, NewValue>>;
 
 /** A setting of a role. The selector is empty if all its nodes have it. */

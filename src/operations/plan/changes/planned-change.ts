@@ -16,7 +16,6 @@ export interface PlannedChange extends Omit<ServiceChange, "kind"> {
   readonly kind: ServiceChange["kind"] | "refused" | "stateless";
   /** Whether the service is a framework that the masters won't let register again. */
   readonly losesRegistration?: boolean;
-  /** The stored state that the change invalidates. */
   readonly invalidated?: readonly InvalidatedState[];
   /** Whether its restart can take longer than the masters tolerate. */
   readonly risksTasks?: boolean;
@@ -40,7 +39,6 @@ export function nodesOf(changes: readonly PlannedChange[]): readonly string[] {
   return changes.map(({ node }) => node);
 }
 
-/** Whether the version or the packaging changes. */
 export function needsInstallation({ changes }: PlannedChange): boolean {
   return changes.some(({ kind }) => kind === "release" || kind === "packaging");
 }
@@ -50,7 +48,6 @@ export function changesVersion({ changes }: PlannedChange): boolean {
   return changes.some(({ kind }) => kind === "release");
 }
 
-/** Returns a function that finds the change for a member of the cluster. */
 export function changeFinder(changes: readonly PlannedChange[]): (member: Member) => PlannedChange | undefined {
   const found = new Map(changes.map((change) => [`${change.node} ${change.service.name}`, change]));
   return (member) => found.get(`${member.node.name} ${serviceName(member)}`);
@@ -66,7 +63,6 @@ const nodesByName = memoize(({ nodes }: Cluster) => new Map(nodes.map((node) => 
 
 /** A product that includes a daemon without a package of its own, as Kafka includes ZooKeeper. */
 export interface Product {
-  /** The name of the packaging. */
   readonly name: string;
   /** A version of the product that includes the daemon's version. Undefined if none is known. */
   readonly version: Version | undefined;

@@ -144,7 +144,6 @@ export function section(heading: Lines, content: Lines): Lines {
   return content.length === 0 ? [] : [...heading, ...content];
 }
 
-/** Joins paragraphs with blank lines. */
 export function paragraphs(all: readonly Lines[]): string {
   const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
   return texts.join("\n");

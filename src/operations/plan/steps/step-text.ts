@@ -6,7 +6,6 @@ import { handoverText } from "./handovers.ts";
 import { kindOf } from "./step-kinds.ts";
 import type { Dependent, Step } from "./step.ts";
 
-/** Formats the names of services and nodes. */
 export interface NameStyle {
   readonly service: (name: string) => string;
   readonly nodes: (names: readonly string[]) => string;

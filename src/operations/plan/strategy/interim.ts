@@ -101,7 +101,6 @@ function leavingServer(change: PlannedChange, { servers, span }: Ensemble): Ense
   };
 }
 
-/** Overrides a member's options and variables. */
 export function withSettings(member: Member, interim: readonly InterimSetting[]): Member {
   const options = interim.filter(({ kind }) => kind === "option");
   const variables = interim.filter(({ kind }) => kind === "variable");

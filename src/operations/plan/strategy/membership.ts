@@ -27,7 +27,6 @@ export function hasVoters(kind: RoleKind): boolean {
   return kind === "ensemble" || kind === "masters";
 }
 
-/** The names of the voters, keyed by group. */
 export function votersByGroup({ roles }: Cluster): ReadonlyMap<string, readonly string[]> {
   const members = roles.filter(({ kind }) => hasVoters(kind)).flatMap((role) => role.members);
   const voters = members.filter(({ observer }) => !observer);

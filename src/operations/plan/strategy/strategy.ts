@@ -12,7 +12,6 @@ import { needsAllServers } from "./membership.ts";
 import { overlapFor, type Overlap } from "./overlap.ts";
 import type { Rotation } from "../certificates/rotation.ts";
 
-/** All changes to one group. */
 export interface GroupChange {
   /** See `groupOf`. */
   readonly group: string;

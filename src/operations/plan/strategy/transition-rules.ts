@@ -187,7 +187,6 @@ export function watchedOwnSettings({ id }: Member): readonly string[] {
   return id === undefined ? [] : ["id", `server.${String(id)}`];
 }
 
-/** The last phase of each of the daemon's rules. */
 export function lastPhasesOf(target: DaemonTarget): readonly PhaseFacts[] {
   return rulesOf(target).flatMap(({ rule }) => rule.rounds?.at(-1) ?? []);
 }

@@ -34,7 +34,6 @@ export const nodes = declareRequest(
   },
 );
 
-/** The generated files of one node. */
 export const nodeFiles = declareRequest(
   new RequestType<NodesParams, readonly GeneratedFile[] | null, void>("mesosc/nodeFiles"),
   {},
