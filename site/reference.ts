@@ -3,7 +3,7 @@ import { codes } from "../src/compiler/codes.generated.ts";
 import { outputProblems } from "../src/surfaces/cli/commands/explain/code-page.ts";
 import { capitalize } from "../src/compiler/diagnostics/wording.ts";
 import { daemonVersionsOf } from "../src/surfaces/cli/commands/explain/message-page.ts";
-import { messagesOf, type LogMessage } from "../src/surfaces/cli/commands/explain/log-messages.ts";
+import { messagesOf, type LogMessage } from "../src/operations/logs/log-messages.ts";
 import type { ExampleFiles } from "../src/compiler/diagnostics/code.ts";
 import { allowingAdvice, examplesOf, withoutCarets, type Example } from "../src/compiler/diagnostics/examples.ts";
 import { type Block, blocksOf } from "../src/compiler/diagnostics/explanation.ts";

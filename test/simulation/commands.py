@@ -265,7 +265,7 @@ class Shell:
         host, say = self.host, self.lines.append
         waits = (self._is_set("is_review") and self.can_take_lock()) or (self.holder and self.take_lock())
         if waits and (yield from self.is_busy(60)):
-            say("problem an earlier run is still changing a service. Try again when it has finished.")
+            say("problem an earlier run is still changing a service. Wait until it has finished.")
         if self._is_set("with_preflight"):
             self.do_preflight()
         same, wanted, bundles = set(), set(), {}
@@ -698,7 +698,7 @@ class Shell:
             status = 1 if (yield from self.roll_back(service)) else 3
             if service.logs_corruption and (status == 3 or attempt.before not in HEALTHY):
                 raise ExitError(status, f"report {service.name} corrupt")
-            raise ExitError(status, "Correct the cluster file or the host.")
+            raise ExitError(status, f"report {service.name} log journalctl -u {service.name} -n 200")
         yield Stage("started")
         self.finish(attempt, owner, reached)
 

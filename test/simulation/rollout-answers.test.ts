@@ -325,7 +325,7 @@ const cases: Readonly<Record<string, Case>> = {
     { status: 0, ...saying("has finished") },
   ],
   "a confirmation before the stop isn't recorded": [
-    [addedPassword[0], { ...addedPassword[1], ...confirmed }, {}],
+    [withSolr(cluster()), { ...withSolr(withPassword("one")), ...confirmed }, {}],
     { ...unchanged, ...matching(/has paused[^]*mesosc_clients_updated=solr/) },
   ],
   "a new plan remembers the clients of a paused rollout": [

@@ -68,7 +68,7 @@ export const backupUnverified = declare<{ readonly service: string; readonly nod
 
 The check needs the server's Java and JAR files, and twice as much available memory as the data takes in the server's heap. If the data differs from the leader's digest on this server only, replace it: see \`mesosc explain resync\`.
 
-Correct the cause, and run \`/etc/mesosc/zookeeper-backup.sh run\` on the host as root. To check an existing archive, run the script with \`verify ARCHIVE\`.`,
+Correct the cause, and run \`mesosc backups --take\`. To check an existing archive, run \`/etc/mesosc/zookeeper-backup.sh verify ARCHIVE\` on its host as root.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',
   good: ["} }", "} }  # mesosc: allow backup-unverified a1 has little memory"],
   message: ({ service, node, why }) => `the last backup of ${service} on ${node} is not verified: ${why}`,
@@ -342,9 +342,7 @@ With \`--from\`, this error means that the service's process is missing, or that
 
 A service that can't be reached is reported as \`status-unknown\` instead. A comment that allows \`service-down\` also allows that.
 
-For details, run \`systemctl status SERVICE\` on the host and read the service's log.
-
-If the log shows that a ZooKeeper server can't load its data, and a majority of the servers is healthy, run \`mesosc apply --set resync=NODE:SERVICE\`. The server then copies the data from the leader. If a majority has lost its data or its host, run \`mesosc restore\`. docs/restore.md covers the other cases, including an interrupted restore.`,
+\`mesosc status --ssh\` shows how and when the service has ended, the first error in its log, and the remedy. It advises a resync or a restore only if data is missing or unreadable. If the hosts of a majority are lost for good, see docs/restore.md.`,
   bad: `
 node m[1..3] at 10.0.0.[1..3]
 node a[1..2] at 10.0.1.[1..2]

@@ -31,7 +31,7 @@ export const hostScriptParts = {
       "init boot predecessor launchers handover logs credentials health masters lock history probe gather",
     ),
     ...partsIn("rollout", "files data move compare await retire backup change rollback bundles scripts firewall"),
-    ...partsIn("rollout", "install restore-epoch restore-stage restore restore-undo maintenance commands"),
+    ...partsIn("rollout", "install restore-epoch restore-stage restore restore-undo maintenance diagnose commands"),
   ],
   preflight,
   standalonePreflight: [...preflight, "preflight/by-hand.sh"],

@@ -1,7 +1,7 @@
 // Formats the age and the size of a backup.
 
 /** `40s`, `12m`, `3h 5m`, `2d 4h`. */
-function formatAge(seconds: number): string {
+export function formatAge(seconds: number): string {
   if (seconds < 60) return `${seconds}s`;
   const minutes = Math.floor(seconds / 60);
   if (minutes < 60) return `${minutes}m`;

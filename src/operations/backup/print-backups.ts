@@ -2,7 +2,6 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import { backupScriptPath } from "../../compiler/generate/backup.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -13,7 +12,8 @@ import type { BackupsJson, ServiceBackupsJson } from "./backups-json.ts";
 export function printBackups({ services }: BackupsJson, palette: Palette): string {
   const tables = [...groupBy(services, ({ role }) => role).values()].map((alike) => table(alike, palette));
   const rows = services.flatMap((each) => summaryRows(each, palette));
-  return [...tables, alignColumns(rows)]
+  const isEmpty = services.some(({ schedule }) => schedule) && services.every(({ backups }) => backups?.length === 0);
+  return [...tables, alignColumns(rows), isEmpty ? ["To take a backup now, run `mesosc backups --take`."] : []]
     .filter((lines) => lines.length > 0)
     .map((lines) => `${lines.join("\n")}\n`)
     .join("\n");
@@ -46,7 +46,6 @@ function summaryRows(listed: ServiceBackupsJson, palette: Palette): readonly (re
   const last = age === undefined ? "" : `, the last ${formatAgo(age)}`;
   const lines = [
     count + last + (schedule?.overdue === true ? ` ${error("(overdue)")}` : ""),
-    ...(schedule && backups.length === 0 ? [`to take one now, run on the host: ${backupScriptPath(service)} run`] : []),
     ...(schedule?.lastRun === "failed" ? [error(`the last run failed: ${schedule.lastError}`)] : []),
     ...(schedule?.corruption ? [error(`the server's data is corrupt: ${schedule.corruption}`)] : []),
     ...unverifiedLines(backups).map(visible),

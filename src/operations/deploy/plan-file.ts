@@ -1,6 +1,8 @@
 // `plan.json`, for the executor: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
+import type { Row } from "../plan/output/change-table.ts";
+import { rowsOf } from "../plan/output/print-plan.ts";
 import { backupStepsOn } from "../plan/steps/backup-steps.ts";
 import { withDependents } from "../plan/steps/dependents.ts";
 import { backupFacts, changeId, type BackupFacts } from "./backup-risks.ts";
@@ -37,6 +39,8 @@ export interface ExecutorPlan {
   readonly problems: readonly string[];
   /** Omitted if no declared client changes. */
   readonly clientChanges?: readonly PlannedClientChange[];
+  /** For the hosts' history: the first rows of the table in `mesosc plan`. Omitted without a state file. */
+  readonly changedSettings?: readonly string[];
   /** See `importedFacts`. */
   readonly imported: Readonly<Record<string, string>>;
   /** In start order. */
@@ -143,6 +147,10 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly fallback?: readonly PlannedStep[];
 }
 
+function changeText({ service, nodes, lines, effect }: Row): string {
+  return `${service} on ${nodes}: ${lines.join(", ") || effect}`;
+}
+
 export function executorPlan(groups: readonly ServiceGroup[], plan: Plan | undefined): ExecutorPlan {
   const masters = groups.find(({ target }) => target.rollout.health?.members !== undefined);
   return {
@@ -154,6 +162,7 @@ export function executorPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     change: changeId(groups),
     problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
     ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
+    ...(plan !== undefined && { changedSettings: rowsOf(plan).slice(0, 50).map(changeText) }),
     imported: importedFacts(plan?.changes ?? []),
     groups: groups.map((group) => plannedGroup(group, groups, plan)),
   };

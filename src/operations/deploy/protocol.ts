@@ -172,6 +172,17 @@ export interface EndEvent {
   readonly next: string;
   /** The questions whose answers would let the run continue. */
   readonly decisions: readonly Decision[];
+  /** Set if a service didn't become healthy, or didn't stay healthy. */
+  readonly logged?: LoggedErrors;
+}
+
+export interface LoggedErrors {
+  readonly host: string;
+  readonly service: string;
+  /** The first errors in its log since the run has started it. */
+  readonly lines: readonly string[];
+  /** The command that shows the log on the host. */
+  readonly command: string;
 }
 
 export interface Decision {

@@ -113,7 +113,7 @@ function assemble(
 
 type Secrets = readonly (readonly [setting: string, secrets: readonly Secret[]])[];
 
-function secretsBySetting(service: ServiceRecord | undefined): Secrets {
+export function secretsBySetting(service: ServiceRecord | undefined): Secrets {
   if (service === undefined) return [];
   return withSecrets([
     ...Object.entries(service.options),

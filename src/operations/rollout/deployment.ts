@@ -11,7 +11,9 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { ansibleFiles } from "../../compiler/workspace/builtin-targets.ts";
 import { executorProject } from "../deploy/executor-project.ts";
 import { planEvent, type PlanEvent } from "../deploy/apply-json.ts";
-import type { ActionEvent, Decision, EndEvent, StartMessage } from "../deploy/protocol.ts";
+import type { ActionEvent, Decision, EndEvent, LoggedErrors, StartMessage } from "../deploy/protocol.ts";
+import { serviceGroups } from "../deploy/service-groups.ts";
+import { firstKnownMessage, remedyIn } from "../logs/log-messages.ts";
 import { planChange } from "../plan/plan.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { printDiagnostics } from "../output/print-diagnostics.ts";
@@ -269,10 +271,22 @@ class Deployment {
   /** Completes the cause of a failure with the state of the cluster and the next command. */
   #explained(result: RunResult, health: readonly string[]): EndEvent {
     const { end } = result;
-    const next =
-      end.next || `resolve the problem above, and run the same \`mesosc ${this.#request.command}\` command again.`;
-    const lines = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`), `Next: ${next}`];
-    return withLines({ ...end, health: [...end.health, ...health], next }, lines);
+    const { cause, remedy } = this.#diagnosis(end.logged);
+    const next = end.next || `${remedy}, and run the same \`mesosc ${this.#request.command}\` command again.`;
+    const state = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`)];
+    return withLines({ ...end, health: [...end.health, ...health], next }, [...state, ...cause, `Next: ${next}`]);
+  }
+
+  /** The same as in `mesosc status --ssh`. */
+  #diagnosis(logged: LoggedErrors | undefined): { readonly cause: readonly string[]; readonly remedy: string } {
+    const groups = serviceGroups(this.#request.cluster);
+    const target = groups.find(({ service }) => service === logged?.service)?.target;
+    if (logged === undefined || target === undefined) return { cause: [], remedy: "resolve the problem above" };
+    const facts = firstKnownMessage(logged.lines, target)?.facts;
+    const log = `\`${logged.command}\` on ${logged.host}`;
+    if (facts === undefined) return { cause: ["Cause: unknown."], remedy: `find the cause with ${log}, correct it` };
+    const advice = remedyIn(facts) ?? `For details, run ${log}`;
+    return { cause: [`Cause: ${facts.cause}. ${advice}.`], remedy: "correct that" };
   }
 
   /** The decisions can be alternatives, so the first yes ends the questions. */

@@ -2,7 +2,7 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { addressOf } from "../../compiler/generate/connection-settings.ts";
-import { formatAgo } from "../backup/amounts.ts";
+import { formatAge, formatAgo } from "../backup/amounts.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay, formatName } from "./certificate-problems.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
@@ -15,9 +15,11 @@ export function printDetails(cluster: ClusterStatus, palette: Palette): string {
 
 function printService(status: ServiceStatus, { services, agents }: ClusterStatus, palette: Palette): string {
   const { service, probe, notKnown } = status;
+  const uptime = status.diagnosis?.uptimeSeconds ?? undefined;
   const details = {
     state: stateOf(status, agents?.has(status) === true),
     address: service.endpoint === undefined ? undefined : addressOf(service.endpoint),
+    uptime: uptime === undefined ? undefined : formatAge(uptime),
     version: runningVersion(status),
     connections: probe.facts.connections as string | number | undefined,
     transaction: transactionOf(status, services),

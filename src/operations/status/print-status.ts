@@ -10,7 +10,8 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { DifferenceData } from "../../compiler/record/codes.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { position } from "../../compiler/text/line-column.ts";
-import { formatAgo } from "../backup/amounts.ts";
+import { formatAge, formatAgo } from "../backup/amounts.ts";
+import { diagnosisParagraphs, repairAdvice } from "./print-diagnoses.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay } from "./certificate-problems.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
@@ -30,43 +31,38 @@ export function printStatus(status: ClusterStatus, palette: Palette): string {
   const roles = groupBy(status.services, ({ service }) => service.member.role);
   const rows = [...roles.values()].map((members) => roleRow(members, status));
   const lines = alignColumns(rows).map((line, index) => paintVerdict(line, rows[index]?.at(-1) ?? "", palette));
-  const advice = [...downAdvice(status), ...[...roles.values()].flatMap(ensembleAdvice), ...mastersAdvice(status)];
-  const details =
-    open.length === 0 ? [] : ["", ...alignColumns(detailRows(open)), ...(advice.length > 0 ? ["", ...advice] : [])];
-  return [...lines, ...details, "", summary(status, open, palette), printNotCompared(status)].join("\n");
-}
-
-/** The harmless causes come before the advice to restore. */
-function downAdvice({ from, services }: ClusterStatus): readonly string[] {
-  const down = services.filter(({ probe }) => probe.state === "down");
-  if (down.length === 0) return [];
-  if (from === "programs") return ["To see why a service is down, or who has stopped it, add --ssh."];
-  const isBlank = down.length === services.length && down.every(({ next, stop }) => (next ?? stop) === undefined);
-  return isBlank ? ["None of these services is enabled. If they are new, run `mesosc apply`."] : [];
-}
-
-/** If no server answered at all, the network is the likelier cause. */
-function ensembleAdvice(members: readonly ServiceStatus[]): readonly string[] {
-  const role = members[0]?.service.member.role;
-  const states = members.map(({ probe }) => probe.state);
-  if (role?.kind !== "ensemble" || members.length < role.members.length) return [];
-  if (members.some(({ stop }) => stop !== undefined)) return [];
-  if (states.includes("working") || !states.some((state) => state === "down" || state === "starting")) return [];
-  return [
-    `No server of ensemble ${role.name} is healthy. If a majority has lost its data or its host, run \`mesosc restore\`.`,
+  const paragraphs = [
+    lines.join("\n"),
+    alignColumns(detailRows(open)).join("\n"),
+    ...(open.length > 0 && isBlank(status) ? [applyFirst] : explanations(status, palette)),
+    ...(status.unfinished ?? []).map(({ message }) => visible(message)),
+    summary(status, open, palette),
   ];
+  return `${paragraphs.filter((each) => each !== "").join("\n\n")}\n${printNotCompared(status)}`;
 }
 
-/** A lone leader keeps leading until its next write, so this doesn't depend on `leader-missing`. */
-function mastersAdvice({ cluster, services, from }: ClusterStatus): readonly string[] {
-  const health = services
-    .filter(({ service, stop }) => service.member.role.kind === "masters" && stop === undefined)
-    .map(isHealthy);
-  // Files show only whether a master is stopped.
-  const suspects = health.filter((each) => (from === "files" ? each === false : each !== true));
-  const hasEvidence = health.some((each) => each !== undefined);
-  if (!hasEvidence || 2 * suspects.length < (cluster.masters?.members.length ?? 0)) return [];
-  return ["If a majority of the masters has lost its log or its host for good, see `mesosc explain restore-masters`."];
+const applyFirst = "None of these services is enabled. If they are new, run `mesosc apply`.";
+
+function isBlank({ from, services }: ClusterStatus): boolean {
+  const isDisabled = ({ probe, next, stop }: ServiceStatus): boolean =>
+    probe.state === "down" && (next ?? stop) === undefined;
+  return from !== "programs" && services.length > 0 && services.every(isDisabled);
+}
+
+/** Why services have failed, and what to do. Without evidence, how to get it. */
+function explanations(status: ClusterStatus, palette: Palette): readonly string[] {
+  const failing = new Set(openProblems(status).flatMap((each) => each.status ?? []));
+  if (status.from !== "both") {
+    const isAnyDown = [...failing].some((each) => isHealthy(each) === false && each.stop === undefined);
+    return isAnyDown ? ["To see why a service is unhealthy, or who has stopped it, run `mesosc status --ssh`."] : [];
+  }
+  // A comment can allow that a service is down.
+  const shown = status.services.filter((each) => failing.has(each) || isHealthy(each) === true);
+  const roles = groupBy(shown, ({ service }) => service.member.role);
+  const unreported = [...groupBy(status.unreported ?? [], ([, reason]) => reason)].map(([reason, same]) =>
+    visible(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`),
+  );
+  return [...diagnosisParagraphs(shown, palette), ...[...roles.values()].flatMap(repairAdvice), ...unreported];
 }
 
 /** A line about the settings whose secrets are missing; empty if there are none. */
@@ -86,7 +82,7 @@ function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): read
     joinNames(members.map(({ service }) => service.node.name)),
     services.join(", "),
     [...new Set(versions)].sort().join(", ") || "-",
-    [summaryOf(members, status), newestBackup(members), earliestExpiry(members)]
+    [summaryOf(members, status), shortestUptime(members), newestBackup(members), earliestExpiry(members)]
       .filter((part) => part !== "")
       .join(", "),
     verdictOn(members, status),
@@ -104,6 +100,11 @@ function summaryOf(members: readonly ServiceStatus[], { agents, from }: ClusterS
   const count =
     registered.length === members.length ? `${registered.length}` : `${registered.length} of ${members.length}`;
   return draining === 0 ? `${count} registered` : `${count} registered, ${draining} draining`;
+}
+
+function shortestUptime(members: readonly ServiceStatus[]): string {
+  const times = members.filter(isHealthy).flatMap(({ diagnosis }) => diagnosis?.uptimeSeconds ?? []);
+  return times.length === 0 ? "" : `up ${formatAge(times.reduce((left, right) => Math.min(left, right)))}`;
 }
 
 function newestBackup(members: readonly ServiceStatus[]): string {
@@ -233,7 +234,14 @@ function summary(status: ClusterStatus, open: readonly Problem[], palette: Palet
   const sentence = summarySentence(status);
   const { length } = open.filter(isAdvisory);
   const warnings = length > 0 ? `; ${palette.warning(pluralize(length, "certificate warning"))}` : "";
-  return (open.length === length ? palette.strong(sentence) : palette.error(sentence)) + warnings + more;
+  const recovered = status.services.filter((each) => isHealthy(each) === true && each.diagnosis?.ended).length;
+  const notes = [
+    ...(recovered > 0 ? [`${recovered} recently crashed`] : []),
+    ...(status.unfinished?.length ? ["a run is unfinished"] : []),
+  ].map((note) => `; ${palette.warning(note)}`);
+  return [open.length === length ? palette.strong(sentence) : palette.error(sentence), warnings, ...notes, more].join(
+    "",
+  );
 }
 
 /** `2 of 12 services down, 1 out of sync, 1 unknown`. An unknown service never counts as in sync, even if a comment allows it. */

@@ -9,11 +9,11 @@ import { probeService } from "./probe-service.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
 import type { LiveService } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
-import type { ClusterStatus, Problem, ServiceStatus } from "./status.ts";
+import { withServices, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
 
 /** `relays` omits the hosts that couldn't be collected. Their services are already reported, and so are stopped ones. */
 export async function probeHosts(
-  { cluster, services: inspected, problems: drift }: ClusterStatus,
+  inspected: ClusterStatus,
   relays: ReadonlyMap<Node, Relay>,
   milliseconds: number,
 ): Promise<ClusterStatus> {
@@ -31,18 +31,14 @@ export async function probeHosts(
     return { ...status, service, probe: await probeService(service, milliseconds, asks) };
   };
   const slots = new Slots(maxConcurrency);
-  const probed = await Promise.all(inspected.map((status) => slots.run(() => probe(status))));
+  const probed = await Promise.all(inspected.services.map((status) => slots.run(() => probe(status))));
   const services = withRegisteredLeaders(withSilentLeaders(probed));
 
   const problems: Problem[] = services
     .filter(({ service }) => service.connectOnHost !== undefined)
     .flatMap((status) => healthProblems(status).map((diagnostic) => ({ status, diagnostic })));
-  const updated = new Map(inspected.map((status, index) => [status, services[index]]));
-  for (const problem of drift) {
-    const status = problem.status && updated.get(problem.status);
-    problems.push({ ...problem, ...(status && { status }) });
-  }
+  const { cluster, problems: drift } = withServices(inspected, services);
   const { problems: ofRoles, agents } = roleProblems(cluster, services);
-  problems.push(...ofRoles, ...(await divergedServers(services, milliseconds)));
+  problems.push(...drift, ...ofRoles, ...(await divergedServers(services, milliseconds)));
   return { cluster, from: "both", services, problems, agents };
 }

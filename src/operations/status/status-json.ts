@@ -11,9 +11,12 @@ import {
   knownBackups,
   runningVersion,
   type ClusterStatus,
+  type Diagnosis,
   type Problem,
+  type RecordedRun,
   type ServiceStatus,
   type Stop,
+  type Unfinished,
 } from "./status.ts";
 
 export interface StatusJson {
@@ -21,6 +24,10 @@ export interface StatusJson {
   /** One entry for each service that was checked, in node order. */
   readonly services: readonly ServiceJson[];
   readonly problems: readonly ProblemJson[];
+  /** With `--ssh`: held locks, running commands, and runs that haven't finished. They don't affect the exit code. */
+  readonly unfinished?: readonly Unfinished[];
+  /** With `--history`: the runs that the hosts have recorded, oldest first. */
+  readonly history?: readonly RecordedRun[];
 }
 
 interface ServiceJson {
@@ -53,6 +60,8 @@ interface ServiceJson {
   readonly backup?: ScheduleJson;
   /** Present only if `mesosc stop` has taken the service out of service, and the files of its host were read. */
   readonly stopped?: Stop;
+  /** Present only if `--ssh` could read the service's log. */
+  readonly diagnosis?: Diagnosis;
   /** The certificate at each TLS port. Present only if the service has such a port. */
   readonly certificates?: readonly CertificateJson[];
   readonly problems: readonly ProblemJson[];
@@ -93,6 +102,8 @@ export function statusJson(status: ClusterStatus): StatusJson {
     cluster: status.cluster.name,
     services: status.services.map((service) => serviceJson(service, status)),
     problems: status.problems.filter((problem) => problem.status === undefined).map(problemJson),
+    ...(status.unfinished && { unfinished: status.unfinished }),
+    ...(status.history && { history: status.history }),
   };
 }
 
@@ -115,6 +126,7 @@ function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus)
     transaction: typeof transaction === "string" ? transaction : null,
     notKnown,
     ...(status.stop && { stopped: status.stop }),
+    ...(status.diagnosis && { diagnosis: status.diagnosis }),
     ...(backups && { backup: scheduleJson(backups) }),
     ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),

@@ -28,6 +28,57 @@ export interface ServiceStatus {
   readonly certificates?: readonly PresentedCertificate[];
   readonly tlsDifference?: TlsDifference | undefined;
   readonly stop?: Stop | undefined;
+  /** Only with `--ssh`. */
+  readonly diagnosis?: Diagnosis;
+}
+
+/** What the service's host shows about its last runs. */
+export interface Diagnosis {
+  /** Null if it isn't running, or the init system doesn't report its process. */
+  readonly uptimeSeconds: number | null;
+  /** In the last 24 hours; at most 100. */
+  readonly crashes: number;
+  /** The end of the last run of a service that is down, or else its last recent crash. */
+  readonly ended: RunEnd | null;
+  /** The first error of that run, or of the current one. Secrets are hidden. */
+  readonly error: string | null;
+  /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if `mesosc stop` has stopped it. */
+  readonly cause: string | null;
+  readonly remedy: string | null;
+  /** Whether its data is known to be missing or unreadable. */
+  readonly hasLostData: boolean;
+  /** The command that shows its log on the host. */
+  readonly log: string;
+}
+
+export interface RunEnd {
+  /** `status`, `signal`, `oom` or `stopped`; `started` if nothing has recorded the end. */
+  readonly kind: string;
+  /** `exited with status 1` */
+  readonly how: string;
+  readonly ageSeconds: number | null;
+  readonly isCrash: boolean;
+}
+
+/** A rollout, restore or maintenance that has changed a host. */
+export interface RecordedRun {
+  /** Its start, in ISO 8601 format. */
+  readonly time: string;
+  /** `USER@HOST` */
+  readonly by: string;
+  readonly commit: string | null;
+  /** Whether it was `mesosc restart`, `stop` or `start`. */
+  readonly isMaintenance: boolean;
+  /** `finished`, `paused`, `failed`, `undone` by a rollback, or `started` if it hasn't ended. */
+  readonly result: string;
+  /** The changed settings, with one item for each service. mesosc 0.6 didn't record them. */
+  readonly changes: readonly string[];
+  readonly steps: string;
+}
+
+export interface Unfinished {
+  readonly kind: "lock" | "command" | "run";
+  readonly message: string;
 }
 
 /** Who has run `mesosc stop`. A field that wasn't given or recorded is null. */
@@ -55,6 +106,23 @@ export interface ClusterStatus {
   readonly problems: readonly Problem[];
   /** The agents registered with the leading master; undefined if it wasn't probed or doesn't report them. */
   readonly agents: ReadonlyMap<ServiceStatus, Registration> | undefined;
+  /** With `--ssh`: why a reachable host has no diagnoses and no runs, by node. */
+  readonly unreported?: ReadonlyMap<string, string>;
+  readonly unfinished?: readonly Unfinished[];
+  /** With `--history`; oldest first. */
+  readonly history?: readonly RecordedRun[] | undefined;
+}
+
+/** Replaces each service with the one at its index, also where problems and registrations refer to it. */
+export function withServices(status: ClusterStatus, services: readonly ServiceStatus[]): ClusterStatus {
+  const replacements = new Map(status.services.map((each, index) => [each, services[index] ?? each]));
+  const replaced = (each: ServiceStatus): ServiceStatus => replacements.get(each) ?? each;
+  return {
+    ...status,
+    services,
+    problems: status.problems.map((each) => (each.status ? { ...each, status: replaced(each.status) } : each)),
+    agents: status.agents && new Map([...status.agents].map(([agent, each]) => [replaced(agent), each])),
+  };
 }
 
 export interface Registration {

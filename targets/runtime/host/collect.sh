@@ -20,7 +20,8 @@ if ! problem=$(require_tools awk basename cat cut find grep head readlink sed so
   echo "collect.sh: $problem" >&2
   exit 1
 fi
-work=$(mktemp -d) || exit 1
+# The disk may be full or read-only.
+work=$(mktemp -d -p "${TMPDIR:-/dev/shm}" 2>/dev/null || mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir "$work/mesosc" && cd "$work/mesosc" || exit 1

@@ -43,7 +43,8 @@ export interface FoundCopy extends Copy {
 }
 
 export interface Check {
-  readonly verdict: "yes" | "no" | "unknown";
+  /** `limited` data is intact, but exceeds `jute.maxbuffer`. */
+  readonly verdict: "yes" | "no" | "limited" | "unknown";
   readonly reason: string;
   /** The zxid of the snapshot to pack. Empty for the newest one. */
   readonly snapshot: string;
@@ -256,7 +257,7 @@ function copyIn(block: Block, host: string, now: number): readonly FoundCopy[] {
 
 export function parseCheck(output: string): Check {
   const block = blocksIn(output).find((each) => each.has("verdict"));
-  const verdict = (["yes", "no"] as const).find((each) => each === block?.get("verdict")) ?? "unknown";
+  const verdict = (["yes", "no", "limited"] as const).find((each) => each === block?.get("verdict")) ?? "unknown";
   const snapshot = /^\d+$/.exec(block?.get("snapshot") ?? "")?.[0] ?? "";
   return { verdict, reason: block?.get("reason") ?? "the check printed no result", snapshot };
 }

@@ -31,7 +31,13 @@ export function situationOf(hosts: readonly HostCopies[]): Situation {
   if (unfinished !== undefined && next?.damage === undefined) return { ...found, unfinished, recommended: next };
   const previous = copies.filter(({ dataId }) => restoreEpochOf(dataId) !== unfinished?.epoch);
   const best = unfinished === undefined ? recommended : recommend(previous).recommended;
-  return { ...found, unfinished: undefined, recommended: health === "down" ? best : undefined };
+  const canHelp = health === "down" && limitIn(copies) === undefined;
+  return { ...found, unfinished: undefined, recommended: canHelp ? best : undefined };
+}
+
+/** Why a server can't load its intact data. After a restore, the same transaction would stop the ensemble again. */
+function limitIn(copies: readonly ListedCopy[]): string | undefined {
+  return copies.find(({ kind, check }) => kind === "server" && check?.verdict === "limited")?.check?.reason;
 }
 
 /** Hosts can share their backup directory. */
@@ -121,6 +127,9 @@ export function adviceFor(situation: Situation, service: string): readonly strin
     return [
       "No copy is recommended, because the ensemble may be serving. Check it with `mesosc status`, or stop its servers.",
     ];
+  const limit = limitIn(copies);
+  if (limit !== undefined)
+    return [`A restore can't help: ${limit}.`, `Then run \`mesosc apply --set full_restart=${service}\`.`];
   if (recommended === undefined)
     return [
       copies.length === 0

@@ -1,4 +1,4 @@
-// `mesosc backups`: lists the archives on the hosts, through the operator's `ssh`.
+// `mesosc backups`: lists the archives on the hosts, or takes one, through the operator's `ssh`.
 import { Option } from "commander";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { backupScript, backupScriptPath } from "../../../compiler/generate/backup.ts";
@@ -18,7 +18,10 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
+import { takeBackup } from "../../../operations/backup/take-backups.ts";
+import { openSessions } from "../../../operations/ssh/sessions.ts";
+import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import {
@@ -36,12 +39,14 @@ export const backups: CliCommand = {
   configure(command) {
     command
       .argument("[file]", clusterFileHelp)
-      .addOption(repeatable("--node <selector>", "list only the backups of these nodes (repeatable)"))
+      .option("--take", "first take a verified backup of each ensemble")
+      .addOption(repeatable("--node <selector>", "use only these nodes (repeatable)"))
       .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
     withSshFlags(command);
     withClusterFlags(command);
     withExamples(command, {
       "mesosc backups cluster.mesos --sudo": "list the archives as NODE:PATH, for `mesosc restore`",
+      "mesosc backups cluster.mesos --sudo --take": "take a backup now",
       "mesosc backups cluster.mesos --sudo --node zk1": "list one server's archives",
     });
   },
@@ -54,6 +59,7 @@ export const backups: CliCommand = {
     }
     const ssh = sshSettings(flags, shell, cluster);
     const installations = servicesWithBackups(cluster, selectedNodes(repeated(flags, "node"), analysis));
+    const hasFailed = flags["take"] === true && !(await takeAll(installations, ssh, shell));
     const results = await runOverSsh(installations.map(listScript), ssh, shell, "Listing backups");
     const services = installations.flatMap((each, index) => (results[index] ? listed(each, results[index], ssh) : []));
 
@@ -64,9 +70,31 @@ export const backups: CliCommand = {
       const nodes = joinNames([...new Set(alike.map(({ node }) => node))]);
       shell.messages.write(`cannot list the backups of ${nodes}: ${help}\n`);
     }
-    return services.some(({ listing }) => "unknown" in listing) ? 1 : 0;
+    return hasFailed || services.some(({ listing }) => "unknown" in listing) ? 1 : 0;
   },
 };
+
+/** Returns whether each ensemble has a new verified backup. A master can only be backed up while it is stopped. */
+async function takeAll(installations: readonly Installation[], ssh: SshSettings, shell: Shell): Promise<boolean> {
+  const servers = installations.filter(({ member }) => member.role.kind === "ensemble");
+  if (servers.length === 0) throw new UsageError("--take: the selected nodes have no ZooKeeper server");
+  const sessions = openSessions(ssh, shell);
+  let isComplete = true;
+  try {
+    for (const [{ name }, own] of groupBy(servers, ({ member }) => member.role)) {
+      const attempts = await takeBackup(own, sessions);
+      for (const { node, archive, problem } of attempts) {
+        const line =
+          problem === undefined ? `Saved and verified ${archive}` : `cannot back up ${name} on ${node}: ${problem}`;
+        shell.messages.write(`${visible(line)}\n`);
+      }
+      isComplete &&= attempts.some(({ problem }) => problem === undefined);
+    }
+  } finally {
+    await sessions.close();
+  }
+  return isComplete;
+}
 
 /** Never empty. */
 function servicesWithBackups(cluster: CheckedCluster, nodes: ReadonlySet<string> | undefined): readonly Installation[] {

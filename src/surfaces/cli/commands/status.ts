@@ -13,6 +13,8 @@ import { allowProblems, type AnnotatedStatus } from "../../../operations/status/
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
 import { probeHosts } from "../../../operations/status/probe-hosts.ts";
+import { explainStatus } from "../../../operations/status/explain-status.ts";
+import { printHistory } from "../../../operations/status/print-diagnoses.ts";
 import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/status/print-status.ts";
@@ -47,6 +49,7 @@ export const status: CliCommand = {
       .addOption(repeatable("--node <selector>", "query only these nodes, and show their details (repeatable)"))
       .option("--from <dir>", "compare with files collected from the hosts instead of querying the services")
       .option("--ssh", "check health and files on the hosts, through your ssh")
+      .option("--history", "list who has changed which settings; implies --ssh")
       .option("--watch", "refresh every 5 seconds; if the output is not a terminal, print only changes")
       .option("--save <dir>", "update the state file of this output directory, for the next plan")
       .addOption(new Option("--timeout <seconds>", "timeout for each request").default("2"))
@@ -58,13 +61,15 @@ export const status: CliCommand = {
     withExamples(command, {
       "mesosc status cluster.mesos": "query all services on the ports in the cluster file",
       "mesosc status cluster.mesos --node slave7": "show everything that one node's services report",
-      "mesosc status cluster.mesos --ssh --sudo": "check health, files and processes from the hosts themselves",
+      "mesosc status cluster.mesos --ssh --sudo": "check the hosts themselves, and see why a service is down",
       "mesosc status cluster.mesos --from nodes/": "detect drift in files from `mesosc import --collector`",
       "mesosc status cluster.mesos --watch": "monitor the cluster continuously",
       "mesosc status cluster.mesos --format prometheus": "print metrics for the textfile collector",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
+  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags: given }): Promise<ExitCode> {
+    const hasHistory = given["history"] === true;
+    const flags = hasHistory ? { ...given, ssh: true } : given;
     const milliseconds = timeoutIn(flags);
     rejectConflicts(flags);
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
@@ -86,7 +91,9 @@ export const status: CliCommand = {
         const hosts = await collectNodes(selected, { cluster, targets }, sessions, ssh, shell);
         const reached = selected.filter(({ name }) => hosts.hosts.has(name));
         const relays = new Map(reached.map((node) => [node, relayTo(node, sessions, ssh)]));
-        return assess(await probeHosts(inspectHosts(cluster, hosts, nodes, identity), relays, milliseconds));
+        const probed = await probeHosts(inspectHosts(cluster, hosts, nodes, identity), relays, milliseconds);
+        const request = { reached: new Set(hosts.hosts.keys()), hasHistory, seconds: ssh.deadline };
+        return assess(await explainStatus(probed, request, sessions));
       }
       if (from === undefined) return assess(await probeCluster(cluster, nodes, milliseconds, identity));
       return assess(inspectHosts(cluster, await hostsIn(from, shell, cluster, targets), nodes));
@@ -158,7 +165,8 @@ function report(
     messages.write(printNotCompared(found));
   } else {
     const details = scope === "nodes" ? printDetails(found, results.palette) : "";
-    results.write(details + printStatus(found, results.palette));
+    const history = found.history === undefined ? "" : printHistory(found.history, results.palette);
+    results.write(history + details + printStatus(found, results.palette));
   }
   const output = single(flags, "save");
   // Read after printing the results: a corrupt state file is an error, but must not hide the health of the cluster.

@@ -24,7 +24,7 @@ judge_files() {
 # The check must not hold the locks of a script that was killed.
 load_selection() {
   read -r loadable _ _ load_problem < <(load_version=$version load_files "$zxid" "$extent" "$@" 6>&- 7>&-)
-  [ "$loadable" != yes ] || load_problem=""
+  case $loadable in yes) load_problem="" ;; limited) loadable=unknown ;; esac
 }
 
 # Sets `loadable` and `load_problem` for the archive $1, whose metadata is in `properties`.

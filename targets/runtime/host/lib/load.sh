@@ -2,7 +2,8 @@
 #
 # Both functions print one line, `VERDICT ZXID TIME REASON`:
 #
-#   VERDICT   `yes` if a server would start with an unbroken history, `no` if it would fail or silently lack transactions, or `unknown`
+#   VERDICT   `yes` if a server would start with an unbroken history, `no` if it would fail or silently lack transactions,
+#             `limited` if only jute.maxbuffer keeps it from starting, or `unknown`
 #   ZXID      the last transaction that was loaded, such as 0x10000004e, or `-`
 #   TIME      of that transaction, in seconds since 1970; 0 if the logs have none after the snapshot
 #   REASON    a clause for the operator
@@ -45,9 +46,17 @@ link_and_load() {
   if [[ $result == *digest* ]]; then
     result=$(run_load_check US-ASCII | grep ^yes || echo "$result")
   fi
+  if [[ $result =~ ^no\ .*Unreasonable\ length\ =\ ([0-9]{1,9}), ]]; then result=$(without_limit "${BASH_REMATCH[1]}" || echo "$result"); fi
   echo "$result"
   # The trap needs the local variable.
   exit
+}
+
+# An entry of $1 bytes exceeds jute.maxbuffer. Fails unless the data loads with a higher limit.
+without_limit() {
+  local result
+  result=$(load_options=${load_options:+$load_options$'\n'}-Djute.maxbuffer=1000000000 run_load_check UTF-8) && [[ $result != no* ]] &&
+    echo "limited - 0 the data isn't damaged, but has an entry of $1 bytes, so set \`jute.maxbuffer = $((($1 >> 20) * 2 + 2))MB\` in the ensemble"
 }
 
 # The running server comes first: the check gets half of the available memory, low priorities, and is the OOM killer's choice.

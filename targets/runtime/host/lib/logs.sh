@@ -16,12 +16,14 @@ recent_log() (
   for log in $(log_files); do [ ! -s "$log" ] || [ "$(stat -c %Y "$log")" -lt "$1" ] || tail -n 200 "$log"; done
 )
 
-# Whether the messages on standard input show corrupt data. The daemons report a problem of the host in the same words.
+# Whether the messages on standard input show corrupt data. The daemons report a problem of the host in the same words, and
+# ZooKeeper an entry beyond jute.maxbuffer. The length in a damaged entry is usually negative or far greater.
 shows_corruption() (
   messages=$(cat)
   [ -n "${log_corruption-}" ] || return
   [ "$(printf '%s\n' "$messages" | grep -cE -e "$log_corruption")" -gt 0 ] &&
-    [ "$(printf '%s\n' "$messages" | grep -cE 'Permission denied|No space left|Read-only file system|Too many open files|OutOfMemoryError:')" = 0 ]
+    [ "$(printf '%s\n' "$messages" | grep -cE 'Permission denied|No space left|Read-only file system|Too many open files|OutOfMemoryError:')" = 0 ] &&
+    [ "$(printf '%s\n' "$messages" | grep -cE 'Unreasonable length = [0-9]{1,8}$')" = 0 ]
 )
 
 # Whether the service is down, and has logged that the data in the directory $1 is corrupt. The log may be about earlier data: a

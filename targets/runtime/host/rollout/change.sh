@@ -173,7 +173,10 @@ put_in_place() {
 
 # Some stop commands only send a signal.
 await_free_port() {
-  as_deployed is_port_freed_within 60 || { echo "$service was stopped, but its $(as_deployed describe_port_holder)."; return 1; }
+  ! as_deployed is_port_freed_within 60 || return 0
+  echo "The stop command of $service has failed to end its daemon: its $(as_deployed describe_port_holder)."
+  echo "To see why, run \`service $service stop\` on this host, and read \`$(log_command)\`. If the command can't be repaired, end that process."
+  return 1
 }
 
 is_port_freed_within() {

@@ -37,6 +37,7 @@ as_deployed() {
 
 # Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/facts/facts.py reads them.
 #   problem TEXT                    the facts can't be gathered
+#   unwritable                      that problem is a full or read-only disk
 #   locked TIME HOLDER AGE          another run has the lock, and renewed it this many seconds ago
 #   released HOLDER                 that run has ended, but may have left its lock on another host
 #   same SERVICE                    its files are in sync with the cluster file
@@ -96,7 +97,7 @@ gather() {
     esac
     shift 5
   done
-  [ -z "$busy" ] || echo "problem an earlier run is still changing a service. Try again when it has finished."
+  [ -z "$busy" ] || echo "problem $(describe_busy)"
   list_obstacles
   if [ -e "$records" ]; then
     cd "$records" || exit

@@ -52,6 +52,7 @@ for_lock() {
   error=$("$@" 2>&1) && return
   rm -f "$records/rollout.part"
   echo "problem the lock in $records can't be written: ${error##*: }"
+  echo unwritable
   exit 1
 }
 

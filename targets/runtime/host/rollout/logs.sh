@@ -43,15 +43,20 @@ print_secrets() {
   printf %s "$secrets"
 }
 
-# The first errors since a position, or else the last messages. The first error is usually the cause of the others.
 first_errors() {
-  local messages
-  messages=$(log_since "$1" | grep -vE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' |
-    hide_secrets | cut -c 1-300)
-  # Mesos logs harmless failures while it starts, but marks the error that ends it.
-  grep -E -m 2 '^F[0-9]{4} |EXIT with status' <<<"$messages" && return
-  grep -iE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' -B 1 --no-group-separator <<<"$messages" ||
-    tail -n 8 <<<"$messages"
+  log_since "$1" | errors_in 1
+}
+
+# The first errors in the messages on standard input, each after $1 lines of context, or else the last messages. The first error
+# is usually the cause of the others.
+errors_in() {
+  local messages limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
+  messages=$(grep -avE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' \
+    -e "^$service\.service: (Main process|Control process|Failed with|Scheduled|Consumed)|^Failed to start $service\.service" | hide_secrets | cut -c 1-300)
+  # A running daemon logs many harmless failures. Mesos marks the error that ends it.
+  grep -aE -m 2 -e '^F[0-9]{4} |EXIT with status|mesosc: not starting' -e "$limits" -e 'Certificate(Expired|NotYetValid)Exception' <<<"$messages" && return
+  grep -aiE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' \
+    -e 'not found|No such file' -B "$1" --no-group-separator <<<"$messages" || tail -n $((1 + 7 * $1)) <<<"$messages"
 }
 
 # For a service that was healthy after this run's `change`, and has failed since.
@@ -63,4 +68,12 @@ errors_since_change() {
 
 print_logged() {
   first_errors "$1" | sed -n 's/^./logged &/p'
+  report_fact log "$(log_command)"
+}
+
+log_command() {
+  local log
+  if has_journal; then echo "journalctl -u $service -n 200"; return; fi
+  for log in $(log_files); do [ ! -e "$log" ] || break; done
+  echo "tail -n 200 $log"
 }

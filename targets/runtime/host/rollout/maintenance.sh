@@ -5,6 +5,7 @@
 #   SERVICE.stopped   `TIME USER REASON` while the service is out of service
 #   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/run/restart_progress.py
 #   maintenance.log   the output of the operator's last command
+#   maintenance.pid   its process, while it runs
 #: environment absence new_record progress server_line stopped_by
 #: reads outcome reached records service
 #: sets down_since service
@@ -40,13 +41,25 @@ run_command() {
   (trap - PIPE && cd / && exec env -u TMPDIR -u deployment -u holder -u imported -u permit -u progress -u unchecked setsid bash -c "$line") \
     </dev/null >maintenance.log 2>&1 9>&- &
   child=$!
+  echo "$child $(start_time_of "$child")" 2>/dev/null >maintenance.pid
   while kill -0 "$child" 2>/dev/null; do holds_lock; sleep 0.5; done
+  rm -f maintenance.pid
   wait "$child"
   status=$?
   if [ $status = 0 ]; then record_progress ran; return; fi
   echo "The command has failed with exit status $status."
   explain_if_any "The end of $records/maintenance.log:" "$(tail -n 20 maintenance.log | cut -c 1-300)"
   exit 4
+}
+
+# For a host on which `is_busy` holds.
+describe_busy() {
+  local pid started
+  if read -r pid started 2>/dev/null <"$records/maintenance.pid" && [ "$(start_time_of "$pid")" = "$started" ]; then
+    echo "the command of \`mesosc restart --run\` is still running, as $(describe_process "$pid"). Wait for it, or end it there with \`kill -- -$pid\`."
+  else
+    echo "an earlier run is still changing a service. Wait until it has finished."
+  fi
 }
 
 retire_agent() {
@@ -131,7 +144,7 @@ start_and_await() {
   is_running || refusal=$(start_or_explain) || is_running || outcome="It could not be started.${refusal:+ $refusal}"
   if [ -n "$outcome" ] || ! await "$1"; then
     echo "$service is not healthy. $outcome"
-    explain_if_any "Its first errors:" "$(first_errors "$since")"
+    print_logged "$since"
     exit 3
   fi
   report_process "$reached"

@@ -31,8 +31,9 @@ require_loadable() {
   read -r verdict _ _ reason < <(load_verdict "$snapshots$staged" "$logs$staged" "$(staged_property zxid)")
   if [ "$verdict" = unknown ] && [ "$(staged_property loadable)" = no ]; then verdict=no reason=$(staged_property load_problem); fi
   [ "$verdict" != yes ] || return 0
-  [ "$verdict" = no ] || { echo "unverified $reason"; return; }
+  [ "$verdict" != unknown ] || { echo "unverified $reason"; return; }
   remove_staged
+  [ "$verdict" != limited ] || refuse_restore "ZooKeeper couldn't start with the backup: $reason."
   echo "unloadable $reason"
   remember_unloadable
   refuse_restore "ZooKeeper can't load the backup: $reason."

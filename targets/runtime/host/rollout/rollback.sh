@@ -3,18 +3,18 @@
 #: reads advice before directories former fresh outcome problem records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
-advice="Correct the cluster file or the host."
+advice=""
 
 # Rolls back a service that isn't healthy with its new files, and exits.
 fail_and_roll_back() {
   local status=1
   has_taken_over
   echo "$service is not healthy with its new files. $outcome"
-  explain_if_any "Its first errors:" "$(first_errors "$since")"
+  print_logged "$since"
   roll_back || status=3
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
   if { [ $status = 3 ] || ! is_healthy "$before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
-  else echo "$advice"
+  elif [ -n "$advice" ]; then echo "$advice"
   fi
   exit $status
 }

@@ -92,6 +92,10 @@ class Cluster:
         """Those on which the service is known to be healthy."""
         return [host for host in hosts if self.report(host, service).is_serving]
 
+    def voter_reports(self, group: Group) -> dict[str, Report]:
+        unreached = Report("unreachable")
+        return {host: self.report(host, group.service) if host in self.reached else unreached for host in group.voters}
+
     def data_order(self, group: Group) -> DataOrder:
         return DataOrder(
             self.ownership.owner, group, {host: self.report(host, group.service) for host in group.members}

@@ -8,8 +8,6 @@ from ..base.wording import listed
 from ..facts.report import Report
 from ..inputs.plan import Group
 
-POSSIBLE_LOSS = "If a majority of the masters has lost its log or its host for good, [[restore_log]]."
-
 
 def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
     """Empty unless the masters in `reports` that have no log are too many for a quorum."""

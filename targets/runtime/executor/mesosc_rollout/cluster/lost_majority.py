@@ -9,7 +9,6 @@ from ..facts.report import Report
 from ..inputs.plan import Group
 
 WAY_OUT = "[[restore]]. It lists every copy of the data, and recommends the one that loses the fewest writes."
-POSSIBLE_LOSS = f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
 
 
 def is_ensemble(group: Group) -> bool:
@@ -26,6 +25,17 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
         f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "
         f"If a disk is only missing, put it back. Otherwise, {WAY_OUT}"
     )
+
+
+def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: Collection[str] = ()) -> str:
+    """Members that are only down are no reason to restore. `damaged` has further members whose data is known to be unusable."""
+    unusable = {*damaged, *without_data(reports)}
+    unusable.update(host for host, each in reports.items() if not each.is_reached or each.data == "unmounted")
+    if 2 * len(unusable.intersection(reports)) < len(reports):
+        return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
+    if group.is_registrar:
+        return "If a majority of the masters has lost its log or its host for good, [[restore_log]]."
+    return f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
 
 
 def without_data(reports: Mapping[str, Report]) -> list[str]:

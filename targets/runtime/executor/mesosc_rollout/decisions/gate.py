@@ -159,10 +159,10 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         # A member that rejects the credentials runs, so only its data can be in doubt.
         running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
         suspects = [host for host in members if host in turn.damaged or host not in running]
-        has_majority = not members or 2 * len(suspects) < len(members)
+        if members and 2 * len(suspects) >= len(members):
+            refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.damaged)}"
         recovery = lost_logs if turn.group.is_registrar else lost_majority
-        advised = refusal if has_majority else f"{refusal}\n{recovery.POSSIBLE_LOSS}"
-        return recovery.certain_loss(turn.group, reports) or advised
+        return recovery.certain_loss(turn.group, reports) or refusal
     return None
 
 

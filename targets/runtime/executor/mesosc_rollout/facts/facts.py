@@ -68,6 +68,8 @@ class Facts:
     """Why the connection failed. Then nothing else is known."""
     problem: str = ""
     """Why the facts are incomplete, although the host was reached."""
+    is_unwritable: bool = False
+    """Whether that problem is a full or read-only disk."""
     machine: str = ""
     """The same at all addresses of a host, and different on all other hosts."""
     lock: Lock | None = None
@@ -144,7 +146,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         return {each.name: each for each in map(Record.parse, filter(None, words_after(keyword, lines)))}
 
     for problem in words_after("problem", lines):
-        return Facts(problem=f"{host}: {problem}")
+        return Facts(problem=f"{host}: {problem}", is_unwritable="unwritable" in lines)
     if "end" not in lines:
         return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
     try:

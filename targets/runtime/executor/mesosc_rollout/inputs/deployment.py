@@ -38,6 +38,8 @@ class Deployment(NamedTuple):
     """A digest of the changes to clients that the end of the rollout lists. A run inherits it from an unfinished one."""
     awaited_clients: bool = False
     """Whether it has paused for the clients, or an earlier run with its goal has paused or finished."""
+    changes: str = ""
+    """The changed settings, as `mesosc plan` shows them, separated by tabs."""
     confirmed: str = ""
     """Digests of the changes to clients that the operator has confirmed for its goal, separated by spaces."""
 
@@ -67,7 +69,8 @@ class Deployment(NamedTuple):
         try:
             _, cluster, run, outcome, details = line.split(" ", 4)
             # Version 0.6 doesn't record why it has paused.
-            fields: dict[str, object] = {"client_advice": "", "awaited_clients": outcome == "paused", "confirmed": ""}
+            fields: dict[str, object] = {"awaited_clients": outcome == "paused"}
+            fields.update(client_advice="", changes="", confirmed="")
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))

@@ -225,6 +225,7 @@ class Plan:
     groups: tuple[Group, ...]
     outline: Sequence[OutlineStep]
     client_changes: tuple[PlannedClientChange, ...] = ()
+    changed_settings: Sequence[str] = ()
     mesosc: str = ""
     installs: bool = False
 
@@ -265,5 +266,6 @@ class Plan:
             steps=tuple(map(Step.parse, plan["steps"])),
             groups=tuple(Group.parse(group, plan["registrar"]) for group in plan["groups"]),
             outline=plan["outline"],
+            changed_settings=plan.get("changedSettings", ()),
             client_changes=tuple(plan.get("clientChanges", ())),
         )

@@ -114,6 +114,7 @@ class PlannedGroup(_PlannedGroup):
 class _PlanFile(TypedDict, total=False):
     install: bool
     clientChanges: list[PlannedClientChange]
+    changedSettings: list[str]
 
 
 class PlanFile(_PlanFile):
@@ -427,7 +428,18 @@ class Decision(TypedDict):
     value: str
 
 
-class EndEvent(TypedDict):
+class LoggedErrors(TypedDict):
+    host: str
+    service: str
+    lines: list[str]
+    command: str
+
+
+class _EndEvent(TypedDict, total=False):
+    logged: LoggedErrors
+
+
+class EndEvent(_EndEvent):
     type: EndEventType
     outcome: EndEventOutcome
     summary: list[str]

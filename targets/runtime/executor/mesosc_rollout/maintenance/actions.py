@@ -19,7 +19,7 @@ from ..run.run import Done
 from ..run.task import Result, Task
 from ..steps.batch import Batch
 from ..steps.step_tasks import STOP_SECONDS, retirement
-from .maintenance_survey import drop_unrelated_findings
+from .maintenance_survey import USE_REBOOT, drop_unrelated_findings, may_reboot
 
 
 def pass_gates(task: Task) -> Result:
@@ -45,7 +45,10 @@ def run_command(task: Task) -> Result:
     except UnreachableError as error:
         raise RolloutError(
             f"The command on {host.name} has no result ({error}), and may still be running. Its output is in "
-            f"/var/lib/mesosc/maintenance.log there. The limit is {timeout} s ([[variable run_timeout]])."
+            f"/var/lib/mesosc/maintenance.log there. The limit is {timeout} s ([[variable run_timeout]]).",
+            next_step=USE_REBOOT
+            if may_reboot(run)
+            else f"wait until the command has ended on {host.name}, and [[again]].",
         ) from error
     seconds = run.controller.now() - began
     # A running service outlives the removal of its software.
@@ -168,7 +171,8 @@ def _checked(task: Task, reply: Reply) -> Reply:
         reply.status == UNHEALTHY and run.cluster.facts_of(host).files.get(run.step(task.step).service) != "same"
     )
     next_step = "[[rollout]], because its files are out of date. Then [[again]]." if is_outdated else ""
-    raise RolloutError(f"{host}: " + ("\n".join(reply.lines) or f"exit status {reply.status}"), next_step=next_step)
+    messages = task.host.note_logged(run.step(task.step).service, reply.lines)
+    raise RolloutError(f"{host}: " + ("\n".join(messages) or f"exit status {reply.status}"), next_step=next_step)
 
 
 def _finish(task: Task, began: float, reply: Reply) -> Result:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
@@ -21,6 +22,7 @@ from ..stages.survey import rollout_of
 from ..steps.forecast import first_refusal
 
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
+USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
 END = Step("stop")
 """Without a step after them, the last hosts would get a rollout's final health check, which requires every service."""
 
@@ -43,6 +45,10 @@ def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:
         results, facts = run.preflight.get(host), run.cluster.facts_of(host)
         if results and (host not in starting or not {"new", "changed"}.isdisjoint(facts.files.values())):
             run.preflight.put(replace(results, findings=()), host)
+
+
+def may_reboot(run: Run) -> bool:
+    return bool(re.search(r"\b(reboot|shutdown|kexec|init 6)(?![\w-])", run.maintenance["run"]))
 
 
 def _forecast(run: Run) -> list[str]:
@@ -145,6 +151,8 @@ class _Survey:
         if not steps and not finished:
             raise RolloutError("\n".join(["None of the selected services can be restarted.", *self.warnings]))
         self._require_harmless(steps)
+        if may_reboot(self.run):
+            self._require_no_own_reboot(_hosts_of(steps))
         if is_for_hosts:
             self._maintain_hosts(steps)
         for step in () if is_for_hosts else steps:
@@ -162,6 +170,12 @@ class _Survey:
         if finished and not steps:
             text = "records: mark the restart as finished"
             self.entries.append(review.Entry("record", "records", tuple(sorted(selected)), text))
+
+    def _require_no_own_reboot(self, hosts: Sequence[str]) -> None:
+        """A command that reboots its host never has a result, so each attempt would reboot the same host again."""
+        self.warnings.append(f"If the command reboots the host, {USE_REBOOT}")
+        for host in [host for host in hosts if restart_progress.has_rebooted(self.run, host, "running")]:
+            raise RolloutError(f"{host} has rebooted while the command ran.", next_step=USE_REBOOT)
 
     def _maintain_hosts(self, steps: Sequence[Step]) -> None:
         """The hosts that only have agents come last, in batches."""

@@ -8,7 +8,7 @@ from ..base.advice import offer
 from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import listed
-from ..cluster import lost_logs, lost_majority
+from ..cluster import lost_majority
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
 from ..run import schedule
@@ -61,7 +61,7 @@ def _recoveries(run: Run) -> list[str]:
     advice = []
     for group in [group for group in run.plan.groups if group.voters]:
         if len(run.cluster.serving(group.service, group.voters)) < group.quorum:
-            advice.append((lost_logs if group.is_registrar else lost_majority).POSSIBLE_LOSS)
+            advice.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
     return advice[:1]
 
 

@@ -26,7 +26,7 @@ def note(run: Run, host: str, data: Origin, lines: Sequence[str]) -> list[str]:
     failure = StartFailure(host, data, "".join(words_after("cause", lines)), words_after("logged", lines))
     if failure.cause or failure.logged:
         _failures(run).put(failure, f"{host} {data}")
-    return [line for line in lines if not line.startswith(("cause ", "logged "))]
+    return [line for line in lines if not line.startswith(("cause ", "logged ", "report "))]
 
 
 def has_cause(run: Run, cause: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ..base.wording import listed
 from ..decisions.bundles import around, describe_done, describe_planned
-from ..run import clients, history, removals, review, schedule
+from ..run import clients, history, removals, review, schedule, stopped
 from ..run.run import ROLLBACK, Run
 from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
 from ..steps import backup_tasks, boot, software_tasks
@@ -14,7 +14,7 @@ def describe(run: Run) -> Account:
     if run.is_check_mode and not run.has_failed:
         todo = review.lines(run, "Would do")
         return Account(
-            [*(todo or ["No changes."]), *clients.planned_lines(run), *run.rollout.refusal],
+            [*(todo or [stopped.deferred(run) or "No changes."]), *clients.planned_lines(run), *run.rollout.refusal],
             would_change=_has_changes(run),
         )
     pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
@@ -33,7 +33,6 @@ def _failed(run: Run) -> list[str]:
     return [
         title,
         *failure_lines(run),
-        *_logged_errors(run),
         *_completed(run),
         *_not_rolled_back(run),
         *_not_resynced(run),
@@ -51,7 +50,8 @@ def _paused(run: Run, pending: list[int]) -> list[str]:
 
 
 def _finished(run: Run) -> list[str]:
-    title = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else "No changes."
+    finished = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else ""
+    title = " ".join(filter(None, [finished, stopped.deferred(run)])) or "No changes."
     health = [] if run.final_health.names() else review.health_lines(run)
     return [title, *_completed(run), *health, *clients.final_lines(run), *history.inherited_advice(run)]
 
@@ -83,13 +83,6 @@ def _completed(run: Run) -> list[str]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
     lines = [*software_tasks.describe_done(run), *around(lines, run.finished_bundles(), describe_done)]
     return [*lines, *replaced_lines(run), *removals.describe(run)]
-
-
-def _logged_errors(run: Run) -> list[str]:
-    """The members of a group usually fail for one reason, so the first of them is enough."""
-    for host, (service, lines) in sorted(run.logged_errors.all().items()):
-        return [f"The first errors of {service} on {host} since its restart:", *(f"  {line}" for line in lines)]
-    return []
 
 
 def _not_rolled_back(run: Run) -> list[str]:

@@ -82,6 +82,8 @@ def begin(run: Run, steps: Sequence[str]) -> None:
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
     if not run.is_check_mode:
         own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
+        changes = "\t".join(map(_printable, run.plan.changed_settings if run.scope.operation == "rollout" else ()))
+        own = own._replace(changes=changes if len(changes) <= 1000 else f"{changes[:1000]}…")
         run.deployment.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
 
 

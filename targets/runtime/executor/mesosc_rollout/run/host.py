@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from ..base.errors import RolloutError, UnreachableError
@@ -14,6 +15,7 @@ from ..facts.findings import Results, parse_requirements, parse_results
 from ..facts.report import Report, parse_report, words_after
 from ..facts.roster import NoRoster, Roster, parse_roster
 from ..inputs.scripts import ANY_SERVICE, node_file
+from ..inputs.types_generated import LoggedErrors
 from .connection import Command, Connection, Reply
 from .run import Run
 
@@ -97,12 +99,15 @@ class Host:
 
     def note_errors(self, service: str) -> None:
         """For the summary: the first errors in the log of a service since this run has restarted it."""
-        try:
-            reply = self.call(service, "errors_since_change")
-        except UnreachableError:
-            return
-        if lines := words_after("logged", reply.lines):
-            self.run.logged_errors.put((service, lines), self.name)
+        with suppress(UnreachableError):
+            self.note_logged(service, self.call(service, "errors_since_change").lines)
+
+    def note_logged(self, service: str, lines: Sequence[str]) -> list[str]:
+        """Stores the logged errors in a command's output for the summary, and returns the messages for the operator."""
+        for command in words_after(f"report {service} log", lines) if self.run.logged_errors.get() is None else ():
+            errors = LoggedErrors(host=self.name, service=service, lines=words_after("logged", lines), command=command)
+            self.run.logged_errors.put(errors)
+        return [line for line in lines if line and not line.startswith(("logged ", "report ", "backup "))]
 
     def disrupt(self, permit: Permit, command: Command) -> Reply:
         """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""

@@ -67,11 +67,11 @@ def _unfinished(marks: Sequence[Mark], now: int) -> list[Mark]:
     return own if is_open else []
 
 
-def has_rebooted(run: Run, host: str) -> bool:
-    """Whether an earlier run has rebooted the host."""
+def has_rebooted(run: Run, host: str, phase: str = "rebooting") -> bool:
+    """Whether the host has rebooted in this phase of an earlier run."""
     facts = run.cluster.facts_of(host)
     mark = current(run).mark(facts)
-    return mark.phase == "rebooting" and mark.boot != facts.machine.rpartition(" ")[2]
+    return mark.phase == phase and mark.boot != facts.machine.rpartition(" ")[2]
 
 
 def _table(run: Run) -> Table[Progress]:

@@ -21,7 +21,7 @@ from ..facts.roster import Roster
 from ..inputs.deployment import Deployment
 from ..inputs.plan import Plan, Step
 from ..inputs.project import Project
-from ..inputs.types_generated import Maintenance, StartMessageOperation
+from ..inputs.types_generated import LoggedErrors, Maintenance, StartMessageOperation
 
 ROLLBACK = -1
 """The index of the step that rolls back a failed one."""
@@ -153,8 +153,8 @@ class Run:
         """The index of the step, and the service."""
         self.rolled_back: Table[bool] = Table(store, "rolled-back")
         """The hosts whose service was healthy before the failed step, and has its previous files again."""
-        self.logged_errors: Table[tuple[str, Sequence[str]]] = Table(store, "logged-errors")
-        """By host: a service that has failed after a successful restart, and the errors in its log."""
+        self.logged_errors: Table[LoggedErrors] = Table(store, "logged-errors")
+        """The members of a group usually fail for one reason, so this keeps the first of them."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
         self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
         """The overwritten files that mesosc didn't write, by host and service."""

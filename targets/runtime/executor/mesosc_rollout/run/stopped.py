@@ -25,6 +25,13 @@ def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
     return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items()]
 
 
+def deferred(run: Run) -> str:
+    """The sentence for a rollout whose changes wait for stopped services; empty if there are none."""
+    stopped = [member for group in run.plan.groups for member in run.cluster.members(group, members(run, group))]
+    waiting = [f"{each.group.service} on {each.host}" for each in stopped if each.files != "same"]
+    return f"The change of {listed(waiting)} is deferred: run `mesosc start`, and [[again]]." if waiting else ""
+
+
 def skip_warnings(run: Run, service: str, hosts: Sequence[str]) -> list[str]:
     advice = f"Skipped until you run {start_command(service, hosts)}."
     return [" ".join([*describe(run, service, hosts), advice])] if hosts else []

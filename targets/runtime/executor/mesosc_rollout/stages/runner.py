@@ -158,17 +158,18 @@ class Runner:
         )
         offers = [each for each in offers if not (self.scope.maintenance and each.variable in advice.DEPLOYING)]
         decisions = [Decision(question=each.question, variable=each.variable, value=each.value) for each in offers]
-        self.emit(
-            EndEvent(
-                type="end",
-                outcome=outcome,
-                summary=summary.text,
-                causes=failure_lines(run),
-                health=list(summary.health),
-                next=summary.next_step,
-                decisions=decisions,
-            )
+        end = EndEvent(
+            type="end",
+            outcome=outcome,
+            summary=summary.text,
+            causes=failure_lines(run),
+            health=list(summary.health),
+            next=summary.next_step,
+            decisions=decisions,
         )
+        if logged := run.logged_errors.get():
+            end["logged"] = logged
+        self.emit(end)
 
     def _outcome(self, run: Run, *, has_failed: bool) -> EndEventOutcome:
         if self.is_outdated:

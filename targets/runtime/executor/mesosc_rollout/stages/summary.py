@@ -80,7 +80,12 @@ def warning_lines(run: Run) -> list[str]:
 def failure_lines(run: Run) -> list[str]:
     failures = sorted(run.failures.all().values(), key=lambda each: each.time)
     # The hosts of a batch can fail for one reason.
-    return [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+    lines = [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+    logged = run.logged_errors.get()
+    if failures and logged and logged["lines"]:
+        lines.append(f"The first errors of {logged['service']} on {logged['host']} since its restart:")
+        lines += [f"  {line}" for line in logged["lines"]]
+    return lines
 
 
 def elapsed_seconds(run: Run) -> int:

@@ -74,6 +74,11 @@ def _inspect_hosts(run: Run) -> None:
 def _require_usable_hosts(cluster: Cluster) -> None:
     if cluster.reached.isdisjoint(cluster.plan.nodes):
         raise RolloutError("No host can be reached.")
+    for host in [host for host, each in cluster.facts.items() if each.is_unwritable]:
+        gone = flag("gone", cluster.plan.address(host))
+        way_out = f"power it off, remove or replace its node in the cluster file, and [[rollout]] with {gone}"
+        next_step = f"repair the disk of {host}, and [[again]]. To give up that host instead, {way_out}"
+        raise RolloutError(cluster.facts[host].problem, next_step=next_step)
     locks = [each.lock.describe(host) for host, each in cluster.facts.items() if each.lock]
     problems = [each.problem for each in cluster.facts.values() if each.problem]
     for problem in [*locks, *problems, *conflicts(cluster.plan, cluster.facts, cluster.ownership)]:

@@ -364,17 +364,18 @@ def _failure(
     services = ",".join(problems) or "SERVICE"
     advice = (
         f"Repair or start the service. {flag('restart', services)} restarts it on one host at a time, "
-        f"and {flag('full_restart', services)} on all hosts at once, if none of them is healthy. "
-        "If a member's data is damaged, see `mesosc explain resync`."
+        f"and {flag('full_restart', services)} on all hosts at once, if none of them is healthy."
     )
-    if _ensembles_without_quorum(checkpoint.run):
-        advice += f"\n{lost_majority.POSSIBLE_LOSS}"
+    without_quorum = _ensembles_without_quorum(checkpoint.run)
     has_zookeeper = not any(
         each.voters and not each.is_registrar and each.service in problems for each in checkpoint.run.plan.groups
     )
     if has_zookeeper and _lacks_masters(checkpoint.run):
-        advice += f"\n{lost_logs.POSSIBLE_LOSS}"
-    return RolloutError("\n".join(["Some services have the planned files, but are not healthy.", *lines, advice]))
+        masters = checkpoint.run.plan.masters
+        without_quorum.append((masters, checkpoint.run.cluster.voter_reports(masters)))
+    lines += [advice, *(lost_majority.advice_without_quorum(*each) for each in without_quorum)]
+    title = "Some services have the planned files, but are not healthy."
+    return RolloutError("\n".join([title, *lines]), next_step="run `mesosc status --ssh`, which shows why.")
 
 
 def _lacks_masters(run: Run) -> bool:

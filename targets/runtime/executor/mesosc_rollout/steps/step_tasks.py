@@ -8,7 +8,7 @@ from collections.abc import Callable
 from ..base.advice import offer
 from ..base.errors import RolloutError
 from ..base.store import Table
-from ..cluster import lost_logs, lost_majority
+from ..cluster import lost_majority
 from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from ..inputs.kinds import TaskName
@@ -166,14 +166,15 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     now = run.controller.now()
     backup_tasks.record(task, reply.lines)
     report = parse_report(step.service, reply.lines, now)
-    messages = [line for line in reply.lines if line and not line.startswith(("report ", "backup "))]
+    messages = host.note_logged(step.service, reply.lines)
     if f"report {step.service} backup-failed" in reply.lines:
         messages.append(backup_tasks.skip_advice(host.name))
     if f"report {step.service} corrupt" in reply.lines:
         # The change isn't at fault, so the other hosts keep it.
         advice = f"Its data is corrupt. To copy it from the other members, add {offer('resync', host.name)}"
         if permit.is_group_down:
-            advice += f"\n{(lost_logs if batch.group.is_registrar else lost_majority).POSSIBLE_LOSS}"
+            reports = run.cluster.voter_reports(batch.group)
+            advice += f"\n{lost_majority.advice_without_quorum(batch.group, reports, [host.name])}"
         raise RolloutError(f"{host.name}: " + "\n".join([*messages, advice]))
     if (
         reply.status in (ROLLED_BACK, BROKEN)
@@ -226,7 +227,7 @@ def _restart_retained(task: Task, batch: Batch, permit: gate.Permit, name: str, 
     reply = task.host.disrupt(permit, Command(ANY_SERVICE, words, variables, STOP_SECONDS + run.options.timeout))
     if reply.status != 0:
         advice = f"Repair it, or stop {batch.step.service} there to continue with a full restart. Then [[recompile]]."
-        raise RolloutError(f"{task.host.name}: " + "\n".join([*reply.lines, advice]))
+        raise RolloutError(f"{task.host.name}: " + "\n".join([*task.host.note_logged(words[1], reply.lines), advice]))
     now = run.controller.now()
     return Done(now, batch.turn, parse_report(batch.step.service, reply.lines, now)), []
 

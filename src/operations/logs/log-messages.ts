@@ -1,10 +1,10 @@
 // Looks up the error messages of daemons and clients, by log line or by the diagnostic code that detects their cause.
 import { getSystemErrorMap } from "node:util";
-import { groupBy } from "../../../../support/group-by.ts";
-import { memoizeText } from "../../../../support/memoize.ts";
-import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
-import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
-import type { ClientFacts, DaemonTarget } from "../../../../compiler/targets/target.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { memoizeText } from "../../support/memoize.ts";
+import { capitalize } from "../../compiler/diagnostics/wording.ts";
+import type { MessageFacts } from "../../compiler/catalog/message.ts";
+import type { ClientFacts, DaemonTarget } from "../../compiler/targets/target.ts";
 
 /** A message and the daemon or client that prints it. */
 export interface LogMessage {
@@ -36,6 +36,24 @@ export function messagesLike(
   const ofDaemons = daemonMessagesLike(text, daemons);
   if (literal.length === 0) return ofDaemons;
   return [...likelyCauses(literal, text), ...ofDaemons.filter(isLiteral)];
+}
+
+/** The message in the first line that has one, if it matches literally: a similar message is no evidence of a cause. */
+export function firstKnownMessage(
+  lines: readonly string[],
+  daemon: DaemonTarget,
+): { readonly line: string; readonly facts: MessageFacts } | undefined {
+  const found = lines.flatMap((line) => {
+    const literal = all([daemon]).filter(({ facts }) => contains(line, facts.text));
+    const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
+    return likelyCauses(longestFirst, lines.join("\n")).map(({ facts }) => ({ line, facts }));
+  });
+  return found.find(({ facts }) => facts.help !== undefined) ?? found[0];
+}
+
+/** The remedy in complete sentences, without the final period. Only evidence about the data justifies its `recovery`. */
+export function remedyIn({ help, codes: [code] = [] }: MessageFacts): string | undefined {
+  return help ?? (code === undefined ? undefined : `See \`mesosc explain ${code}\``);
 }
 
 /** Rare words weigh more: "address already in use" is generic, while "myid" is specific. */

@@ -1,0 +1,135 @@
+// Determines why a service is unhealthy or has crashed, from its host's report.
+import { constants } from "node:os";
+import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { majority } from "../../compiler/model/voters.ts";
+import { firstKnownMessage, remedyIn } from "../logs/log-messages.ts";
+import type { HostReport } from "./host-report.ts";
+import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "./status.ts";
+
+/** Older crashes of a healthy service aren't reported. */
+export const recentHours = 24;
+/** In seconds. An unhealthy service that has run for less time since a crash is in a crash loop. */
+const loopSeconds = 120;
+
+type Finding = Pick<Diagnosis, "cause" | "remedy"> & Partial<Pick<Diagnosis, "error" | "hasLostData">>;
+type Facts = (keyword: string) => readonly string[];
+
+/** `peers` are the other services of its role. */
+export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus[], report: HostReport): Diagnosis {
+  const facts: Facts = (keyword) => report.after("report", status.service.desired.name, keyword);
+  // A service that restarts can be between its start and its process.
+  const events = facts("ended")
+    .map((line) => eventOf(line, report))
+    .filter(({ kind, ageSeconds }) => kind !== "started" || (ageSeconds ?? 0) > loopSeconds);
+  const crashes = events.filter(({ isCrash, ageSeconds }) => isCrash && (ageSeconds ?? 0) < recentHours * 3600);
+  const [uptimeSeconds = null] = facts("uptime").map(Number);
+  const [log = ""] = facts("log");
+  const isDown = status.probe.state === "down";
+  const isLooping = events.at(-1)?.isCrash === true && (uptimeSeconds ?? 0) < loopSeconds;
+  const isFailing = isHealthy(status) !== true && status.service.endpoint !== undefined;
+  const ended = (isDown ? events.at(-1) : isLooping || !isFailing ? crashes.at(-1) : undefined) ?? null;
+  const errors = [...(ended?.isCrash === true ? facts("crash-error") : []), ...facts("error")];
+  const known = { uptimeSeconds, crashes: crashes.length, ended, log, error: null, hasLostData: false };
+  if (status.stop !== undefined || (!isDown && !isFailing && ended === null))
+    return { ...known, cause: null, remedy: null };
+  const waiting = missingPeers(status, peers, facts);
+  if (waiting !== undefined) return { ...known, ...waiting, ended: null };
+  const finding =
+    hostProblem(status, facts) ??
+    (ended === null ? undefined : endProblem(ended, status)) ??
+    loggedProblem(errors, status) ??
+    unknownProblem(ended, errors);
+  return { ...known, ...finding };
+}
+
+/** See `list_ends` in diagnose.sh. */
+function eventOf(line: string, report: HostReport): RunEnd {
+  const [time, reported = "", value = ""] = line.split(" ");
+  const signal = Object.entries(constants.signals).find(([, number]) => String(number) === value)?.[0] ?? `SIG${value}`;
+  // Only systemd with cgroups v2 names the OOM killer itself.
+  const isOom = signal === "SIGKILL" && report.after("oom").some((each) => Math.abs(Number(each) - Number(time)) < 5);
+  const kind = reported === "signal" && isOom ? "oom" : reported;
+  const descriptions: Readonly<Record<string, string>> = {
+    oom: "killed by the kernel's OOM killer",
+    signal: `killed by ${signal}`,
+    status: `exited with status ${value}`,
+    stopped: "stopped",
+  };
+  const how = descriptions[kind] ?? "started, and nothing has recorded its end";
+  const ageSeconds = Number.isNaN(Number(time)) ? null : report.now - Number(time);
+  return { kind, how, ageSeconds, isCrash: kind !== "started" && kind !== "stopped" };
+}
+
+/** What the host itself shows is more reliable than a log, which a full disk also cuts off. */
+function hostProblem({ service, hasLoggedCorruption }: ServiceStatus, facts: Facts): Finding | undefined {
+  const [[data, directory], [disk, mount]] = [firstWords(facts("data")), firstWords(facts("disk"))];
+  const [intruder] = facts("intruder");
+  if (data === "unmounted") return { cause: `${directory} is not mounted`, remedy: `Mount ${directory}` };
+  if (disk === "full")
+    return { cause: `the file system ${mount} is full`, remedy: `Free space on ${mount}, or enlarge it` };
+  if (disk === "read-only")
+    return {
+      cause: `the file system ${mount} is read-only`,
+      remedy: "Check `dmesg` for disk errors, and repair or remount it",
+    };
+  if (data === "lost")
+    return {
+      cause: `its data in ${directory} is missing`,
+      remedy: "If a disk is only missing, put it back",
+      hasLostData: true,
+    };
+  if (intruder !== undefined)
+    return { cause: `its ${intruder}`, remedy: `Stop that process, or give ${service.desired.name} a different port` };
+  if (hasLoggedCorruption === true)
+    return {
+      cause: "it can't load its data",
+      remedy: "Check the disk",
+      error: facts("crash-error")[0] ?? null,
+      hasLostData: true,
+    };
+  return undefined;
+}
+
+/** The first word of the first line, and the rest. */
+function firstWords([line = ""]: readonly string[]): readonly [string, string] {
+  const [first = "", ...rest] = line.split(" ");
+  return [first, rest.join(" ")];
+}
+
+/** A voter that waits for others logs many errors, none of which is the cause. */
+function missingPeers({ probe }: ServiceStatus, peers: readonly ServiceStatus[], facts: Facts): Finding | undefined {
+  const unreached = new Map(facts("unreached").map((line) => firstWords([line])));
+  const missing = peers.filter(({ service }) => unreached.has(service.node.name));
+  const { length: voters } = [...peers, undefined].filter((peer) => peer?.service.member.observer !== true);
+  if (probe.state !== "starting" || voters - missing.length >= majority(voters)) return undefined;
+  const namesOf = (own: readonly ServiceStatus[]): string => formatList(own.map(({ service }) => service.node.name));
+  const running = missing.filter((peer) => peer.probe.state === "working" || peer.probe.state === "starting");
+  if (running.length === 0) return { cause: `it has no quorum without ${namesOf(missing)}`, remedy: null };
+  const ports = formatList([...new Set(unreached.values())]);
+  const cause = `the network: it can't connect to port ${ports} of ${namesOf(running)}, which ${running.length === 1 ? "is" : "are"} running`;
+  return {
+    cause,
+    remedy: "Check the routes and the firewalls between these hosts, for example with `nft list ruleset`",
+  };
+}
+
+function endProblem({ kind }: RunEnd, { service }: ServiceStatus): Finding | undefined {
+  if (kind === "stopped") return { cause: "it was stopped on its host, without `mesosc stop`", remedy: null };
+  if (kind !== "oom") return undefined;
+  const heap = service.member.role.target.java === undefined ? "" : ", or lower `jvm { heap }`";
+  return {
+    cause: "the host, or the service's control group, ran out of memory",
+    remedy: `Add memory, raise its \`MemoryMax\` if it has one${heap}`,
+  };
+}
+
+function loggedProblem(errors: readonly string[], { service }: ServiceStatus): Finding | undefined {
+  const found = firstKnownMessage(errors, service.member.role.target);
+  return found && { error: found.line, cause: found.facts.cause, remedy: remedyIn(found.facts) ?? null };
+}
+
+function unknownProblem(ended: RunEnd | null, [error]: readonly string[]): Finding {
+  const remedy =
+    ended?.kind === "signal" ? "Read its log. `dmesg` shows whether the kernel has killed it" : "Read its log";
+  return { error: error ?? null, cause: "unknown", remedy };
+}

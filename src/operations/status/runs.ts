@@ -1,0 +1,79 @@
+// The runs that the hosts have recorded, and what they have left unfinished. The executor's deployment.py writes the lines.
+import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { formatInstant } from "../../support/instant.ts";
+import { isObject, parseJson } from "../../support/json.ts";
+import { formatAgo } from "../backup/amounts.ts";
+import type { HostReport } from "./host-report.ts";
+import type { RecordedRun, Unfinished } from "./status.ts";
+
+/** As in the executor: after these times, a lock has expired, and a restart isn't resumed. */
+const [leaseSeconds, resumeSeconds] = [600, 6 * 24 * 3600];
+
+type Reports = ReadonlyMap<string, HostReport>;
+
+/** Oldest first. Only some hosts may have recorded the end of a run. */
+export function runsIn(reports: Reports, cluster: string): readonly RecordedRun[] {
+  const lines = new Set([...reports.values()].flatMap((report) => report.after("history")));
+  const runs = new Map<string, RecordedRun>();
+  for (const line of lines) {
+    const [, owner, maintenance, id = "", result = "", json = ""] =
+      /^1 (\S+?)(?:-[0-9a-f]{8})?(\.maintenance)? (\S+) (\w+) (.*)$/.exec(line) ?? [];
+    const fields = parseJson(json);
+    if (owner !== cluster || !isObject(fields) || (result === "started" && runs.has(id))) continue;
+    const text = (name: string): string => (typeof fields[name] === "string" ? fields[name] : "");
+    runs.set(id, {
+      time: formatInstant(1000 * (Number(fields["time"]) || 0)),
+      by: text("by"),
+      commit: text("commit") || null,
+      isMaintenance: maintenance !== undefined,
+      result,
+      changes: text("changes").split("\t").filter(Boolean),
+      steps: text("steps"),
+    });
+  }
+  return [...runs.values()].toSorted((left, right) => left.time.localeCompare(right.time));
+}
+
+export function unfinishedIn(reports: Reports, runs: readonly RecordedRun[], now: number): readonly Unfinished[] {
+  const linesOf = (keyword: string): readonly { readonly node: string; readonly line: string }[] =>
+    [...reports].flatMap(([node, report]) => report.after(keyword).map((line) => ({ node, line })));
+  const commands = linesOf("busy").map(({ node, line }): Unfinished => ({
+    kind: "command",
+    message: `On ${node}, ${line}`,
+  }));
+  const locks = linesOf("locked").map(({ node, line }) => {
+    const [, holder = "", age] = line.split(" ");
+    return { node, holder: holder.replace(/\/.*/, ""), age: Number(age) };
+  });
+  const held = [...groupBy(locks, ({ holder }) => holder)].map(([holder, own]): Unfinished => {
+    const age = Math.min(...own.map((each) => each.age));
+    const advice =
+      age > leaseSeconds
+        ? "The next run takes it over."
+        : "If that run was killed, add `--set unlock=true` to the next one.";
+    const nodes = joinNames(own.map(({ node }) => node));
+    return {
+      kind: "lock",
+      message: `${holder} holds the lock on ${nodes}, and was last active ${formatAgo(age)}. ${advice}`,
+    };
+  });
+  const open = [false, true].flatMap((isMaintenance): readonly Unfinished[] => {
+    const last = runs.findLast((run) => run.isMaintenance === isMaintenance && run.result !== "undone");
+    if (last === undefined || last.result === "finished") return [];
+    if (isMaintenance && now - Date.parse(last.time) > 1000 * resumeSeconds) return [];
+    return [{ kind: "run", message: describeOpenRun(last, held.length > 0) }];
+  });
+  return [...held, ...commands, ...open];
+}
+
+function describeOpenRun({ isMaintenance, by, time, result, steps }: RecordedRun, isLocked: boolean): string {
+  const state = result !== "started" ? `has ${result}` : isLocked ? "hasn't ended" : "was interrupted";
+  const command = isMaintenance ? "The same command resumes it." : "`mesosc apply` shows what is left.";
+  return `The ${isMaintenance ? "maintenance" : "rollout"} of ${formatTime(time)} by ${by} ${state} (${steps}). ${command}`;
+}
+
+/** `2026-12-21 14:05 UTC` */
+export function formatTime(instant: string): string {
+  return `${instant.slice(0, 16).replace("T", " ")} UTC`;
+}

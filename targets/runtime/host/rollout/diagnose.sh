@@ -1,0 +1,118 @@
+# Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/host-report.ts reads the lines.
+#: reads data port peers records service
+#: sets service
+
+# Besides the lines `locked` and `history` of `gather`, it prints the host's clock, the times at which the kernel's OOM
+# killer has struck, and what keeps the host busy. With the argument `all`, the history is complete.
+describe_host() {
+  local now clock
+  now=$(date +%s) clock=$(host_clock)
+  echo "now $now"
+  dmesg 2>/dev/null | awk -F '[][.]' -v boot=$((now - ${clock#* })) '/Killed process/ { printf "oom %d\n", boot + $2 }' | tail -n 100
+  cd "$records" 2>/dev/null || return 0
+  can_take_lock
+  ! is_busy 0 || echo "busy $(describe_busy)"
+  if [ "${1-}" = all ]; then cat history-* 2>/dev/null | sed 's/^/history /'; else list_history; fi
+}
+
+# diagnose SERVICE healthy|unhealthy: prints lines `report SERVICE …`:
+#
+#   uptime SECONDS
+#   ended TIME HOW       for its last runs, oldest first; see `list_ends`
+#   crash-error LINE     the first errors of the last run that has crashed
+#   log COMMAND
+#
+# For an unhealthy service, it adds `data` and `intruder` as in probe.sh, and:
+#
+#   error LINE           the first errors of its current run
+#   disk PROBLEM PATH    the file system of a data directory is `full` or `read-only`
+#   unreached NODE PORT  it can't connect to this voter
+diagnose() {
+  local now ends crash service=$1
+  now=$(process) ends=$(list_ends)
+  crash=$(sed -nr '/ (stopped|started)$/d; s/ .*//p' <<<"$ends" | tail -n 1)
+  [[ $now != "running "?* ]] || report_fact uptime "$(uptime_of "${now#* }")"
+  report_each ended <<<"$ends"
+  [ -z "$crash" ] || log_of_run "$crash" | errors_in 0 | report_each crash-error
+  report_fact log "$(log_command)"
+  [ "$2" = unhealthy ] || return 0
+  log_of_run | errors_in 0 | report_each error
+  [ ! -e "$records/$service.facts" ] || as_deployed report_surroundings
+}
+
+report_each() {
+  local line
+  while IFS= read -r line; do [ -z "$line" ] || report_fact "$1" "$line"; done
+}
+
+uptime_of() {
+  local ticks now
+  ticks=$(start_time_of "$1") && now=$(host_clock) && echo $((${now#* } - ticks / $(getconf CLK_TCK)))
+}
+
+# Prints the time of each event in seconds since 1970, and `started`, `stopped`, `oom`, `status NUMBER` or `signal NUMBER|NAME`.
+list_ends() {
+  local how time
+  if has_journal; then ends_in_journal; elif has_job; then ends_in_syslog; else ends_in_log; fi 2>/dev/null | tail -n 100 |
+    while IFS='|' read -r time how; do echo "$(date -d "$time" +%s 2>/dev/null || echo unknown) $how"; done
+}
+
+ends_in_journal() {
+  timeout 20 journalctl --no-pager --quiet --output=short-iso --lines=1000 "UNIT=$service.service" _PID=1 | awk '
+    /: Start(ed|ing) / { is_stopping = is_oom = 0 }
+    /: Started / { last = $1 "|started" }
+    /: Stopping / { is_stopping = 1; last = ""; print $1 "|stopped" }
+    /killed by the OOM killer/ { is_oom = 1 }
+    /process exited, code=/ && !is_stopping && match($0, /status=[0-9]+/) {
+      print $1 "|" (is_oom ? "oom" : (/code=exited/ ? "status " : "signal ") substr($0, RSTART + 7, RLENGTH - 7)); last = ""
+    }
+    END { if (last) print last }'
+}
+
+# Upstart logs through the kernel, and only the ends that it hasn't requested.
+ends_in_syslog() {
+  tail -qc 20000000 /var/log/syslog /var/log/messages | sed -nr "s/^([0-9T:.+-]{20,}|.{15}) .*init: $service (main|pre-start) process \([0-9]+\) /\1|/; T
+    s/terminated with //p; s/killed by (.*) signal/signal \1/p"
+}
+
+# A shell reports the signal N as the status 128 + N, and the script stops its daemon with SIGTERM.
+ends_in_log() {
+  tail -c 20000000 "/var/log/$service.log" | awk -v end=" $service ended with status " '
+    at = index($0, end) { print substr($0, 1, at - 1) "|" ($NF == 143 ? "stopped" : $NF > 128 ? "signal " $NF - 128 : "status " $NF) }'
+}
+
+# The last messages of the current run, or of the run that crashed at the time $1.
+log_of_run() {
+  local log
+  if has_journal; then
+    timeout 20 journalctl --no-pager --quiet --output=cat --unit="$service" --reverse --lines=300 ${1:+"--until=@$(($1 + 1))"} |
+      awk -v is_done=$(($# == 0)) '/process exited, code=/ { is_done = 1 } is_done && /^Start(ed|ing) / { exit } { print }'
+  else
+    for log in $(log_files); do [ ! -s "$log" ] || tail -c 20000000 "$log"; done | tac |
+      awk -v skips="$(! has_job && echo "${1-}")" '
+        / ended with status [0-9]+$/ { if (!skips) exit; if ($NF != 143) skips = ""; next }
+        !skips { print; if (++count == 300) exit }'
+  fi | tac
+}
+
+report_surroundings() {
+  local node host peer_port
+  [ -z "${port-}" ] || report_intruder
+  [ -n "${data-}" ] || return 0
+  report_data
+  each_part report_disk "$(data_directories)" "$(data_directories)"
+  while read -r node host peer_port; do
+    { [ -z "$node" ] || [ "$(connection "$host" "$peer_port")" = accepted ] || report_fact unreached "$node" "$peer_port"; } </dev/null &
+  done <<<"${peers-}"
+  wait
+}
+
+# A file system without inodes reports 0 for their total too.
+report_disk() {
+  local blocks free_inodes inodes point
+  point=$(mount_holding "$(readlink -m -- "$1")") && point=${point#* } || return 0
+  read -r blocks free_inodes inodes < <(timeout 20 stat -f -c '%a %d %c' -- "$point") || return 0
+  if [[ ,$(mount_field "$point" options), == *,ro,* ]]; then report_fact disk read-only "$point"
+  elif [ "$blocks" -lt 256 ] || [[ $free_inodes = 0 && $inodes != 0 ]]; then report_fact disk full "$point"
+  fi
+}
