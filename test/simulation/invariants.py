@@ -129,7 +129,7 @@ class Watch:
             and not session.step.is_full_restart
         ):
             violate("unready host", f"{service.name} on {service.host.name} was stopped, and can't start again")
-        if self.run.compiled.plan.installs:
+        if self.run.compiled.plan.install:
             self._check_installed(session)
             return
         if self.has_disrupted or flags.limit or flags.tags or self.found_unhealthy:

@@ -53,10 +53,11 @@ interface OutlineStep {
   readonly text: string;
 }
 
-interface PlannedStep extends Pick<
-  Step,
-  "action" | "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"
-> {
+interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" | "installs"> {
+  readonly action: Step["action"];
+  readonly needsOf: Step["needs"]["of"];
+  readonly needsCount: number;
+  readonly changesMembership: boolean;
   /** The position in `outline`, from 1; 0 for a step planned in advance. */
   readonly number: number;
   /** The sentence that `mesosc plan` prints. */
@@ -308,8 +309,9 @@ function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep
     service,
     group,
     nodes,
-    needs,
-    isWhole,
+    needsOf: needs.of,
+    needsCount: needs.count,
+    changesMembership: isWhole,
     installs,
     source: step.from ?? "",
     settles: previous?.wait !== "later",

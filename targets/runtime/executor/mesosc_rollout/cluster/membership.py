@@ -51,17 +51,15 @@ class Membership:
 
 def quorum_in(record: Record) -> int:
     """0 unless it is a master's."""
-    options = record.service.get("options")
-    quorum = str(options.get("quorum")) if isinstance(options, dict) else ""
+    quorum = str(record.options.get("quorum"))
     return int(quorum) if quorum.isdecimal() else 0
 
 
 def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:
     """What one server's list says about a member. Masters and standalone servers have no list."""
-    options = listing.service.get("options") if listing and listing.voters else None
-    if member is None or not isinstance(options, dict):
+    if member is None or listing is None or not listing.voters:
         return "unknown"
-    line = options.get(f"server.{member.service.get('id')}")
+    line = listing.options.get(f"server.{member.service.get('id')}")
     if line is None:
         return "unknown" if listing is member else "absent"
     return "observer" if ":observer" in str(line) else "voter"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import cast
 
 from ..base.errors import RolloutError
 from ..cluster.cluster import Cluster
@@ -64,8 +63,7 @@ class Overlap:
         return any(all(each in (four, other) for each in lists) for other in (old, self._final))
 
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
-        options = cast("Mapping[str, object]", record.service["options"])
-        extended = record.with_service(options={**options, **self._final})
+        extended = record.with_service(options={**record.options, **self._final})
         has_restarts = any(step.hosts for step in steps if step.starts_service)
         voters = self.cluster.members(self.group, self.group.voters)
         shut_out = tuple(each.host for each in voters if self._final in each.voter_lists)

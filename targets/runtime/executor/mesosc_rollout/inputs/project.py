@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Sequence
 from functools import cached_property
@@ -11,7 +10,7 @@ from pathlib import Path
 from ..base.errors import RolloutError
 from . import state_file
 from .checkout import digest_aliases
-from .plan import Plan
+from .plan import Plan, parse_plan
 from .records import Record
 from .scripts import node_file
 
@@ -27,7 +26,7 @@ class Project:
     def plan(self) -> Plan:
         file = self.directory / "plan.json"
         try:
-            return Plan.parse(json.loads(file.read_bytes()))
+            return parse_plan(file.read_bytes())
         except (OSError, ValueError, KeyError, TypeError) as error:
             raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
 

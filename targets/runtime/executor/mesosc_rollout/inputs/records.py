@@ -48,11 +48,16 @@ class Record:
         return self.fields["node"], self.fields.get("address"), self.name, self.service.get("instance")
 
     @property
+    def options(self) -> Mapping[str, object]:
+        return cast("Mapping[str, object]", self.service.get("options", {}))
+
+    @property
     def voters(self) -> dict[str, object]:
         """The voters that a ZooKeeper server lists, by `server.N`."""
-        options = cast("Mapping[str, object]", self.service.get("options", {}))
         return {
-            name: each for name, each in options.items() if name.startswith("server.") and ":observer" not in str(each)
+            name: each
+            for name, each in self.options.items()
+            if name.startswith("server.") and ":observer" not in str(each)
         }
 
     @property
@@ -78,8 +83,7 @@ class Record:
                 return {**value, "servers": sorted(f"{hosts.get(host, host)}:{port}" for host, _, port in places)}
             return value
 
-        options = cast("Mapping[str, object]", self.service.get("options", {}))
-        return self.with_service(options={name: renamed(value) for name, value in options.items()})
+        return self.with_service(options={name: renamed(value) for name, value in self.options.items()})
 
     def with_drift(self) -> Record:
         """Makes `mesosc plan` report the restart that corrects the files."""

@@ -6,53 +6,60 @@ RequirementJson: src/operations/preflight/requirement-json.ts
 StartMessage, ReplyMessage, RunRequest, UploadRequest, ReviewEvent, ActionEvent, EndEvent: src/operations/deploy/protocol.ts
 """
 
-from typing import Literal, TypedDict
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Literal, TypedDict
+
+if TYPE_CHECKING:
+    from typing_extensions import NotRequired
 
 # fmt: off
 PlannedStepAction = Literal[
-    "backup", "close", "copy", "extend", "install", "open", "pause", "replace", "restart", "start", "stop", "yield"
+    "backup", "close", "copy", "extend", "install", "open", "pause", "replace", "restart", "start", "stop", "yield",
 ]
-
-
 PlannedStepWait = Literal["each", "later", "together"]
+StartMessageOperation = Literal["maintenance", "restore", "rollout"]
+ActionEventPhase = Literal["rollback", "step", "verify"]
+EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
+
+OPTIONAL_IN_PLAN = {
+    "replaced", "fallbackText", "keepsLeader", "presumesClients", "retained", "addedLine", "fallback", "install",
+    "clientChanges", "changedSettings",
+}
 
 
-class PlannedStepNeeds(TypedDict):
-    of: list[str]
-    count: int
-
-
-class _PlannedStep(TypedDict, total=False):
-    replaced: list[str]
-    fallbackText: str
-    keepsLeader: bool
-    presumesClients: str
-
-
-class PlannedStep(_PlannedStep):
-    number: int
-    text: str
-    textForOne: str
-    source: str
-    settles: bool
-    joins: bool
-    files: str
-    mayInstall: bool
-    movesData: bool
-    hasData: bool
-    abandons: str
-    quorums: dict[str, int]
-    drains: bool
-    identityFiles: dict[str, str]
-    clients: str
-    service: str
-    action: PlannedStepAction
-    wait: PlannedStepWait
-    group: str
-    nodes: list[str]
-    needs: PlannedStepNeeds
-    isWhole: bool
-    installs: list[str]
+@dataclass(frozen=True)
+class PlannedStep:
+    action: str
+    needs_of: tuple[str, ...] = ()
+    needs_count: int = 0
+    changes_membership: bool = False
+    number: int = 0
+    text: str = ""
+    text_for_one: str = ""
+    source: str = ""
+    replaced: tuple[str, ...] = ()
+    fallback_text: str = ""
+    keeps_leader: bool = False
+    settles: bool = False
+    joins: bool = False
+    files: str = ""
+    may_install: bool = False
+    moves_data: bool = False
+    has_data: bool = False
+    abandons: str = ""
+    quorums: Mapping[str, int] = field(default_factory=dict)
+    drains: bool = False
+    identity_files: Mapping[str, str] = field(default_factory=dict)
+    clients: str = ""
+    presumes_clients: str = ""
+    service: str = ""
+    wait: PlannedStepWait = "each"
+    group: str = ""
+    nodes: tuple[str, ...] = ()
+    installs: tuple[str, ...] = ()
 
 
 class OutlineStep(TypedDict):
@@ -61,77 +68,67 @@ class OutlineStep(TypedDict):
     text: str
 
 
-PlannedClientChangeConfirm = Literal["", "later", "start"]
-
-
 class PlannedClientChange(TypedDict):
     client: str
     timing: str
     action: str
     reminder: str
     stop: int
-    confirm: PlannedClientChangeConfirm
+    confirm: Literal["", "later", "start"]
     blocks: int
 
 
-PlannedGroupRisk = Literal["", "data-move", "membership", "upgrade"]
+@dataclass(frozen=True)
+class PlannedGroup:
+    name: str = ""
+    service: str = ""
+    inventory_group: str = ""
+    members: tuple[str, ...] = ()
+    before: tuple[str, ...] = ()
+    voters: tuple[str, ...] = ()
+    interrupts: str = ""
+    interrupts_by_downtime: str = ""
+    is_batched: bool = False
+    registers: bool = False
+    until: str = ""
+    stable_seconds: int = 0
+    files: tuple[str, ...] = ()
+    watched: tuple[str, ...] = ()
+    watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    in_advance: Mapping[str, Sequence[PlannedStep]] = field(default_factory=dict)
+    retained: str = ""
+    added_line: str = ""
+    fallback: tuple[PlannedStep, ...] = ()
+    deadline: int = 0
+    silent_deadline: int = 0
+    backoff: int = 0
+    restart_problems: tuple[str, ...] = ()
+    registers_as: str = ""
+    backup_nodes: tuple[str, ...] = ()
+    protects: tuple[str, ...] = ()
+    risk: Literal["", "data-move", "membership", "upgrade"] = ""
+    data_settings: tuple[str, ...] = ()
 
 
-class _PlannedGroup(TypedDict, total=False):
-    retained: str
-    addedLine: str
-    fallback: list[PlannedStep]
-
-
-class PlannedGroup(_PlannedGroup):
-    name: str
-    service: str
-    inventoryGroup: str
-    members: list[str]
-    before: list[str]
-    voters: list[str]
-    interrupts: str
-    interruptsByDowntime: str
-    isBatched: bool
-    registers: bool
-    until: str
-    stableSeconds: int
-    files: list[str]
-    watched: list[str]
-    watchedOn: dict[str, list[str]]
-    inAdvance: dict[str, list[PlannedStep]]
-    deadline: int
-    silentDeadline: int
-    backoff: int
-    restartProblems: list[str]
-    registersAs: str
-    backupNodes: list[str]
-    protects: list[str]
-    risk: PlannedGroupRisk
-    dataSettings: list[str]
-
-
-class _PlanFile(TypedDict, total=False):
-    install: bool
-    clientChanges: list[PlannedClientChange]
-    changedSettings: list[str]
-
-
-class PlanFile(_PlanFile):
-    mesosc: str
-    cluster: str
-    inventory: str
-    nodes: dict[str, str]
-    left: dict[str, str]
-    isKnown: bool
-    steps: list[PlannedStep]
-    outline: list[OutlineStep]
-    change: str
-    registrar: str
-    mayDisconnect: bool
-    problems: list[str]
-    imported: dict[str, str]
-    groups: list[PlannedGroup]
+@dataclass(frozen=True)
+class PlanFile:
+    mesosc: str = ""
+    cluster: str = ""
+    inventory: str = ""
+    nodes: Mapping[str, str] = field(default_factory=dict)
+    install: bool = False
+    left: Mapping[str, str] = field(default_factory=dict)
+    is_known: bool = False
+    steps: tuple[PlannedStep, ...] = ()
+    outline: tuple[OutlineStep, ...] = ()
+    change: str = ""
+    registrar: str = ""
+    may_disconnect: bool = False
+    problems: tuple[str, ...] = ()
+    client_changes: tuple[PlannedClientChange, ...] = ()
+    changed_settings: tuple[str, ...] = ()
+    imported: Mapping[str, str] = field(default_factory=dict)
+    groups: tuple[PlannedGroup, ...] = ()
 
 
 class RestoreArchive(TypedDict):
@@ -140,26 +137,20 @@ class RestoreArchive(TypedDict):
     bytes: int
 
 
-BackupMetadataLoadable = Literal["no", "yes"]
-
-
-class _BackupMetadata(TypedDict, total=False):
-    zxid: str
-    id: str
-    stale: bool
-    stopped: bool
-    loadable: BackupMetadataLoadable
-    loadProblem: str
-
-
-class BackupMetadata(_BackupMetadata):
+class BackupMetadata(TypedDict):
     daemon: str
     cluster: str
     ensemble: str
     node: str
     version: str
+    zxid: NotRequired[str]
     time: str
     reason: str
+    id: NotRequired[str]
+    stale: NotRequired[bool]
+    stopped: NotRequired[bool]
+    loadable: NotRequired[Literal["no", "yes"]]
+    loadProblem: NotRequired[str]
 
 
 class RestoredServer(TypedDict):
@@ -168,11 +159,8 @@ class RestoredServer(TypedDict):
     isVoter: bool
 
 
-RestoreStepAction = Literal["finish", "retire", "stage", "start", "stop", "swap"]
-
-
 class RestoreStep(TypedDict):
-    action: RestoreStepAction
+    action: Literal["finish", "retire", "stage", "start", "stop", "swap"]
     nodes: list[str]
     text: str
     hasDowntime: bool
@@ -190,11 +178,7 @@ class DeclaredClient(TypedDict):
     action: str
 
 
-class _RestoreFile(TypedDict, total=False):
-    declaredClients: list[DeclaredClient]
-
-
-class RestoreFile(_RestoreFile):
+class RestoreFile(TypedDict):
     archive: RestoreArchive
     ensemble: str
     backup: BackupMetadata
@@ -203,10 +187,8 @@ class RestoreFile(_RestoreFile):
     steps: list[RestoreStep]
     downtime: str
     clients: list[RestoreClient]
+    declaredClients: NotRequired[list[DeclaredClient]]
     otherClients: str
-
-
-Severity = Literal["error", "information", "warning"]
 
 
 class Tarball(TypedDict):
@@ -225,59 +207,40 @@ class DaemonPackages(TypedDict):
     isUpgrade: bool
 
 
-class _Software(TypedDict, total=False):
-    package: str
-    user: str
-    tarball: Tarball
-    daemon: DaemonPackages
-    resumes: bool
+class Software(TypedDict):
+    package: NotRequired[str]
+    user: NotRequired[str]
+    tarball: NotRequired[Tarball]
+    daemon: NotRequired[DaemonPackages]
+    resumes: NotRequired[bool]
 
 
-class Software(_Software):
-    pass
-
-
-class _Failure(TypedDict, total=False):
-    breaksBackups: bool
-    allowed: str
-    installs: Software
-
-
-class Failure(_Failure):
+class Failure(TypedDict):
     code: str
-    severity: Severity
+    severity: Literal["error", "information", "warning"]
     software: bool
+    breaksBackups: NotRequired[bool]
     message: str
     remedy: str
+    allowed: NotRequired[str]
+    installs: NotRequired[Software]
 
 
-class _RequirementJson(TypedDict, total=False):
-    service: str
-    ifUnknown: str
-    framework: str
-    isForFirewall: bool
-    peer: str
-    tolerance: int
-
-
-class RequirementJson(_RequirementJson):
+class RequirementJson(TypedDict):
     location: str
+    service: NotRequired[str]
     test: str
     claim: str
     failures: dict[str, Failure]
-
-
-StartMessageType = Literal["start"]
-
-
-StartMessageOperation = Literal["maintenance", "restore", "rollout"]
-
-
-MaintenanceCommand = Literal["restart", "start", "stop"]
+    ifUnknown: NotRequired[str]
+    framework: NotRequired[str]
+    isForFirewall: NotRequired[bool]
+    peer: NotRequired[str]
+    tolerance: NotRequired[int]
 
 
 class Maintenance(TypedDict):
-    command: MaintenanceCommand
+    command: Literal["restart", "start", "stop"]
     groups: list[str]
     nodes: list[str]
     selection: list[str]
@@ -287,49 +250,34 @@ class Maintenance(TypedDict):
     reason: str
 
 
-class _StartMessage(TypedDict, total=False):
-    maintenance: Maintenance
-    approval: str
-    followsReview: bool
-    nodes: list[str]
-
-
-class StartMessage(_StartMessage):
-    type: StartMessageType
+class StartMessage(TypedDict):
+    type: Literal["start"]
     project: str
     operation: StartMessageOperation
+    maintenance: NotRequired[Maintenance]
+    approval: NotRequired[str]
+    followsReview: NotRequired[bool]
     parallel: int
+    nodes: NotRequired[list[str]]
     variables: dict[str, str]
 
 
-ReplyMessageType = Literal["reply"]
-
-
-class _ReplyMessage(TypedDict, total=False):
-    failure: str
-    status: int
-    stdout: str
-    stderr: str
-
-
-class ReplyMessage(_ReplyMessage):
-    type: ReplyMessageType
+class ReplyMessage(TypedDict):
+    type: Literal["reply"]
     id: int
-
-
-RunRequestType = Literal["run"]
-
-
-RunInputKind = Literal["base64", "file"]
+    failure: NotRequired[str]
+    status: NotRequired[int]
+    stdout: NotRequired[str]
+    stderr: NotRequired[str]
 
 
 class RunInput(TypedDict):
-    kind: RunInputKind
+    kind: Literal["base64", "file"]
     value: str
 
 
 class RunRequest(TypedDict):
-    type: RunRequestType
+    type: Literal["run"]
     input: list[RunInput]
     isRepeatable: bool
     id: int
@@ -338,19 +286,13 @@ class RunRequest(TypedDict):
     seconds: int
 
 
-UploadRequestType = Literal["upload"]
-
-
 class UploadRequest(TypedDict):
-    type: UploadRequestType
+    type: Literal["upload"]
     file: str
     id: int
     host: str
     address: str
     seconds: int
-
-
-ReviewEventType = Literal["review"]
 
 
 class ReviewStep(TypedDict):
@@ -369,20 +311,14 @@ class Drift(TypedDict):
     change: str
 
 
-ConsentKind = Literal["data-loss", "downtime", "revert"]
-
-
-class _Consent(TypedDict, total=False):
-    name: str
-
-
-class Consent(_Consent):
-    kind: ConsentKind
+class Consent(TypedDict):
+    kind: Literal["data-loss", "downtime", "revert"]
     reason: str
+    name: NotRequired[str]
 
 
 class ReviewEvent(TypedDict):
-    type: ReviewEventType
+    type: Literal["review"]
     hosts: int
     unreachable: list[str]
     health: list[str]
@@ -396,30 +332,15 @@ class ReviewEvent(TypedDict):
     approval: str
 
 
-ActionEventType = Literal["action"]
-
-
-ActionEventState = Literal["done", "failed", "started", "waiting"]
-
-
-ActionEventPhase = Literal["rollback", "step", "verify"]
-
-
 class ActionEvent(TypedDict):
-    type: ActionEventType
-    state: ActionEventState
+    type: Literal["action"]
+    state: Literal["done", "failed", "started", "waiting"]
     phase: ActionEventPhase
     step: int
     subject: str
     host: str
     text: str
     details: list[str]
-
-
-EndEventType = Literal["end"]
-
-
-EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
 
 
 class Decision(TypedDict):
@@ -435,15 +356,12 @@ class LoggedErrors(TypedDict):
     command: str
 
 
-class _EndEvent(TypedDict, total=False):
-    logged: LoggedErrors
-
-
-class EndEvent(_EndEvent):
-    type: EndEventType
+class EndEvent(TypedDict):
+    type: Literal["end"]
     outcome: EndEventOutcome
     summary: list[str]
     causes: list[str]
     health: list[str]
     next: str
     decisions: list[Decision]
+    logged: NotRequired[LoggedErrors]

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from ..base.advice import offer
 from ..base.errors import RolloutError
 from ..base.options import UNKNOWN
@@ -74,7 +72,7 @@ class OldServers:
             voters = self._voters(record) or [owner]
             absent = [host for host in voters if host in hosts]
             # With groups or an oracle, a quorum needn't be a majority.
-            is_majority = not any(name.startswith(("group.", "oraclePath")) for name in _options(record))
+            is_majority = not any(name.startswith(("group.", "oraclePath")) for name in record.options)
             if 2 * len(absent) > len(voters) or (absent and not is_majority):
                 raise RolloutError(
                     f"{listed(absent)} can't be stopped, and could serve the old data of {self.plan.ensemble} without any "
@@ -99,7 +97,7 @@ class OldServers:
         old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
         has_other_voters = planned and any(_voter_entries(record) != _voter_entries(planned) for record in old)
         if host not in self.plan.services:
-            is_dynamic = planned and _options(planned).get("reconfigEnabled") == "true"
+            is_dynamic = planned and planned.options.get("reconfigEnabled") == "true"
             return "impose the old voters on the restored servers" if has_other_voters and is_dynamic else ""
         if has_other_voters:
             return "lead with the old voters, and commit writes that no majority of the new ones has"
@@ -156,18 +154,13 @@ def _role(record: Record) -> str:
     return str(record.service.get("role", ""))
 
 
-def _options(record: Record) -> Mapping[str, object]:
-    options = record.service.get("options")
-    return options if isinstance(options, dict) else {}
-
-
 def _voter_entries(record: Record) -> list[tuple[str, str]]:
     return sorted((name, _address(value)) for name, value in record.voters.items())
 
 
 def _own_entry(record: Record) -> tuple[str, str]:
     name = f"server.{record.service.get('id')}"
-    return name, _address(_options(record).get(name))
+    return name, _address(record.options.get(name))
 
 
 def _address(entry: object) -> str:

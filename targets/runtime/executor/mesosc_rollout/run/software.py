@@ -15,7 +15,7 @@ Item = TypeVar("Item")
 
 def is_enabled(run: Run) -> bool:
     """`restart`, `stop` and `start` deploy nothing from the cluster file."""
-    return run.plan.installs and not run.scope.maintenance
+    return run.plan.install and not run.scope.maintenance
 
 
 def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
