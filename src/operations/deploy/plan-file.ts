@@ -81,8 +81,6 @@ interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" 
   /** Whether the daemon may be missing or have a different version. No other change installs anything. */
   readonly mayInstall: boolean;
   readonly movesData: boolean;
-  /** Whether the service stores the data of its cluster. */
-  readonly hasData: boolean;
   /** If no member has that data after this step, or after the removal that this backup precedes: the name that confirms it. */
   readonly abandons: string;
   /** For such a step: the votes that each voter requires, which its host records. */
@@ -319,7 +317,6 @@ function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep
     files: "",
     mayInstall: (adds && !removes) || installs.length > 0,
     movesData: step.moves.length > 0,
-    hasData: step.rollout.data !== undefined,
     abandons: step.abandons?.name ?? "",
     quorums: Object.fromEntries(step.abandons?.quorums ?? []),
     drains: drains(step),

@@ -43,7 +43,6 @@ def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str
         hosts=group.members,
         may_install=any(step.may_install for step in starts),
         moves_data=any(step.moves_data for step in starts),
-        has_data=True,
     )
     # Each step ends with a check for a leader, so the former masters are removed after the restart.
     skipped = [replace(step, hosts=(), unreachable=()) for step in own if step not in stops]

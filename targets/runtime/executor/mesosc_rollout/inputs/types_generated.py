@@ -48,7 +48,6 @@ class PlannedStep:
     files: str = ""
     may_install: bool = False
     moves_data: bool = False
-    has_data: bool = False
     abandons: str = ""
     quorums: Mapping[str, int] = field(default_factory=dict)
     drains: bool = False
