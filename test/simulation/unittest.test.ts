@@ -3,11 +3,14 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { lacks } from "../helpers/needs.ts";
 
-test.skipIf(lacks("python3")).each(["advice_test", "reports_test", "unloadable_test"])("%s.py passes", (name) => {
-  const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
-  const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}`], {
-    env,
-    encoding: "utf8",
-  });
-  expect(stderr).toMatch(/^OK$/m);
-});
+test.skipIf(lacks("python3")).each(["advice_test", "plan_test", "reports_test", "unloadable_test"])(
+  "%s.py passes",
+  (name) => {
+    const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
+    const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}`], {
+      env,
+      encoding: "utf8",
+    });
+    expect(stderr).toMatch(/^OK$/m);
+  },
+);

@@ -1,0 +1,28 @@
+"""Reading plan.json. unittest.test.ts runs this file."""
+
+from __future__ import annotations
+
+import json
+import unittest
+
+from mesosc_rollout.inputs.plan import parse_plan
+
+REQUIRED = {
+    **dict.fromkeys(("mesosc", "cluster", "inventory", "change", "registrar"), "text"),
+    **{key: {} for key in ("nodes", "left", "imported")},
+    **{key: [] for key in ("steps", "outline", "groups")},
+    "problems": ["unsafe"],
+    "isKnown": True,
+    "mayDisconnect": False,
+}
+
+
+class PlanFile(unittest.TestCase):
+    def test_optional_fields_have_defaults(self) -> None:
+        plan = parse_plan(json.dumps(REQUIRED).encode())
+        self.assertEqual((plan.is_known, plan.problems, plan.install), (True, ("unsafe",), False))
+
+    def test_other_fields_are_required(self) -> None:
+        for missing in REQUIRED:
+            with self.subTest(missing), self.assertRaises(KeyError):
+                parse_plan(json.dumps({key: value for key, value in REQUIRED.items() if key != missing}).encode())
