@@ -1,7 +1,7 @@
 // The diagnostics about generated files.
-import { declareError } from "../diagnostics/code.ts";
+import { declareError, fromWords, type Words } from "../diagnostics/code.ts";
 
-export const fileClash = declareError<{ readonly message: string; readonly label: string; readonly help: string }>({
+export const fileClash = declareError<Words>({
   code: "file-clash",
   title: "conflicting files on a node",
   why: `Some files are read by more than one daemon. For example, the Chronos package reads both the masters' ZooKeeper URL and its own ZooKeeper servers from /etc/mesos/zk, as the Mesos package does. If the two differ, one of the daemons would silently join the wrong ensemble. Also passing the servers as options does not help, because versions before 2016 then refuse to start.
@@ -17,7 +17,5 @@ masters on m[1..3] { zk = main/mesos }
 framework chronos on m[1..2] { zk = other/chronos }
                                     ^^^^^^^^^^^^^ differs from /etc/mesos/zk`,
   good: "cluster c { os = centos7 }\nframework chronos on m[1..2]",
-  message: ({ message }) => message,
-  label: ({ label }) => label,
-  help: ({ help }) => help,
+  ...fromWords,
 });
