@@ -119,6 +119,7 @@ export const parts: readonly Part[] = [
     contents: "membership changes and removals",
     ...scenarios("membership missed-operations removal shared-facts"),
   },
+  { name: "diagnosis", contents: "outages, repaired with the advice of status", ...scenarios("diagnosis") },
   {
     name: "security",
     contents: "TLS, authentication, the firewall and lost keys",

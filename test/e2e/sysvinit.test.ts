@@ -86,6 +86,19 @@ ensemble main on zk* { jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1",
     await mesosc("status --ssh");
   });
 
+  it("reports a crash, also after the script has restarted the server", async () => {
+    await nodes.zk1.run(
+      "sh",
+      "-c",
+      "kill -KILL $(pgrep java); until grep -q 'status 137' /var/log/zookeeper.log; do sleep 1; done",
+    );
+    const status = await runInBash("mesosc status --ssh --ssh-config ssh_config; true", { folder, enter: lab.enter });
+    expect(status).toMatch(
+      /zookeeper on zk1.*:\n +ended +\d+s ago, killed by SIGKILL\n[^]*tail -n 200 \/var\/log\/zookeeper.log/,
+    );
+    await untilModes(lab, all, ["leader", "follower", "follower"]);
+  });
+
   it("refuses an init system that the hosts don't run", async () => {
     write("maxClientCnxns = 99", "systemd");
     expect(await mesosc("apply --dry-run", false)).toContain("the host runs sysvinit, not systemd");

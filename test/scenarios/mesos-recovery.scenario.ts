@@ -192,8 +192,8 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     assert(second !== undefined && third !== undefined);
     await loseLogs(second, third);
     expect(await second.journal("mesos-master")).toContain(procedure);
-    for (const flags of ["", '--ssh --ssh-config "$SSH_CONFIG"'])
-      expect((await environment.checkout.run(`mesosc status prod.mesos ${flags}`)).output).toContain(procedure);
+    const status = 'mesosc status prod.mesos --ssh --ssh-config "$SSH_CONFIG"';
+    expect((await environment.checkout.run(status)).output).toContain(procedure);
     expect((await rollOut({})).output).toContain(procedure);
     expect((await rollOut({}, `--set resync=${second.name},${third.name}`)).output).toContain(procedure);
     await restoreLog("survivor");

@@ -170,6 +170,9 @@ for (const includesCa of [false, true]) {
       await run.workload.writes(15);
       await sleep(expiry + 1000 - Date.now());
       assert.isEmpty(await readTrees(run.lab, run.servers), "a client accepts an expired certificate");
+      const status = await checkout.run('mesosc status --ssh --ssh-config "$SSH_CONFIG"');
+      assert.match(status.output, /certificate .* expired on .*; run `mesosc certs`, then `mesosc apply`/);
+      assert.notInclude(status.output, "mesosc restore");
 
       await issue(checkout, includesCa ? "--new-ca" : "");
       assert.include(await outputOf(checkout, "mesosc plan"), "full_restart=zookeeper");

@@ -48,7 +48,7 @@ export const backupOverdue = declare<{
   title: "overdue backup",
   why: `The newest archive of this server is older than the schedule permits, so a restore would lose more writes than you planned for. A backup is overdue when it is late by a whole interval, but by at least 10 minutes and at most 2 hours.
 
-If \`backup-failed\` is reported too, correct that first. Otherwise, the script isn't being started, or a run hangs. Check \`systemctl status zookeeper-backup.timer zookeeper-backup.service\`, or that cron is installed and running. To take a backup now, run \`/etc/mesosc/zookeeper-backup.sh run\` on the host as root.`,
+If \`backup-failed\` is reported too, correct that first. Otherwise, the script isn't being started, or a run hangs. Check \`systemctl status zookeeper-backup.timer zookeeper-backup.service\`, or that cron is installed and running. To take a backup now, run \`mesosc backups --take\`.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',
   good: ["} }", "} }  # mesosc: allow backup-overdue a1 gets a new disk"],
   message: ({ service, node, last, every }) =>

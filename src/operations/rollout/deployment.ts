@@ -13,7 +13,7 @@ import { executorProject } from "../deploy/executor-project.ts";
 import { planEvent, type PlanEvent } from "../deploy/apply-json.ts";
 import type { ActionEvent, Decision, EndEvent, LoggedErrors, StartMessage } from "../deploy/protocol.ts";
 import { serviceGroups } from "../deploy/service-groups.ts";
-import { firstKnownMessage, remedyIn } from "../logs/log-messages.ts";
+import { firstKnownMessage, remedyIn } from "../logs/known-messages.ts";
 import { planChange } from "../plan/plan.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { printDiagnostics } from "../output/print-diagnostics.ts";

@@ -1,8 +1,7 @@
 // Determines why a service is unhealthy or has crashed, from its host's report.
-import { constants } from "node:os";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { majority } from "../../compiler/model/voters.ts";
-import { firstKnownMessage, remedyIn } from "../logs/log-messages.ts";
+import { firstKnownMessage, remedyIn } from "../logs/known-messages.ts";
 import type { HostReport } from "./host-report.ts";
 import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "./status.ts";
 
@@ -30,8 +29,9 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
   const ended = (isDown ? events.at(-1) : isLooping || !isFailing ? crashes.at(-1) : undefined) ?? null;
   const errors = [...(ended?.isCrash === true ? facts("crash-error") : []), ...facts("error")];
   const known = { uptimeSeconds, crashes: crashes.length, ended, log, error: null, hasLostData: false };
-  if (status.stop !== undefined || (!isDown && !isFailing && ended === null))
-    return { ...known, cause: null, remedy: null };
+  const isNew = isDown && events.length === 0 && status.next === undefined;
+  const isIntended = isNew || status.stop !== undefined || facts("paused").length > 0;
+  if (isIntended || (!isDown && !isFailing && ended === null)) return { ...known, cause: null, remedy: null };
   const waiting = missingPeers(status, peers, facts);
   if (waiting !== undefined) return { ...known, ...waiting, ended: null };
   const finding =
@@ -45,13 +45,12 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
 /** See `list_ends` in diagnose.sh. */
 function eventOf(line: string, report: HostReport): RunEnd {
   const [time, reported = "", value = ""] = line.split(" ");
-  const signal = Object.entries(constants.signals).find(([, number]) => String(number) === value)?.[0] ?? `SIG${value}`;
   // Only systemd with cgroups v2 names the OOM killer itself.
-  const isOom = signal === "SIGKILL" && report.after("oom").some((each) => Math.abs(Number(each) - Number(time)) < 5);
+  const isOom = value === "KILL" && report.after("oom").some((each) => Math.abs(Number(each) - Number(time)) < 5);
   const kind = reported === "signal" && isOom ? "oom" : reported;
   const descriptions: Readonly<Record<string, string>> = {
     oom: "killed by the kernel's OOM killer",
-    signal: `killed by ${signal}`,
+    signal: `killed by SIG${value}`,
     status: `exited with status ${value}`,
     stopped: "stopped",
   };

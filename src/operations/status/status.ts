@@ -42,7 +42,7 @@ export interface Diagnosis {
   readonly ended: RunEnd | null;
   /** The first error of that run, or of the current one. Secrets are hidden. */
   readonly error: string | null;
-  /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if `mesosc stop` has stopped it. */
+  /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if mesosc has stopped it or never started it. */
   readonly cause: string | null;
   readonly remedy: string | null;
   /** Whether its data is known to be missing or unreadable. */

@@ -19,7 +19,7 @@ import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
-import { takeBackup } from "../../../operations/backup/take-backups.ts";
+import { takeBackup } from "../../../operations/ssh/take-backups.ts";
 import { openSessions } from "../../../operations/ssh/sessions.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";

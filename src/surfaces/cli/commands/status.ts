@@ -13,7 +13,7 @@ import { allowProblems, type AnnotatedStatus } from "../../../operations/status/
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
 import { probeHosts } from "../../../operations/status/probe-hosts.ts";
-import { explainStatus } from "../../../operations/status/explain-status.ts";
+import { explainStatus } from "../../../operations/ssh/host-reports.ts";
 import { printHistory } from "../../../operations/status/print-diagnoses.ts";
 import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";

@@ -1,6 +1,6 @@
 # Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/host-report.ts reads the lines.
-#: reads data port peers records service
-#: sets service
+#: reads data peers port records
+#: sets service work
 
 # Besides the lines `locked` and `history` of `gather`, it prints the host's clock, the times at which the kernel's OOM
 # killer has struck, and what keeps the host busy. With the argument `all`, the history is complete.
@@ -24,6 +24,7 @@ describe_host() {
 #
 # For an unhealthy service, it adds `data` and `intruder` as in probe.sh, and:
 #
+#   paused yes           a rollout or a restore has stopped it
 #   error LINE           the first errors of its current run
 #   disk PROBLEM PATH    the file system of a data directory is `full` or `read-only`
 #   unreached NODE PORT  it can't connect to this voter
@@ -36,6 +37,7 @@ diagnose() {
   [ -z "$crash" ] || log_of_run "$crash" | errors_in 0 | report_each crash-error
   report_fact log "$(log_command)"
   [ "$2" = unhealthy ] || return 0
+  [ ! -e "$records/$service.paused" ] || report_fact paused yes
   log_of_run | errors_in 0 | report_each error
   [ ! -e "$records/$service.facts" ] || as_deployed report_surroundings
 }
@@ -50,11 +52,14 @@ uptime_of() {
   ticks=$(start_time_of "$1") && now=$(host_clock) && echo $((${now#* } - ticks / $(getconf CLK_TCK)))
 }
 
-# Prints the time of each event in seconds since 1970, and `started`, `stopped`, `oom`, `status NUMBER` or `signal NUMBER|NAME`.
+# Prints the time of each event in seconds since 1970, and `started`, `stopped`, `oom`, `status NUMBER` or `signal NAME`.
 list_ends() {
   local how time
   if has_journal; then ends_in_journal; elif has_job; then ends_in_syslog; else ends_in_log; fi 2>/dev/null | tail -n 100 |
-    while IFS='|' read -r time how; do echo "$(date -d "$time" +%s 2>/dev/null || echo unknown) $how"; done
+    while IFS='|' read -r time how; do
+      [[ ! $how =~ ^signal\ ([0-9]+)$ ]] || how="signal $(kill -l "${BASH_REMATCH[1]}")"
+      echo "$(date -d "$time" +%s 2>/dev/null || echo unknown) $how"
+    done
 }
 
 ends_in_journal() {
@@ -96,7 +101,7 @@ log_of_run() {
 }
 
 report_surroundings() {
-  local node host peer_port
+  local node host peer_port work=$records/$service.change
   [ -z "${port-}" ] || report_intruder
   [ -n "${data-}" ] || return 0
   report_data

@@ -134,11 +134,9 @@ a is still on this host, because its files could not be removed:
     expect((await printedBy(steps)).replace(/after \d+ s/g, "after 0 s")).toBe(`1
 a is not healthy with its new files. It exited after 0 s.
 Rolled back; the service is stopped, as before.
-Correct the cluster file or the host.
 3
 a is not healthy with its new files. It exited after 0 s.
-Rolled back, but the service is not healthy with its previous files either. It exited after 0 s.
-Correct the cluster file or the host.`);
+Rolled back, but the service is not healthy with its previous files either. It exited after 0 s.`);
   });
 
   test("requires root", async () => {

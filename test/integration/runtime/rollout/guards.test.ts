@@ -101,8 +101,8 @@ pack a port; bash /programs/a.sh probe a | grep -E 'status|intruder'; roll a por
   test("shows the first errors since the restart, without the health checks", async () => {
     const steps = `roll a quorum; echo 'ERROR from yesterday' >/var/log/a.log; touch /broken
 sed -i '/start)/s|start)|start) { echo "Processing failed srvr"; echo "ERROR no such option"; seq 30; } >>/var/log/a.log;|' /usr/local/sbin/service
-roll a port; sed -n 2,4p /changed`;
-    expect(await printedBy(steps)).toMatch(/^Its first errors:\n {2}ERROR no such option\nRolled back/);
+roll a port; sed -n 2,3p /changed`;
+    expect(await printedBy(steps)).toMatch(/^logged ERROR no such option\nRolled back/);
   });
 
   test("queries the SysV script and reads its log if a systemd unit only starts that script", async () => {

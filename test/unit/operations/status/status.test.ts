@@ -106,7 +106,7 @@ test("services that are down, slow, or a different application", async () => {
     "a2 mesos-slave unknown: no response within 5 s at port 5051; raise `--timeout` c.mesos:4",
     "a3 mesos-slave something other than Mesos agent responds at port 5051 c.mesos:4",
   ]);
-  expect(results).toContain("who has stopped it, add --ssh");
+  expect(results).toContain("who has stopped it, run `mesosc status --ssh`");
 });
 
 test("an unreachable service is unknown, and the summary counts it separately from one that is down", async () => {

@@ -8,7 +8,7 @@ import { wrapText } from "../../../../compiler/text/columns.ts";
 import * as archiveCodes from "../../../../operations/backup/archive-codes.ts";
 import * as certsCodes from "../../../../operations/certs/codes.ts";
 import { messageJson, messageList } from "./message-page.ts";
-import type { LogMessage } from "../../../../operations/logs/log-messages.ts";
+import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
 
 /** A diagnostic code, or the code of an output problem, which has no examples. */
 export type PageCode = Pick<Code, "code" | "severity" | "allowable" | "title" | "why"> &

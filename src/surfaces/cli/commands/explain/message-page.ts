@@ -3,7 +3,7 @@ import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
 import { firstOfEach, groupBy } from "../../../../support/group-by.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { wrapText } from "../../../../compiler/text/columns.ts";
-import type { LogMessage } from "../../../../operations/logs/log-messages.ts";
+import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
 import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
 
 /** Merges identical messages of several daemons. */

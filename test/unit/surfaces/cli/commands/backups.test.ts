@@ -130,7 +130,7 @@ const collected = { m1: listings["127.9.9.1"], m2: listings["127.9.9.2"], m3: "w
 
 test("names the command that takes the first backup", async () => {
   const { results } = await backups({ "127.9.9.1": listing({}) }, "--node", "m1");
-  expect(results).toContain("/etc/mesosc/zookeeper-backup.sh run");
+  expect(results).toContain("mesosc backups --take");
 });
 
 test("status reports failed, overdue and unknown backups", async () => {

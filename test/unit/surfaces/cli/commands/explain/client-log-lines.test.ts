@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { codes } from "../../../../../../src/compiler/codes.generated.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
-import { messagesLike } from "../../../../../../src/operations/logs/log-messages.ts";
+import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";
 
 const explain = async (line: string): Promise<string> => (await mesosc(["explain", line])).results.replace(/\s+/g, " ");

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { listOf, type Conditional } from "../../../../../../src/compiler/catalog/condition.ts";
 import { describeOption } from "../../../../../../src/compiler/catalog/describe-option.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
-import { messagesLike } from "../../../../../../src/operations/logs/log-messages.ts";
+import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];

@@ -1,6 +1,6 @@
 // Log lines as users paste them. Lines from the supported daemons have an explanation, and all others have none.
 import { expect, test } from "vitest";
-import { messagesLike } from "../../../../../../src/operations/logs/log-messages.ts";
+import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { temporaryFolder } from "../../../../../helpers/folder.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";
 import { validCluster } from "../../cluster-files.ts";

@@ -1,6 +1,6 @@
 // `explain` names the cause of log lines from Mesos and its frameworks.
 import { expect, test } from "vitest";
-import { messagesLike } from "../../../../../../src/operations/logs/log-messages.ts";
+import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];

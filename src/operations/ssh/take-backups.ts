@@ -2,10 +2,10 @@
 import { backupScriptPath } from "../../compiler/generate/backup.ts";
 import type { Installation } from "../../compiler/generate/installation.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import { lastLine } from "../ssh/failure.ts";
-import { destinationOf } from "../ssh/run-scripts.ts";
-import type { Sessions } from "../ssh/sessions.ts";
-import { parseListing } from "./listing.ts";
+import { lastLine } from "./failure.ts";
+import { destinationOf } from "./run-scripts.ts";
+import type { Sessions } from "./sessions.ts";
+import { parseListing } from "../backup/listing.ts";
 
 export interface Attempt {
   readonly node: string;

@@ -1,16 +1,11 @@
 // Looks up the error messages of daemons and clients, by log line or by the diagnostic code that detects their cause.
 import { getSystemErrorMap } from "node:util";
-import { groupBy } from "../../support/group-by.ts";
-import { memoizeText } from "../../support/memoize.ts";
-import { capitalize } from "../../compiler/diagnostics/wording.ts";
-import type { MessageFacts } from "../../compiler/catalog/message.ts";
-import type { ClientFacts, DaemonTarget } from "../../compiler/targets/target.ts";
-
-/** A message and the daemon or client that prints it. */
-export interface LogMessage {
-  readonly daemon: Pick<DaemonTarget, "name" | "title" | "inLogs">;
-  readonly facts: MessageFacts;
-}
+import { all, contains, likelyCauses, type LogMessage } from "../../../../operations/logs/known-messages.ts";
+import { groupBy } from "../../../../support/group-by.ts";
+import { memoizeText } from "../../../../support/memoize.ts";
+import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
+import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
+import type { ClientFacts, DaemonTarget } from "../../../../compiler/targets/target.ts";
 
 /** The messages whose cause mesosc reports with this code. */
 export function messagesOf(
@@ -36,24 +31,6 @@ export function messagesLike(
   const ofDaemons = daemonMessagesLike(text, daemons);
   if (literal.length === 0) return ofDaemons;
   return [...likelyCauses(literal, text), ...ofDaemons.filter(isLiteral)];
-}
-
-/** The message in the first line that has one, if it matches literally: a similar message is no evidence of a cause. */
-export function firstKnownMessage(
-  lines: readonly string[],
-  daemon: DaemonTarget,
-): { readonly line: string; readonly facts: MessageFacts } | undefined {
-  const found = lines.flatMap((line) => {
-    const literal = all([daemon]).filter(({ facts }) => contains(line, facts.text));
-    const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
-    return likelyCauses(longestFirst, lines.join("\n")).map(({ facts }) => ({ line, facts }));
-  });
-  return found.find(({ facts }) => facts.help !== undefined) ?? found[0];
-}
-
-/** The remedy in complete sentences, without the final period. Only evidence about the data justifies its `recovery`. */
-export function remedyIn({ help, codes: [code] = [] }: MessageFacts): string | undefined {
-  return help ?? (code === undefined ? undefined : `See \`mesosc explain ${code}\``);
 }
 
 /** Rare words weigh more: "address already in use" is generic, while "myid" is specific. */
@@ -98,16 +75,6 @@ function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): read
   );
 }
 
-/** For each message, the cause that the surrounding text points to. Otherwise all causes, with the general ones first. */
-function likelyCauses(messages: readonly LogMessage[], text: string): readonly LogMessage[] {
-  const isPresent = (clue: string): boolean => clue.split("…").every((part) => text.includes(part.trim()));
-  return [...groupBy(messages, ({ facts }) => facts.text).values()].flatMap((causes) => {
-    const indicated = causes.find(({ facts }) => facts.clues?.some(isPresent) === true);
-    if (indicated !== undefined) return [indicated];
-    return causes.toSorted((left, right) => Number("clues" in left.facts) - Number("clues" in right.facts));
-  });
-}
-
 /** Several daemons can print the same message. Among those, sorts the given daemons first. */
 export function preferring(daemons: ReadonlySet<string>, messages: readonly LogMessage[]): readonly LogMessage[] {
   const rank = ({ daemon }: LogMessage): number => (daemons.has(daemon.name) ? 0 : 1);
@@ -122,27 +89,10 @@ const minWeight = 1.4;
 const sameDaemonBonus = 0.5;
 const exactMatchBonus = 1;
 
-function all(daemons: Iterable<DaemonTarget>): LogMessage[] {
-  return [...daemons].flatMap((daemon) => daemon.messages.map((facts) => ({ daemon, facts })));
-}
-
 function allOfClients(clients: Iterable<ClientFacts>): LogMessage[] {
   return [...clients].flatMap(({ name, title, messages = [] }) =>
     messages.map((facts) => ({ daemon: { name, title: capitalize(title), inLogs: [] }, facts })),
   );
-}
-
-/** Whether the line contains the whole message. `…` in the message is a wildcard. */
-function contains(line: string, message: string): boolean {
-  const parts = message.split("…").map((part) => part.trim());
-  // Very short messages would match unrelated lines.
-  if (parts.join("").length < 10) return false;
-  let at = 0;
-  return parts.every((part) => {
-    const found = line.indexOf(part, at);
-    at = found + part.length;
-    return found >= 0;
-  });
 }
 
 /** Whether there are at least `least` words and they appear consecutively in the message. */

@@ -1,0 +1,75 @@
+// Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
+import { quoteShell } from "../../compiler/generate/quote/shell.ts";
+import { healthOf } from "../../compiler/model/health.ts";
+import { hostScript } from "../../compiler/workspace/builtin-targets.ts";
+import { ifKnown, reveal } from "../../support/secret.ts";
+import { secretsBySetting } from "../deploy/service-script.ts";
+import { withoutComments } from "../deploy/without-comments.ts";
+import type { InputPart, SharedCode } from "./session-input.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { destinationOf } from "./run-scripts.ts";
+import type { Sessions } from "./sessions.ts";
+import { diagnosisOf } from "../status/diagnosis.ts";
+import { parseReport, type HostReport } from "../status/host-report.ts";
+import { runsIn, unfinishedIn } from "../status/runs.ts";
+import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
+
+interface Request {
+  /** The names of the nodes whose files were collected. */
+  readonly reached: ReadonlySet<string>;
+  readonly hasHistory: boolean;
+  readonly seconds: number;
+}
+
+export async function explainStatus(
+  status: ClusterStatus,
+  request: Request,
+  sessions: Sessions,
+): Promise<ClusterStatus> {
+  const { cluster, services } = status;
+  const byNode = groupBy(services, ({ service }) => service.node);
+  const [reports, unreported] = [new Map<string, HostReport>(), new Map<string, string>()];
+  const nodes = cluster.nodes.filter(({ name }) => request.reached.has(name));
+  const script = { code: withoutComments(hostScript("rollout")) };
+  const answers = nodes.map(async (node) => {
+    const input = reportRequest(byNode.get(node) ?? [], request.hasHistory, script);
+    const output = await sessions.run({
+      name: node.name,
+      destination: destinationOf(node),
+      seconds: request.seconds,
+      input,
+    });
+    return [node.name, output.kind === "failure" ? output.reason : parseReport(output.stdout.toString())] as const;
+  });
+  for (const [node, report] of await Promise.all(answers)) {
+    if (typeof report === "string") unreported.set(node, report);
+    else reports.set(node, report);
+  }
+  const byRole = groupBy(services, ({ service }) => service.member.role);
+  const explained = services.map((each) => {
+    const { node, member } = each.service;
+    const report = reports.get(node.name);
+    const peers =
+      member.role.kind === "agents" ? [] : (byRole.get(member.role) ?? []).filter((other) => other !== each);
+    return report === undefined ? each : { ...each, diagnosis: diagnosisOf(each, peers, report) };
+  });
+  const runs = runsIn(reports, cluster.name);
+  const unfinished = unfinishedIn(reports, runs, Date.now());
+  return { ...withServices(status, explained), unreported, unfinished, history: request.hasHistory ? runs : undefined };
+}
+
+/** The script's last line runs its arguments. The host hides the secrets that it has deployed, and these. */
+function reportRequest(
+  services: readonly ServiceStatus[],
+  hasAllHistory: boolean,
+  script: SharedCode,
+): readonly InputPart[] {
+  const calls = services.map((status) => {
+    const { desired, member } = status.service;
+    const secrets = secretsBySetting(desired).flatMap(([, own]) => own.map((each) => ifKnown(() => reveal(each))));
+    const variables = `secrets=${quoteShell(secrets.join("\n"))} log_noise=${quoteShell(healthOf(member)?.log_noise ?? "")}`;
+    return `${variables} diagnose ${quoteShell(desired.name)} ${isHealthy(status) === true ? "healthy" : "unhealthy"}`;
+  });
+  const body = [...calls, `describe_host ${hasAllHistory ? "all" : ""}`].join("\n");
+  return [Buffer.from(`{\nrequest() {\n${body}\n}\nset -- request\n`), script, Buffer.from("} </dev/null\n")];
+}

@@ -1,0 +1,56 @@
+// The evidence that a host reports without systemd. test/scenarios/diagnosis.scenario.ts covers the journal.
+import { describe, expect, test } from "vitest";
+import { lacks } from "../../../helpers/needs.ts";
+import { printedBy } from "./host-scripts.ts";
+
+const stub = (name: string, script: string): string =>
+  `printf '#!/bin/sh\\n%s\\n' '${script}' >/usr/local/sbin/${name}; chmod +x /usr/local/sbin/${name}`;
+
+const diagnose = "TZ=UTC secrets=s3cret bash /node.sh diagnose a unhealthy | cut -d ' ' -f 3-";
+
+describe.skipIf(lacks("namespaces", "iproute2", "util-linux"))("a host", () => {
+  test("reports the ends in the log of a SysV script, and the errors of the last crash", async () => {
+    const log = `ERROR an earlier run
+Tue Dec 29 10:00:00 UTC 2026 a ended with status 1
+WARN an exception that it has survived
+java.lang.OutOfMemoryError: with s3cret
+Tue Dec 29 11:00:00 UTC 2026 a ended with status 137
+ERROR a run that was stopped
+Tue Dec 29 12:00:00 UTC 2026 a ended with status 143
+ERROR the current run`;
+    expect(await printedBy(`echo '${log}' >/var/log/a.log; ${diagnose}`)).toBe(`ended 1798538400 status 1
+ended 1798542000 signal KILL
+ended 1798545600 stopped
+crash-error java.lang.OutOfMemoryError: with (not shown)
+log tail -n 200 /var/log/a.log
+error ERROR the current run`);
+  });
+
+  test("reports the ends that upstart has logged", async () => {
+    const syslog = `2026-12-29T10:00:00.5+00:00 m1 kernel: [ 12.3] init: a main process (77) terminated with status 1
+2026-12-29T10:00:01.5+00:00 m1 kernel: [ 13.3] init: another main process (78) terminated with status 2
+Dec 29 11:00:00 m1 init: a main process (79) killed by KILL signal`;
+    const steps = `${stub("initctl", "echo a stop/waiting")}; mkdir -p /etc/init /var/log/upstart; touch /etc/init/a.conf
+echo '${syslog}' >/var/log/syslog; echo 'Failed to load unknown flag' >/var/log/upstart/a.log; ${diagnose}`;
+    expect(await printedBy(steps)).toMatch(
+      /^ended 1798538400 status 1\nended \d+ signal KILL\ncrash-error Failed to load unknown flag\nlog tail -n 200 \/var\/log\/upstart\/a.log\n/,
+    );
+  });
+
+  test("dates the kernel's OOM kills by its own clock", async () => {
+    const dmesg = 'echo "[$(cut -d " " -f 1 /proc/uptime)] Out of memory: Killed process 7 (java) total-vm:1kB"';
+    const output = await printedBy(`${stub("dmesg", dmesg)}; bash /node.sh describe_host | cut -d ' ' -f 2`);
+    const [now = 0, killed = 0] = output.split("\n").map(Number);
+    expect(Math.abs(now - killed)).toBeLessThan(5);
+  });
+
+  test.each([
+    ["3000278", "1"],
+    ["-5", "0"],
+    ["1952805748", "0"],
+  ])("takes an entry of %s bytes for corruption only if that length is implausible", async (length, status) => {
+    const log = `Unable to load database on disk\njava.io.IOException: Unreasonable length = ${length}`;
+    const steps = `echo '${log}' | log_corruption='Unable to load' bash /node.sh shows_corruption; echo $?`;
+    expect(await printedBy(steps)).toBe(status);
+  });
+});

@@ -1,0 +1,117 @@
+// Outages, each repaired only with what `mesosc status --ssh` prints.
+import { join } from "node:path";
+import { assert } from "vitest";
+import { quickJava } from "../helpers/java.ts";
+import type { Node } from "../e2e/boot/node.ts";
+import { assertFailed, assertSucceeded, untilServing } from "./harness/assertions.ts";
+import { addresses, clusterFile } from "./harness/cluster-files.ts";
+import { shell, within } from "./harness/hosts.ts";
+import { scenario, type Scenario } from "./harness/scenario.ts";
+
+const ssh = '--ssh-config "$SSH_CONFIG"';
+const settings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }  backup { to = "/backup" }`;
+const baseline = clusterFile({ settings }).replace("restart_delay = 2s", "restart_delay = 15s");
+
+/** Waits until the status shows this, and returns it. */
+async function statusWith({ checkout }: Scenario, expected: RegExp): Promise<string> {
+  let output = "";
+  await within(60, async () => expected.test(({ output } = await checkout.run(`mesosc status --ssh ${ssh}`)).output));
+  assert.match(output, expected);
+  assert.notInclude(output, "mesosc restore");
+  return output;
+}
+
+/** Runs the first command in the status that starts with these words. */
+async function follow(run: Scenario, status: string, words: string): Promise<void> {
+  const [command] = new RegExp(`${words}[^\`]*`).exec(status) ?? assert.fail(`no \`${words}\` in:\n${status}`);
+  const consents = words === "mesosc apply" ? "--allow downtime" : "";
+  const { exit, output } = await run.checkout.run(`${command} --yes ${consents} ${ssh}`);
+  // The init system may have started the service meanwhile.
+  assert.isTrue(exit === 0 || output.includes("have changed since the plan"), output);
+  await untilServing(run, run.servers);
+}
+
+function overload({ checkout, servers }: Scenario, kind: "heap" | "session"): Promise<unknown> {
+  const classes = ["zookeeper", "zookeeper-jute", "slf4j-api"].map((name) => `/usr/share/java/${name}.jar`).join(":");
+  const program = join(import.meta.dirname, "scripts/Overload.java");
+  return checkout.run(
+    `timeout 120 java ${quickJava} -cp ${classes} ${program} ${servers.map(({ address }) => address).join()} ${kind}`,
+  );
+}
+
+scenario("servers run out of heap, and then hit jute.maxbuffer", { baseline }, async (run) => {
+  await overload(run, "heap");
+  const exhausted = await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap[^]*full_restart/);
+  const larger = baseline.replace("64MB", "256MB");
+  run.checkout.write("prod.mesos", larger);
+  await follow(run, exhausted, "mesosc apply");
+  await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
+
+  await overload(run, "session");
+  const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
+  const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
+  assert.include(output, "A restore can't help");
+  assert.notInclude(output, ", damaged");
+  run.checkout.write("prod.mesos", larger.replace("backup {", "jute.maxbuffer = 6MB  backup {"));
+  await follow(run, limited, "mesosc apply");
+  const history = await run.checkout.run(`mesosc status --history ${ssh}`);
+  assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
+});
+
+const restarted = (script: string): string => `systemctl stop zookeeper; ${script}; systemctl start zookeeper || true`;
+const java = '"$(readlink -m /etc/alternatives/java)"';
+const peers = `${addresses.z2}, ${addresses.z3}`;
+
+/** A script that causes each outage, what the status shows, and a script that does what its remedy says. */
+const outages: readonly (readonly [cause: string, shown: RegExp, repair: string])[] = [
+  [
+    restarted("systemd-run --quiet --unit=other python3 -m http.server 2181; sleep 3"),
+    /port 2181 is held by PID \d+ \(python3\)\n.*Stop that process/,
+    "systemctl stop other",
+  ],
+  [restarted(`mv ${java} /java`), /status 127.*\n.*java: No such file.*\n.*cause .*Java/, `mv /java ${java}`],
+  [
+    restarted(`cp -a /var/lib/zookeeper /data; mount -t tmpfs -o size=1m full /var/lib/zookeeper; chown zookeeper /var/lib/zookeeper
+      cp -a --sparse=always /data/. /var/lib/zookeeper; head -c 2M /dev/zero >/var/lib/zookeeper/other || true`),
+    /the file system \/var\/lib\/zookeeper is full/,
+    "mount -o remount,size=512m /var/lib/zookeeper",
+  ],
+  [
+    `nft 'table inet cut { chain input { type filter hook input priority 0; ip saddr { ${peers} } drop; }; }'`,
+    /the network: it can't connect to port 3888 of z2 and z3/,
+    "nft delete table inet cut",
+  ],
+];
+
+scenario("a server has a taken port, no Java, a full disk, and then no network", { baseline }, async (run) => {
+  for (const [cause, shown, repair] of outages) {
+    await shell(run.hosts.z1, cause);
+    const status = await statusWith(run, shown);
+    await shell(run.hosts.z1, repair);
+    await follow(run, status, "mesosc start");
+  }
+});
+
+scenario("a server loses its disk, and runs are left unfinished", { baseline }, async (run) => {
+  const { checkout, hosts } = run;
+  await shell(hosts.z1, restarted("rm -r /var/lib/zookeeper"));
+  await follow(run, await statusWith(run, /its data in \S+ is missing/), "mesosc apply");
+
+  const taken = await checkout.run(`mesosc backups --take ${ssh}`);
+  assertSucceeded(taken);
+  assert.match(taken.output, /Saved and verified z1:[^]* manual .* yes /);
+
+  const restart = (host: Node, flags: string): Promise<unknown> =>
+    checkout.run(`mesosc restart ${host.name} --yes ${flags} ${ssh}`);
+  await restart(hosts.z2, "--run 'sleep 1000' --set run_timeout=5");
+  const status = await statusWith(
+    run,
+    /still running, as PID \d+ \(sleep\)[^]*maintenance of .* has failed[^]*a run is unfinished/,
+  );
+  await shell(hosts.z2, /kill -- -\d+/.exec(status)?.[0] ?? "false");
+
+  await shell(hosts.z3, "mount --bind -o ro /var/lib/mesosc /var/lib/mesosc");
+  const refused = await checkout.run(`mesosc stop z3 --yes ${ssh}`);
+  assertFailed(refused);
+  assert.include(refused.output, `--set gone=${addresses.z3}`);
+});

@@ -1,0 +1,144 @@
+// What `status --ssh` concludes from the hosts' reports. The lines are those that booted hosts have printed.
+import { Ajv } from "ajv";
+import { expect, test } from "vitest";
+import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
+import { explainStatus } from "../../../../src/operations/ssh/host-reports.ts";
+import type { Sessions } from "../../../../src/operations/ssh/sessions.ts";
+import { findProblems } from "../../../../src/operations/status/find-problems.ts";
+import { printHistory } from "../../../../src/operations/status/print-diagnoses.ts";
+import { printStatus } from "../../../../src/operations/status/print-status.ts";
+import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
+import { servicesOf } from "../../../../src/operations/status/service.ts";
+import { statusJson } from "../../../../src/operations/status/status-json.ts";
+import schema from "../../../../src/operations/status/status.schema.generated.json" with { type: "json" };
+import { analysisOf } from "../../../helpers/analyze.ts";
+
+const now = Math.floor(Date.now() / 1000);
+type Host = readonly [state: ProbeResult["state"], ...lines: readonly string[]];
+
+const fact = (text: string): string => `report zookeeper ${text}`;
+const ended = (secondsAgo: number, how: string): string => fact(`ended ${now - secondsAgo} ${how}`);
+const healthy: Host = ["working", fact("uptime 7200")];
+const waiting = (...peers: readonly string[]): Host => [
+  "starting",
+  ...peers.map((each) => fact(`unreached ${each} 3888`)),
+];
+const crashed = (error: string, how = "status 1"): Host => ["down", ended(20, how), fact(`crash-error ${error}`)];
+const withoutData: Host = ["down", ended(20, "status 1"), fact("data lost /var/lib/zookeeper/version-2")];
+
+async function statusOf(...hosts: readonly Host[]) {
+  const cluster =
+    analysisOf("cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*").checked ??
+    expect.unreachable();
+  const services = servicesOf(cluster).map((service, index) => {
+    const probe = { ...emptyProbeResult, state: hosts[index]?.[0] ?? "working", leads: index === 2 };
+    return { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
+  });
+  const run: Sessions["run"] = ({ name }) => {
+    const [, ...lines] = hosts[Number(name.slice(1)) - 1] ?? healthy;
+    const stdout = lines[0]?.startsWith("problem")
+      ? lines
+      : [fact("log journalctl -u zookeeper"), ...lines, `now ${now}`];
+    return Promise.resolve({ kind: "output", status: 0, stdout: Buffer.from(stdout.join("\n")), stderr: "" });
+  };
+  const request = { reached: new Set(["z1", "z2", "z3"]), hasHistory: true, seconds: 1 };
+  const probed = { cluster, from: "both", services, ...findProblems(cluster, services) } as const;
+  const status = await explainStatus(probed, request, { run } as Sessions);
+  expect(new Ajv({ strict: false }).validate(schema, statusJson(status))).toBe(true);
+  return { status, text: printStatus(status, plain) };
+}
+
+const outOfMemory = crashed("java.lang.OutOfMemoryError: Java heap space", "signal KILL");
+
+test("names the end, the error, the remedy and the log once for servers with one cause", async () => {
+  const { text } = await statusOf(outOfMemory, outOfMemory, waiting("z1", "z2"));
+  expect(text).toMatch(
+    /\nzookeeper on z\[1\.\.2]:\n {2}ended {3}20s ago, killed by SIGKILL\n {2}error {3}java.lang.OutOfMemoryError.*\n {2}cause .*heap.*\n {2}remedy .*jvm { heap.*\n {2}log {5}on z1: journalctl -u zookeeper\n/,
+  );
+  expect(text).toContain("zookeeper on z3:\n  cause   it has no quorum without z1 and z2\n\n");
+  expect(text).toContain("`mesosc apply --set full_restart=zookeeper`");
+});
+
+test.each<[string, Host, string]>([
+  ["a limit", crashed("java.io.IOException: Unreasonable length = 3000278"), "jute.maxbuffer"],
+  ["the OOM killer, for systemd", ["down", ended(5, "oom")], "ran out of memory"],
+  ["the OOM killer, for the kernel", ["down", ended(5, "signal KILL"), `oom ${now - 6}`], "ran out of memory"],
+  ["a signal without that evidence", ["down", ended(5, "signal KILL"), `oom ${now - 600}`], "cause   unknown"],
+  ["a full disk", ["down", ended(5, "status 1"), fact("disk full /my data")], "Free space on /my data"],
+  ["a read-only disk", ["down", fact("disk read-only /")], "/ is read-only"],
+  ["a missing mount", ["down", fact("data unmounted /data")], "Mount /data"],
+  ["a taken port", ["down", fact("intruder port 2181 is held by PID 7 (nc)")], "held by PID 7 (nc)"],
+  ["a missing Java", crashed("zkServer.sh: line 193: /usr/bin/java: No such file or directory"), "Java"],
+  ["a manual stop", ["down", ended(900, "status 1"), ended(60, "stopped")], "1m ago, stopped\n"],
+  ["an unknown error", crashed("ERROR something new"), "error   ERROR something new\n  cause   unknown"],
+  ["a power failure", ["down", ended(900, "started")], "nothing has recorded its end"],
+])("doesn't advise a restore or a resync for %s", async (_, host, expected) => {
+  const { text } = await statusOf(host, host, host);
+  expect(text).toContain(expected);
+  expect(text).not.toMatch(/restore|resync/);
+});
+
+test("advises a resync for a minority without data, and a restore only for a majority", async () => {
+  const { text } = await statusOf(withoutData, healthy, healthy);
+  expect(text).toContain("`mesosc apply --set resync=z1:zookeeper`");
+  expect(text).not.toContain("restore");
+  expect((await statusOf(withoutData, withoutData, waiting("z1", "z2"))).text).toContain("run `mesosc restore`");
+});
+
+test("blames the network only if the unreachable peers are running", async () => {
+  const { text } = await statusOf(waiting("z2", "z3"), healthy, healthy);
+  expect(text).toContain("the network: it can't connect to port 3888 of z2 and z3, which are running");
+});
+
+test("shows the uptime and the recent crashes of healthy services", async () => {
+  const recovered = (secondsAgo: number): Host => ["working", fact("uptime 30"), ended(secondsAgo, "signal KILL")];
+  const { text, status } = await statusOf(recovered(40), recovered(2 * 86_400), healthy);
+  expect(text).toMatch(
+    /up 30s +in sync[^]*zookeeper on z1, healthy again:\n {2}ended {3}40s ago[^]*; 1 recently crashed\n/,
+  );
+  expect(status.problems).toEqual([]);
+});
+
+test("leaves a service that a rollout has paused to that rollout", async () => {
+  expect((await statusOf(["down", ended(5, "stopped"), fact("paused yes")])).text).not.toContain("mesosc start");
+});
+
+test("says that crashes are unknown without root", async () => {
+  const { text } = await statusOf(["working", "problem deploy can't manage services."]);
+  expect(text).toContain("Crashes and unfinished runs on z1 are unknown: only root");
+});
+
+test("keeps log text from controlling the terminal", async () => {
+  expect((await statusOf(crashed("ERROR \u001b[2J\r"))).text).not.toMatch(/\p{Cc}(?<!\n)/u);
+});
+
+const run = (cluster: string, id: string, result: string, secondsAgo: number, more = {}): string =>
+  `history 1 ${cluster} ${id} ${result} ${JSON.stringify({ time: now - secondsAgo, by: "ann@pc", steps: "a step", ...more })}`;
+
+test.each<[readonly string[], RegExp]>([
+  [["locked 2026-12-30T13:00:00 ann@pc:7/a/b 30"], /ann@pc:7 holds the lock on z1, .* 30s ago.*unlock=true/],
+  [["locked 2026-12-30T13:00:00 ann@pc:7/a/b 700"], /The next run takes it over/],
+  [["busy the command is still running"], /On z1, the command is still running/],
+  [[run("c-0123abcd", "a", "started", 60)], /rollout of .* by ann@pc was interrupted \(a step\)/],
+  [[run("c-0123abcd", "a", "paused", 60), run("c-0123abcd", "b", "undone", 9)], /rollout of .* has paused/],
+  [[run("c-0123abcd.maintenance", "a", "failed", 60)], /maintenance of .* has failed/],
+])("shows what is unfinished: %s", async (lines, expected) => {
+  const { text, status } = await statusOf(["working", ...lines]);
+  expect(text).toMatch(expected);
+  expect(status.problems).toEqual([]);
+});
+
+test("merges the hosts' histories, without those of other clusters", async () => {
+  const changes = {
+    changes: "zookeeper on z[1..3]: tickTime 2000 → 3000\tbackup on z1: keep 2 → 4",
+    commit: "41c9e07aa",
+  };
+  const { status } = await statusOf(
+    ["working", run("c-0123abcd", "b", "finished", 60, changes), run("c-2-0123abcd", "x", "failed", 5), "history 1 c"],
+    ["working", run("c-0123abcd", "a", "finished", 9000), run("c-0123abcd", "b", "started", 60, changes)],
+  );
+  expect(status.unfinished).toEqual([]);
+  expect(printHistory(status.history ?? [], plain)).toMatch(
+    /^TIME .*\n.* ann@pc +- +finished +a step\n.* 41c9e07 +finished +zookeeper on z\[1\.\.3]: tickTime 2000 → 3000\n +backup on z1: keep 2 → 4\n\n$/,
+  );
+});
