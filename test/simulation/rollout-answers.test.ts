@@ -20,6 +20,8 @@ interface Event {
   readonly hosts?: Readonly<Record<string, object>>;
   /** The hosts whose ZooKeeper server is stopped before the run. */
   readonly stopped?: readonly string[];
+  /** The hosts on which ZooKeeper's files are edited before the run. */
+  readonly edited?: readonly string[];
   /** A new ID for the data of a ZooKeeper server, by host. */
   readonly dataIds?: Readonly<Record<string, string>>;
   /** The hosts that lose their services, data and records before the run. */
@@ -70,6 +72,8 @@ interface Result {
   readonly hasRecordedDrift: boolean;
   readonly keptState: boolean;
   readonly review: object | null;
+  /** The message that `mesosc apply` prints first. */
+  readonly stale: string;
   /** For each host with a history: the outcomes of its deployments. */
   readonly outcomes: readonly string[];
 }
@@ -104,6 +108,7 @@ const unchanged = { status: 0, changed: [] };
 const saying = (text: string): { readonly output: string } => ({ output: expect.stringContaining(text) as string });
 const refused = (text: string): Partial<Result> => ({ status: 2, changed: [], ...saying(text) });
 
+const keepingDrift: Event = { variables: { mesosc_keep_drift: true } };
 const reviewed: Event = { isApply: true, isReviewed: true };
 const z3IsOff = { z3: { has_ssh: false } };
 /** A run that had begun would report that it has failed. */
@@ -930,6 +935,27 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, resyncing("z2:zk")],
     refused("it applies to z1:zookeeper, z2:zookeeper and z3:zookeeper."),
   ],
+  "mesosc_keep_drift refuses to overwrite a manual edit": [
+    [deployed, { ...keepingDrift, edited: ["z2"] }],
+    { ...refused("edits of /etc/zookeeper on z2. To keep the edits"), locked: [] },
+  ],
+  "also as part of another change, and before a review is approved": [
+    [deployed, { ...keepingDrift, ...reviewed, source: changed, edited: ["z2"] }],
+    refusedInReview("keep_drift=false"),
+  ],
+  "mesosc_keep_drift permits a run that leaves the edit alone": [
+    [deployed, { ...keepingDrift, source: changed, edited: ["z2"], limit: ["z3"] }],
+    { status: 0, changed: ["change z3"] },
+  ],
+  "mesosc_keep_drift permits a change without drift": [[deployed, { ...keepingDrift, source: changed }], restarted],
+  "without mesosc_keep_drift, a manual edit is overwritten": [
+    [deployed, { variables: { mesosc_keep_drift: "false" }, edited: ["z2"] }],
+    { status: 0, changed: ["change z2"] },
+  ],
+  "a stale checkout is reported if the review is refused": [
+    [...team, backedUp, { by: "bob", ...reviewed, variables: { mesosc_keep_drift: "maybe" } }],
+    { status: 2, stale: expect.stringContaining("would revert the last change (alice") as string },
+  ],
   "a stale checkout lacks an option": [[...team, { source: changed }, { by: "bob" }], stale],
   "a stale checkout lacks backups, with --check": [[...team, backedUp, { by: "bob", check: true }], stale],
   "a stale checkout lacks a client that only the records have": [
@@ -967,6 +993,7 @@ const cases: Readonly<Record<string, Case>> = {
       review: {
         lastChange: expect.stringMatching(/^alice, .* UTC, mesosc \d/) as string,
         consents: [{ kind: "revert" }],
+        health: [],
       },
     },
   ],

@@ -70,6 +70,8 @@ class Case:
         world.agents.set_frameworks(**event.get("frameworks", {}))
         for host in event.get("stopped", ()):
             world.host(host).service("zookeeper").stop()
+        for host in event.get("edited", ()):
+            world.host(host).service("zookeeper").has_drift = True
         for host, data_id in event.get("dataIds", {}).items():
             service = world.host(host).service("zookeeper")
             service.data = replace(service.data, id=data_id)
@@ -141,6 +143,7 @@ class Case:
             ],
             "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
             "review": next((each for each in getattr(run, "events", ()) if each["type"] == "review"), None),
+            "stale": "".join(each.get("stale", "") for each in getattr(run, "events", ())),
             "outcomes": [" ".join(line.split()[3] for line in host.history) for host in hosts if host.history],
             "consents": [each["kind"] for entry in run.store.get("review", "value") or () for each in entry.consents],
             "installed": run.installed,

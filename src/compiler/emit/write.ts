@@ -244,7 +244,8 @@ function writtenSecrets(manifest: Manifest | undefined, node: string): readonly 
 }
 
 function validateEmpty({ shown }: OutputFolder, names: readonly string[]): OutputProblem | undefined {
-  const others = names.filter((name) => ![KEY, SOURCES, IGNORE].includes(name)).sort();
+  // A fresh clone can have the committed variables of the rollout.
+  const others = names.filter((name) => ![KEY, SOURCES, IGNORE, "group_vars", "host_vars"].includes(name)).sort();
   if (others.length === 0) return undefined;
   return outputProblem(notOurs, { directory: shown, some: others.slice(0, 3), count: others.length });
 }

@@ -19,6 +19,7 @@ export function printReview(plan: PlanEvent, palette: Palette): string {
     ...details.map((detail) => `      ${detail}`),
   ]);
   const consents = plan.consents.map(({ kind, reason }) => {
+    if (kind === "revert") return `${consentLabels.revert}: these steps undo the last change`;
     const step = plan.steps.find(({ text }) => text === reason);
     return `${consentLabels[kind]}: ${step === undefined ? reason : `step ${step.number}`}`;
   });

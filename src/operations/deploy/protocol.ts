@@ -174,6 +174,8 @@ export interface EndEvent {
   readonly decisions: readonly Decision[];
   /** Set if a service didn't become healthy, or didn't stay healthy. */
   readonly logged?: LoggedErrors;
+  /** Unless it is empty: the checkout lacks the hosts' last change, which this text describes. */
+  readonly stale?: string;
 }
 
 export interface LoggedErrors {

@@ -10,6 +10,7 @@ export const variableKinds: ReadonlyMap<string, string> = new Map([
   ["ignore_lost_tasks", "flag"],
   ["ignore_preflight", "names"],
   ["install", "commands"],
+  ["keep_drift", "flag"],
   ["pause", "count"],
   ["reboot_timeout", "count"],
   ["replace_secrets", "flag"],

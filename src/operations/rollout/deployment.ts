@@ -133,6 +133,8 @@ class Deployment {
     const { shell, project } = this.#context;
     if (cluster.nodes.length === 0 && !project.deployed()?.nodes.length) return { end: withoutHosts };
     const result = await this.#review();
+    // A stale checkout is the likely cause of any diagnostic, step or refusal that follows.
+    if (result.end.stale) shell.messages.write(`${visible(result.end.stale)}\n\n`);
     const { analysis, previous } = await this.#plan();
     // The other operations have their own steps, and a restore may downgrade or replace all servers.
     const change = start.operation === "rollout" ? previous : undefined;

@@ -35,6 +35,7 @@ VARIABLES = {
     "ignore_preflight": Variable("names", "Continue despite {}?"),
     "install": Variable("commands"),
     "inventory": Variable("internal"),
+    "keep_drift": Variable("flag", "Overwrite these manual edits?"),
     "pause": Variable("count"),
     "playbook": Variable("internal"),
     "reboot_timeout": Variable("count"),

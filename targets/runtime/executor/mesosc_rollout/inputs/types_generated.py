@@ -364,3 +364,4 @@ class EndEvent(TypedDict):
     next: str
     decisions: list[Decision]
     logged: NotRequired[LoggedErrors]
+    stale: NotRequired[str]

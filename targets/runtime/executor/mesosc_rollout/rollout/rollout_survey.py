@@ -58,6 +58,7 @@ def _rollout(run: Run) -> Rollout:
     steps, backups = BackupSurvey(cluster, steps, rollout.selected, run.controller.now()).result()
     preflight.compare_clocks(run)
     preflight.add_findings(run, firewalls.cut_connections(bundles))
+    blockers.append(_kept_drift(run, rollout))
     return _with_refusal(run, replace(rollout, steps=tuple(steps), backups=backups), "\n".join(filter(None, blockers)))
 
 
@@ -144,6 +145,17 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
+
+
+def _kept_drift(run: Run, rollout: Rollout) -> str:
+    drift = review.drift(run, rollout) if run.options.flag("keep_drift") else []
+    if not drift:
+        return ""
+    files = dict.fromkeys(f"{each['file']} on {listed(each['hosts'])}" for each in drift)
+    return (
+        f"The variable keep_drift forbids overwriting the manual edits of {listed(files)}. "
+        f"To keep the edits, add them to the cluster file. To overwrite them, add {offer('keep_drift', 'false')}"
+    )
 
 
 def _warnings(run: Run) -> list[str]:

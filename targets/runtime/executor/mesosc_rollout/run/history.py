@@ -33,8 +33,8 @@ class Standing(NamedTuple):
     reverts: str = ""
     """Why a change from this checkout would undo somebody's work; empty if it wouldn't."""
     warnings: tuple[str, ...] = ()
-    is_stale: bool = False
-    """For a restore, which continues with a stale checkout."""
+    stale: str = ""
+    """The first message for a stale checkout. A restore or a maintenance continues with such a checkout."""
 
 
 def standing(run: Run) -> Standing:
@@ -67,11 +67,14 @@ def inspect(run: Run, state: State) -> None:
     if latest and _is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
+    result = result._replace(stale=result.reverts)
+    if latest and result.reverts and run.scope.operation != "rollout":
+        result = result._replace(stale=f"This checkout is stale: it lacks the last change ({latest.describe()}).")
     if result.reverts and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
-        result = result._replace(reverts="", warnings=(result.reverts,), is_stale=True)
+        result = result._replace(reverts="", warnings=(result.reverts,))
     if run.scope.maintenance:
-        result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen)
+        result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen, stale=result.stale)
     _standings(run).put(result)
     if result.reverts and not run.scope.has_review and not run.options.flag("revert"):
         raise RolloutError(f"{result.reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")

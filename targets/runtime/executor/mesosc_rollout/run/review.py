@@ -16,7 +16,7 @@ from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent, Drift, ReviewEvent, ReviewStep
 from . import clients, history, removals, software
 from .preflight import Preflight
-from .run import Run
+from .run import Rollout, Run
 
 SOFTWARE = ("install", "software")
 """The action and the subject of the step that installs missing software."""
@@ -96,9 +96,9 @@ def find(run: Run, step: int | BundleChange | Entry | None) -> tuple[int, str]:
     return 0, ""
 
 
-def drift(run: Run) -> list[Drift]:
+def drift(run: Run, rollout: Rollout | None = None) -> list[Drift]:
     """The manual changes that this run overwrites. Hosts with the same change share an item."""
-    rollout = run.rollout
+    rollout = rollout or run.rollout
     changing = {(host, step.service) for step in rollout.steps if step.starts_service for host in step.hosts}
     changing.update((each.host, each.bundle) for each in rollout.bundles)
     hosts: dict[tuple[str, str, str], list[str]] = {}
@@ -124,6 +124,9 @@ def lines(run: Run, label: str) -> list[str]:
 
 def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
     """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
+    if history.standing(run).stale and not latest:
+        # The cluster file may not have the current members.
+        return []
     result, health = [], latest or run.cluster.reports
     for group in run.plan.groups:
         leaving = run.plan.host(group.retained)

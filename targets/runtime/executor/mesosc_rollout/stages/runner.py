@@ -14,7 +14,7 @@ from ..base import advice
 from ..base.errors import RolloutError
 from ..decisions.bundles import BundleChange
 from ..inputs.types_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
-from ..run import review, schedule
+from ..run import history, review, schedule
 from ..run.run import ROLLBACK, Run, Scope
 from ..run.task import Call, Result
 from .summary import Summary, failure_lines, summaries, warning_lines
@@ -166,6 +166,7 @@ class Runner:
             health=list(summary.health),
             next=summary.next_step,
             decisions=decisions,
+            stale=history.standing(run).stale,
         )
         if logged := run.logged_errors.get():
             end["logged"] = logged

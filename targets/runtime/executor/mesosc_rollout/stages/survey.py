@@ -25,9 +25,7 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
         _inspect_hosts(run)
         return determine_steps(run)
     except RolloutError as error:
-        # A stale checkout is the likely cause, and no review follows that would report it.
-        stale = history.standing(run).reverts if run.scope.is_review else ""
-        raise RolloutError(f"{stale}\n{error}\nNothing was changed.".lstrip(), next_step=error.next_step) from error
+        raise RolloutError(f"{error}\nNothing was changed.", next_step=error.next_step) from error
 
 
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:

@@ -121,6 +121,16 @@ test.each<[string, string[] | undefined, boolean]>([
   expect(await project().run(line, runs, answers)).toMatchObject({ exitCode: isApproved ? 0 : 1, isApproved });
 });
 
+test("reports a stale checkout before the diagnostics, and only once", async () => {
+  const stale = "This checkout is stale.";
+  const [plan] = review({ consents: [{ kind: "revert", reason: stale }] });
+  const { run } = project();
+  const { messages, results } = await run("apply --dry-run", [[plan, { ...finished, stale }]]);
+  expect(messages).toMatch(/^This checkout is stale\.\n\nwarning/);
+  expect(results).toContain("Revert: these steps undo the last change");
+  expect(results).not.toContain(stale);
+});
+
 test("doesn't override blockers because of a consent to downtime", async () => {
   const { starts } = await project().run("apply --yes --allow downtime --node z[1..2] --set pause=1 --set pause=2");
   expect([starts[1]?.variables, starts[1]?.nodes]).toEqual([{ pause: "2" }, ["z1", "z2"]]);
