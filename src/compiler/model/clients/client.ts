@@ -57,3 +57,8 @@ export interface ClientUse {
   readonly access: "api" | "metrics" | "tasks";
   readonly span: Span;
 }
+
+/** ZooKeeper doesn't create a chroot path. The other products create theirs, or their settings include the commands. */
+export function needsExistingPath(product: ClientFacts | undefined, path: string): boolean {
+  return path !== "" && (product === undefined || product.name === "plain" || product.interactive === true);
+}

@@ -1,5 +1,5 @@
 // Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
-import type { Client } from "../../../compiler/model/clients/client.ts";
+import { needsExistingPath, type Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
@@ -49,8 +49,10 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     const next = sessions.get(client.name);
     const old = next && earlierClient(rollout.deployed, next);
     const monitored = monitoredRoles(client, cluster, rollout).map(timelineFor);
+    const session =
+      next === undefined ? [] : sessionChanges(old, next, (name) => timelineFor({ kind: "ensemble", name }));
     return [
-      ...(next === undefined ? [] : sessionChanges(old, next, (name) => timelineFor({ kind: "ensemble", name }))),
+      ...(old === undefined ? withPathAdvice(session, client) : session),
       ...client.uses.flatMap(({ role, access }) => (access === "api" ? useChanges(timelineFor(role), "api") : [])),
       ...monitored.flatMap((timeline) => useChanges(timeline, "metrics")),
       ...alertChanges(monitored, rollout, bundles),
@@ -69,6 +71,18 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
       ...blockedSourceActions(bundles, rollout.deployed),
     ],
   };
+}
+
+/** For a client that may be new. The last finding is the one about all of its settings. */
+function withPathAdvice(findings: readonly Finding[], { name, product, zk }: Client): readonly Finding[] {
+  const last = findings.at(-1);
+  if (last === undefined || zk === undefined || !needsExistingPath(product, zk.path)) return findings;
+  const source =
+    last.subject === "earlier-settings" ? "which also" : `and run \`mesosc client-config --for ${name}\`, which`;
+  return findings.with(-1, {
+    ...last,
+    action: `${last.action}, ${source} prints the command that creates \`${zk.path}\``,
+  });
 }
 
 /** Includes the roles that the rollout removes, which a declaration can no longer name. */

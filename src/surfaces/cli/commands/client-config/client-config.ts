@@ -115,7 +115,7 @@ function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selecti
   // A JAAS file can't contain `#` comments, so the notes must not appear to be part of it.
   if (access.login !== undefined && settings.includes("\n\n")) shell.messages.write("\n");
   // Notes are formatted as comments, because users copy them from the terminal along with the settings.
-  for (const note of [...notes, ...clientNotes(product, access, settings, declared, cluster, shell.folder)])
+  for (const note of [...notes, ...clientNotes(product, access, { settings, path }, declared, cluster, shell.folder)])
     shell.messages.write(`# ${visible(note)}\n`);
 }
 

@@ -1,17 +1,24 @@
 // The notes of `mesosc client-config`: what a client and its ensemble need besides the printed settings.
 import { shortfall } from "../../../../compiler/checks/clients/client-requirement.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
-import { jaasSection, javaOptions, presentsCertificate } from "../../../../compiler/generate/connection-settings.ts";
+import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
+import {
+  addressOf,
+  jaasSection,
+  javaOptions,
+  prefixesOf,
+  presentsCertificate,
+} from "../../../../compiler/generate/connection-settings.ts";
 import type { ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
 import { certificateSubject, clientFiles, type ClientFiles } from "../../../../compiler/model/clients/client-files.ts";
-import type { Client } from "../../../../compiler/model/clients/client.ts";
+import { needsExistingPath, type Client } from "../../../../compiler/model/clients/client.ts";
 import type { Cluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import type { ClientFacts, ClientSetting } from "../../../../compiler/targets/target.ts";
 import { valueLiteral } from "../init/starter-file.ts";
 import { existsSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { clientCertificate } from "../../../../compiler/model/tls/certificates.ts";
-import { companionsOf, TRUST } from "../../../../operations/certs/layout.ts";
+import { companionsOf, isPrivate, TRUST } from "../../../../operations/certs/layout.ts";
 
 /** An interactive client reads its files from the working directory, which must not be the checkout. */
 const privateFolder = "~/.zookeeper-client";
@@ -20,14 +27,14 @@ const privateFolder = "~/.zookeeper-client";
 export function clientNotes(
   product: ClientFacts,
   access: ClientAccess,
-  settings: string,
+  { settings, path }: { readonly settings: string; readonly path: string },
   declared: Client | undefined,
   cluster: Cluster,
   folder: string,
 ): readonly string[] {
   const { ensemble, original, maxBuffer } = access;
   const notes = [...authenticationNotes(access, declared)];
-  if (declared !== undefined && declared.product === undefined) notes.push(...unknownProductNotes(declared, access));
+  if (declared !== undefined && product.name === "plain") notes.push(...unknownProductNotes(declared, access));
   if (declared === undefined && maxBuffer !== undefined)
     notes.push(`Java clients need \`-Djute.maxbuffer=${maxBuffer}\` to match the servers of ${ensemble.name}`);
   const name = declared?.name ?? product.name;
@@ -39,6 +46,11 @@ export function clientNotes(
   if (product.interactive === true && [keyStore, jaasFile, keytab].some((file) => text.includes(file)))
     notes.push(`run \`mkdir -p -m 700 ${privateFolder}\`, keep these files there, out of Git, and connect from there`);
   notes.push(...fileNotes(name, product, text, issued));
+  if (declared !== undefined && needsExistingPath(product, path)) {
+    const place = product.interactive === true ? "" : " on one of its hosts";
+    notes.push(`before ${name} first connects, create ${path}${place}:`);
+    notes.push(`  ${createCommand(path, access, clientFiles(name, product))}`);
+  }
   for (const { option, value, why } of unmetSettings(product, original))
     notes.push(`set \`${option} = ${valueLiteral(value)}\` in ensemble ${original.name}: ${why}`);
   return notes;
@@ -67,6 +79,21 @@ function* unknownProductNotes({ name }: Client, access: ClientAccess): Iterable<
   if (options.length > 0) yield "with ZooKeeper's Java library, use these JVM options:";
   yield* options.map((line) => `  ${line}`);
   if (access.login !== undefined) yield* [`${files.jaasFile} must contain:`, `  ${jaasSection(access, files)}`];
+}
+
+/** Uses the client's own files, on a host that the firewall admits. Debian's zkCli.sh lacks parts of Netty, and isn't on the PATH. */
+function createCommand(path: string, access: ClientAccess, files: ClientFiles): string {
+  const jars = ["zookeeper", "netty-codec", "netty-resolver"].map((each) => `/usr/share/java/${each}.jar`).join(":");
+  const classPath = `$(command -v zkCli.sh | grep -qv ^/usr/share/zookeeper/ || echo -cp ${jars})`;
+  const options = [...javaOptions(access, files), ...(access.tls ? [classPath] : [])];
+  const flags = options.length === 0 ? "" : `CLIENT_JVMFLAGS="${options.join(" ")}" `;
+  const servers = quoteShell(access.servers.map(addressOf).join(","));
+  const zkCli = `${flags}PATH=$PATH:/usr/share/zookeeper/bin zkCli.sh -server ${servers}`;
+  const commands = prefixesOf(path).map((each) => `create ${/[\s']/.test(each) ? `"${each}"` : each}`);
+  // The servers accept any digest password.
+  if (access.requiredSchemes.join() === "digest") commands.unshift("addauth digest zkcli:zkcli");
+  if (commands.length === 1) return `${zkCli} create ${quoteShell(path)}`;
+  return `printf '%s\\n' ${[...commands, "quit"].map((each) => quoteShell(each)).join(" ")} | ${zkCli}`;
 }
 
 /** Describes the files that `text` refers to, and that the operator has to supply. */
@@ -110,7 +137,8 @@ function issuedNotes(
 ): ReadonlyMap<string, string> {
   const { directory, root, keys } = cluster.certificates;
   const source = (file: string): string => {
-    const place = keys !== undefined && existsSync(join(keys.root, file)) ? keys.root : root;
+    const isSecret = keys !== undefined && isPrivate(file);
+    const place = isSecret && (existsSync(join(keys.root, file)) || !existsSync(join(root, file))) ? keys.root : root;
     return join(isAbsolute(directory) ? place : relative(folder, place), file);
   };
   const copy = (file: string, path: string): string =>

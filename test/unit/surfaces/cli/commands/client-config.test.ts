@@ -292,7 +292,7 @@ test("a message states what the client requires of the ensemble", async () => {
   expect(await missing("kafka")).toBe("");
   for (const name of names) {
     const { results } = await mesosc(["init", "--for", name]);
-    expect(await missing(name, results), name).toBe("");
+    expect(await missing(name, results), name).not.toContain("# set ");
   }
 });
 
