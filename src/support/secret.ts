@@ -48,10 +48,10 @@ export class Secret extends Hidden {
     this.#parts = parts;
   }
 
-  /** The placeholder for a missing secret, such as `env:PASSWORD`. */
-  static missing(name: string): Secret {
+  /** The placeholder for a missing secret, such as `env:PASSWORD`. `known` is its public end, such as a key's certificate. */
+  static missing(name: string, known = ""): Secret {
     const numbers = Array.from(name, (character) => character.codePointAt(0));
-    return new Secret(`${mark}_${numbers.join("_")}_${mark}`);
+    return new Secret(`${mark}_${numbers.join("_")}_${mark}${known}`);
   }
 
   /** Throws `TextUnknown` if part of the value is missing. */

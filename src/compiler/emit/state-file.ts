@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { lineOfOtherCluster, parseState, withSeen, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { decodeText } from "../text/decode.ts";
-import { createKey, digestWith, readKey, saveKey, secretDigests, type KeyLocation } from "./digest.ts";
+import { createKey, digestWith, readAliases, readKey, saveKey, secretDigests, type KeyLocation } from "./digest.ts";
 import { stateDamaged, stateNewer, stateOtherCluster, stateUnreadable } from "./output-codes.ts";
 import { STATE_SUFFIX } from "./output.ts";
 import { OutputError, outputProblem } from "./problem.ts";
@@ -19,9 +19,13 @@ export interface OutputLocation extends KeyLocation {
 }
 
 /** Empty if there is no state file. Throws `OutputError` if there is one that can't be used. */
-export function readState({ root, shown }: OutputLocation, digestOf?: DigestOf): readonly StateLine[] {
-  const path = shown + STATE_SUFFIX;
-  const parsed = parseState(stateText(root + STATE_SUFFIX, path), digestOf);
+export function readState(output: OutputLocation, digestOf?: DigestOf): readonly StateLine[] {
+  const path = output.shown + STATE_SUFFIX;
+  // After a recovery, the file keeps the digests of the lost key, because a modified file would block `git pull`.
+  const aliases = new Map(Object.entries(digestOf === undefined ? {} : readAliases(output)));
+  const text = stateText(output.root + STATE_SUFFIX, path);
+  const current = text.replaceAll(/(?<=\{"secret":")[^"]+/g, (each) => aliases.get(each) ?? each);
+  const parsed = parseState(current, digestOf);
   if (!("kind" in parsed)) return parsed;
   if (parsed.kind === "newer") throw new OutputError(outputProblem(stateNewer, { path, line: parsed.line }));
   throw new OutputError(outputProblem(stateDamaged, { path, ...parsed }));

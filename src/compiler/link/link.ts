@@ -142,6 +142,7 @@ export function link(
       ...certificateSettings,
       names: readCertificateNames(nodes, roles.roles, context),
       subjects: certificates.subjectsOf(clients),
+      unissued: certificates.unissued(clients),
     },
   };
   // Queries cache their results for each cluster object, so steps that replace members get a copy.

@@ -59,6 +59,8 @@ export interface CertificateSettings {
   readonly names: ReadonlyMap<string, readonly string[]>;
   /** The subjects of the clients' certificates, by client name. Omits those that are unknown. */
   readonly subjects: ReadonlyMap<string, string>;
+  /** The clients without a certificate file, whether or not they need one. Empty before there is a CA. */
+  readonly unissued: readonly Client[];
   /** The keyword `certificates`, or else the cluster's name. */
   readonly span: Span;
 }

@@ -3,6 +3,7 @@ import { memoryIn } from "../model/java/java-options.ts";
 import { isUnitSetting } from "../model/unit-directives.ts";
 import { launchNames } from "../model/launch.ts";
 import { ifKnown, isKnown, isSameText, missingIn, SecretDigest, type Text } from "../../support/secret.ts";
+import { certificatesOf, storeFiles } from "./tls-stores.ts";
 import type { DaemonTarget, Targets } from "../targets/target.ts";
 import type { ClusterRecord, NodeRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
 import { findCounterpart } from "../link/roles/option-lookup.ts";
@@ -183,7 +184,9 @@ export function compareServices(
     const old = left === undefined ? undefined : withHosts(left, hostName);
     const now = right === undefined ? undefined : withHosts(right, hostName);
     const isSame = old === undefined || now === undefined ? false : isSameValue(old, now);
-    if (isSame === undefined) unknown.push({ ...setting, missing: [old, now].flatMap(missingSecretsOf) });
+    // The IDs of the CAs show a rotation even if no key is available.
+    const hasNewCas = before.ca && after.ca && before.ca !== after.ca && storeFiles(target).has(setting.name);
+    if (isSame === undefined && !hasNewCas) unknown.push({ ...setting, missing: [old, now].flatMap(missingSecretsOf) });
     else if (!isSame) changes.push({ kind: setting.kind, name: setting.name, before: old, after: now });
   });
   return { changes, unknown };
@@ -285,6 +288,9 @@ function isSameRecordText(left: RecordText, right: RecordText): boolean | undefi
   if (left instanceof SecretDigest) return right instanceof SecretDigest ? left.isSame(right) : left.isOf(right);
   if (right instanceof SecretDigest) return right.isOf(left);
   const isSame = ifKnown(() => isSameText(left, right));
+  // A missing key is followed by its certificate.
+  const isNew = (certificate: string): boolean => certificatesOf(left)?.includes(certificate) === false;
+  if (isSame === undefined && isKnown(left) && certificatesOf(right)?.some(isNew) === true) return false;
   // The records were made at different times, so a missing secret may have changed even though its name is the same.
   return isSame === true && !isKnown(left) ? undefined : isSame;
 }

@@ -1,10 +1,11 @@
-// certificate-outdated: an issued certificate that no longer matches its node, or that is due for renewal.
+// certificate-outdated: a certificate that no longer matches its node, is due for renewal, or is missing for a new client.
 import { groupBy } from "../../../support/group-by.ts";
 import type { Certificate } from "../../../support/pem.ts";
 import { isKnown, type Text } from "../../../support/secret.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import {
   certificatePath,
+  clientCertificate,
   localNames,
   nodeCertificate,
   type RequiredCertificate,
@@ -22,7 +23,7 @@ export default declareIssuedCheck({
   title: "certificate that must be issued again",
   why: `With \`tls = true\`, a node's certificate contains every name and address under which the node is reached. If you change an address, or add an alias or a \`hostname\`, peers and clients that use the new name reject the old certificate.
 
-This is an error if the node's own address is missing, and a warning for other names. A certificate that expires within \`renew_before\` is also a warning.`,
+This is an error if the node's own address is missing, and a warning for other names. A certificate that expires within \`renew_before\` is also a warning, and so is a declared client that has no certificate yet.`,
   bad: `
 cluster c { os = debian12 }
 node m[1..3] at 10.0.9.[1..3]
@@ -31,6 +32,12 @@ ensemble main on m[1..3] { tls = true  clientPort = 2181 }
   good: ["10.0.9.", "10.0.0."],
   context: { otherFiles: exampleIssuedFiles },
   *run(cluster, reader) {
+    for (const { name, span } of cluster.certificates.unissued.flatMap(
+      (each) => clientCertificate(each, cluster) ?? [],
+    )) {
+      const message = `client ${name} has no certificate`;
+      yield { span, severity: "warning", message, label: "connects with TLS", help: reissueAdvice };
+    }
     const problems = cluster.nodes.flatMap((node) => {
       const required = nodeCertificate(node, cluster);
       const content = required && contentOf(certificatePath(cluster, required.file), node, cluster);
@@ -64,11 +71,12 @@ ensemble main on m[1..3] { tls = true  clientPort = 2181 }
   },
 });
 
-/** Undefined if explicit options replace the file in all services of the node. */
+/** The file can be below secrets/. Undefined if explicit options replace the file in all services of the node. */
 function contentOf(path: string, node: Node, cluster: Cluster): Text | undefined {
   for (const { settings, environment } of membersOn(cluster, node)) {
-    for (const { value } of settings.values()) if (value.kind === "content" && value.file === path) return value.text;
-    for (const { file, content } of environment) if (file === path) return content;
+    for (const { value } of settings.values())
+      if (value.kind === "content" && value.file?.endsWith(path)) return value.text;
+    for (const { file, content } of environment) if (file?.endsWith(path)) return content;
   }
   return undefined;
 }

@@ -18,12 +18,12 @@ import { viewOf, type Nodes } from "./nodes.ts";
 
 type Context = Pick<LinkContext, "cluster" | "resolver" | "report">;
 
-/** `names` and `subjects` are read later, because they depend on the roles and the clients. */
+/** The omitted fields are read later, because they depend on the roles and the clients. */
 export function readCertificateSettings(
   main: Source,
   host: CompilerHost,
   context: Context,
-): Omit<CertificateSettings, "names" | "subjects"> {
+): Omit<CertificateSettings, "names" | "subjects" | "unissued"> {
   const { cluster, resolver, report } = context;
   const section = cluster.block.sections.get("certificates");
   const span = section?.keySpan ?? cluster.span;

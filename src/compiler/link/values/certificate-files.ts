@@ -24,18 +24,25 @@ export interface CertificateReader {
   /** `file` is a path in the certificate directory, and `span` is the setting that requires it. */
   read(file: string, span: Span): FileDatum;
   subjectsOf(clients: readonly Client[]): CertificateSettings["subjects"];
+  unissued(clients: readonly Client[]): CertificateSettings["unissued"];
   /** All missing files share one diagnostic. */
   missingSecrets(): readonly MissingSecret[];
   secretUses(): readonly SecretUse[];
 }
 
 export function createCertificateReader(
-  { directory, keys: keyDirectory, from, issuer, span: section }: Omit<CertificateSettings, "names" | "subjects">,
+  {
+    directory,
+    keys: keyDirectory,
+    from,
+    issuer,
+    span: section,
+  }: Omit<CertificateSettings, "names" | "subjects" | "unissued">,
   host: CompilerHost,
   report: Report,
 ): CertificateReader {
   const files = new Map<string, FileDatum>();
-  const missing = new Map<string, { readonly span: Span; readonly text: string | undefined }>();
+  const missing = new Map<string, { readonly span: Span; readonly text: string | undefined; readonly path: string }>();
   const readPublic = (path: string): string | undefined =>
     host.withholdsSecrets === true ? emptyCertificate : host.file(path, from);
   const committedChain = (file: string): string => readPublic(`${directory}/${chainFile(file)}`) ?? "";
@@ -48,7 +55,8 @@ export function createCertificateReader(
     (host.secret("file", path, from) ?? host.whyUnreadable?.(path, from)) !== undefined;
   const privatePath = (file: string): string => {
     const [own, inSecrets] = [`${directory}/${file}`, `${keyDirectory?.directory ?? directory}/${file}`];
-    return host.withholdsSecrets === true || exists(own) || !exists(inSecrets) ? own : inSecrets;
+    if (host.withholdsSecrets === true || exists(own)) return own;
+    return exists(inSecrets) || committedChain(file) !== "" ? inSecrets : own;
   };
   const isUnreadable = (path: string, withKey: string): boolean => {
     const committed = readPublic(path);
@@ -61,8 +69,10 @@ export function createCertificateReader(
     const path = isPublic ? `${directory}/${file}` : privatePath(file);
     const text = isPublic ? readPublic(path) : host.secret("file", path, from);
     if (text === undefined || text === "" || !isText(text)) {
-      missing.set(file, { span, text });
-      return { kind: "secret", text: Secret.missing(`file:${path}`), span, file: path };
+      missing.set(file, { span, text, path });
+      // Plans compare the public part of the file.
+      const chain = isPublic || host.withholdsSecrets === true ? "" : committedChain(file);
+      return { kind: "secret", text: Secret.missing(`file:${path}`, chain), span, file: path };
     }
     const keys = text.match(/-----BEGIN [A-Z ]*PRIVATE KEY-----/g)?.length ?? 0;
     if (keys > (isPublic ? 0 : 1)) {
@@ -107,25 +117,35 @@ export function createCertificateReader(
       }
       return subjects;
     },
+    unissued(clients) {
+      if (host.withholdsSecrets === true || files.get(certificateFiles.ca)?.kind !== "file") return [];
+      // Reading the files would make them inputs of the compile.
+      const folders = [directory, keyDirectory?.directory ?? directory];
+      const present = new Set(folders.flatMap((each) => host.filesBelow?.(`${each}/clients`, from) ?? []));
+      return clients.filter(({ name }) => !present.has(`${name}.crt`) && !present.has(`${name}.pem`));
+    },
     missingSecrets() {
-      const [[first, found] = []] = missing;
-      if (first === undefined || found === undefined) return [];
+      const [found] = missing.values();
+      if (found === undefined) return [];
       const names = [...missing.keys()].sort();
       const unusable = found.text === "" ? "it is empty" : "it is not UTF-8";
-      const reason = found.text === undefined ? host.whyUnreadable?.(privatePath(first), from) : unusable;
+      const reason = found.text === undefined ? host.whyUnreadable?.(found.path, from) : unusable;
       const wereIssued = host.withholdsSecrets !== true && names.some((name) => committedChain(name) !== "");
       const remedy = wereIssued
         ? "restore the keys from your backup, or fetch them from the hosts with `mesosc certs --recover`"
         : "run `mesosc certs` to issue them; if they were issued elsewhere, copy that directory here";
+      const paths = [...missing.values()].map(({ path }) => path).sort();
+      const areKeys = wereIssued && keyDirectory !== undefined && !missing.has(certificateFiles.ca);
+      const subject = areKeys ? `keys in \`${keyDirectory.directory}\`` : `certificates in \`${directory}\``;
       const diagnostic = diagnose(secretMissing, found.span, {
         message:
           reason === undefined
-            ? `missing certificates in \`${directory}\`: ${formatList(names)}`
-            : `cannot read \`${privatePath(first)}\`: ${reason}`,
+            ? `missing ${subject}: ${formatList(names)}`
+            : `cannot read \`${found.path}\`: ${reason}`,
         label: "requires certificates",
         help: reason === undefined ? remedy : "restore the file: it must be a readable PEM file",
       });
-      return names.map((name) => ({ name: `file:${directory}/${name}`, diagnostic }));
+      return paths.map((path) => ({ name: `file:${path}`, diagnostic }));
     },
     secretUses: () => (files.size > 0 && section.source === from ? [{ name: `file:${directory}`, span: section }] : []),
   };

@@ -2,7 +2,7 @@
 import type { CompilerHost } from "../../../compiler/link/values/compiler-host.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { Change, ServiceChange } from "../../../compiler/record/compare.ts";
-import { certificateId, storeFiles } from "../../../compiler/record/tls-stores.ts";
+import { certificateId, storeFiles, storesOf } from "../../../compiler/record/tls-stores.ts";
 import { SecretDigest } from "../../../support/secret.ts";
 import { PemFile, truststoreOf } from "./pem-file.ts";
 
@@ -16,21 +16,33 @@ export function withDeployedFiles(
   host: CompilerHost,
 ): readonly ServiceChange[] {
   let byDigest: ReadonlyMap<string | undefined, PemFile> | undefined;
-  const resolve = (change: Change, names: ReadonlySet<string>): Change => {
+  let found: Candidates | undefined;
+  const resolve = (change: Change, { target, previous }: ServiceChange): Change => {
     const { name, before } = change;
-    if (!names.has(name) || !(before instanceof SecretDigest)) return change;
-    byDigest ??= new Map(candidates(services, cluster, host).map((file) => [before.digestFor(file), file]));
-    return { ...change, before: byDigest.get(before.digest) ?? before };
+    if (!storeFiles(target).has(name) || !(before instanceof SecretDigest)) return change;
+    const { truststores, files } = (found ??= candidates(services, cluster, host));
+    byDigest ??= new Map([...truststores.values(), ...files].map((file) => [before.digestFor(file), file]));
+    // Without the digest key, the IDs of its CAs identify a truststore.
+    const needsIds = before.isOf("") === undefined && storesOf(target).some(({ truststore }) => truststore === name);
+    return {
+      ...change,
+      before: (needsIds ? truststores.get(previous?.ca ?? "") : byDigest.get(before.digest)) ?? before,
+    };
   };
   return services.map((service) => {
     const names = storeFiles(service.target);
     if (!service.changes.some(({ name }) => names.has(name))) return service;
-    return { ...service, changes: service.changes.map((change) => resolve(change, names)) };
+    return { ...service, changes: service.changes.map((change) => resolve(change, service)) };
   });
 }
 
-/** Includes the truststores with two CAs that an unfinished rotation has deployed. */
-function candidates(services: readonly ServiceChange[], cluster: Cluster, host: CompilerHost): readonly PemFile[] {
+interface Candidates {
+  /** By the IDs of their CAs. Includes the truststores with two CAs that an unfinished rotation has deployed. */
+  readonly truststores: ReadonlyMap<string, PemFile>;
+  readonly files: readonly PemFile[];
+}
+
+function candidates(services: readonly ServiceChange[], cluster: Cluster, host: CompilerHost): Candidates {
   const { directory, keys, from } = cluster.certificates;
   const files = [directory, ...(keys === undefined ? [] : [keys.directory])].flatMap((folder) =>
     (host.filesBelow?.(folder, from) ?? [])
@@ -39,5 +51,7 @@ function candidates(services: readonly ServiceChange[], cluster: Cluster, host: 
   );
   const byId = new Map(files.flatMap(({ certificates }) => certificates).map((each) => [certificateId(each), each]));
   const recorded = new Set(services.flatMap(({ previous }) => previous?.ca?.split(" ") ?? []));
-  return [...[...recorded].map((ids) => truststoreOf(ids.split(",").flatMap((id) => byId.get(id) ?? []))), ...files];
+  const complete = [...recorded].filter((ids) => ids.split(",").every((id) => byId.has(id)));
+  const truststoreFor = (ids: string): PemFile => truststoreOf(ids.split(",").flatMap((id) => byId.get(id) ?? []));
+  return { truststores: new Map(complete.map((ids) => [ids, truststoreFor(ids)])), files };
 }

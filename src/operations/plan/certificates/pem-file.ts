@@ -18,8 +18,12 @@ export class PemFile extends Secret {
 
 /** The same certificates always give the same file, so that the next plan can recognize it by its digest. */
 export function truststoreOf(certificates: readonly string[]): PemFile {
-  const blocks = [...new Set(certificates)]
-    .sort()
-    .map((each) => `-----BEGIN CERTIFICATE-----\n${each.replaceAll(/.{1,64}/g, "$&\n")}-----END CERTIFICATE-----\n`);
+  return chainOf([...new Set(certificates)].sort());
+}
+
+export function chainOf(certificates: readonly string[]): PemFile {
+  const blocks = certificates.map(
+    (each) => `-----BEGIN CERTIFICATE-----\n${each.replaceAll(/.{1,64}/g, "$&\n")}-----END CERTIFICATE-----\n`,
+  );
   return new PemFile(blocks.join(""));
 }

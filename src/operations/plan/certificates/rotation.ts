@@ -3,7 +3,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
-import { storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
+import { certificatesOf, storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
 import { isUnknownText } from "../../../compiler/record/value.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
@@ -16,7 +16,7 @@ import { hasVoters } from "../strategy/membership.ts";
 import { previousSetting, type InterimSetting, type RotationPhase } from "../strategy/phase.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import type { ManualAction } from "../steps/step.ts";
-import { PemFile, truststoreOf } from "./pem-file.ts";
+import { chainOf, truststoreOf, type PemFile } from "./pem-file.ts";
 import { hasExpired, storeChanges, trustDomain, type StoreChange } from "./store-changes.ts";
 
 /** A group's part in a rotation. */
@@ -148,7 +148,7 @@ function deployedIdentity(store: StoreChange): readonly InterimSetting[] {
   if (!changesCertificate) return [];
   // A checkout without keys can't compile, but its plan has the same steps.
   if (isUnknownText(storeValue(change.service, facts.certificate)))
-    return [fileSetting(change, facts.certificate, new PemFile(""))];
+    return [fileSetting(change, facts.certificate, chainOf(certificatesOf(store.certificate) ?? []))];
   const names = [facts.certificate, facts.key, ...(facts.related ?? [])];
   const kept = change.changes.filter(({ name }) => names.includes(name)).map(previousSetting);
   const isCompared = kept.some(({ name }) => name === facts.certificate);

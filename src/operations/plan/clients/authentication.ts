@@ -12,6 +12,8 @@ type Answer = boolean | undefined;
 interface Grant {
   readonly value: RecordValue;
   readonly parts: readonly RecordText[] | undefined;
+  /** With `tls = true`: the server's CAs, which can be compared without any key. */
+  readonly ca: string | undefined;
 }
 
 function grantOf({ service, target }: Server, file: AccessFile, user?: string): Grant {
@@ -19,16 +21,18 @@ function grantOf({ service, target }: Server, file: AccessFile, user?: string): 
   const own = parts
     .filter(([name]) => user === undefined || name === user || name === kerberosPart)
     .map(([, part]) => part);
-  return { value: accessValue(service, target, file) ?? "", parts: own.length === 0 ? undefined : own };
+  const ca = file === "credentials" ? undefined : service.ca;
+  return { value: accessValue(service, target, file) ?? "", parts: own.length === 0 ? undefined : own, ca };
 }
 
 function honors(server: Server, file: AccessFile, grant: Grant): Answer {
-  const { value, parts } = grantOf(server, file);
+  const { value, parts, ca } = grantOf(server, file);
   if (value === grant.value || isSameValue(value, grant.value) === true) return true;
   if (value === "" && file === "credentials") return false;
-  if (parts === undefined || grant.parts === undefined) return undefined;
+  const byCa = (ca !== undefined && ca === grant.ca) || undefined;
+  if (parts === undefined || grant.parts === undefined) return byCa;
   const answers = new Set(grant.parts.map((part) => any(parts.map((each) => isSameValue(each, part)))));
-  return answers.size === 1 ? [...answers][0] : undefined;
+  return answers.size === 1 ? ([...answers][0] ?? byCa) : undefined;
 }
 
 function any(answers: readonly Answer[]): Answer {

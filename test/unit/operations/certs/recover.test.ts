@@ -98,6 +98,7 @@ test.skipIf(lacks("git"))(
     expect(partial.output).toContain('export TOKEN="$(cat secrets/env-TOKEN)"');
     expect([project.read("secrets/app"), project.read("secrets/env-TOKEN")]).toEqual([`${password}\n`, `${token}\n`]);
     expect(project.read("certs/c/ca.pem")).toBe(ca);
+    expect(project.sh("git diff --name-only")).toBe("");
 
     project.sh("mv hosts/down hosts/127.9.9.2");
     await run(project, "certs --new-ca");

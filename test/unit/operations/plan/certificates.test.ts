@@ -179,7 +179,7 @@ describe("a new CA", () => {
     rmSync(project.path("out"), { recursive: true });
     expect(await project.plan()).toContain("the old and the new CA are both trusted");
     rmSync(project.path("secrets"), { recursive: true });
-    expect(await project.plan()).toContain("can't find the deployed CA certificates");
+    expect(await project.plan()).toContain("can't find the deployed keys");
   });
 
   test("has the same plan in a checkout without private keys", async () => {

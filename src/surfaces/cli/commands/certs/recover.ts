@@ -12,7 +12,7 @@ import {
   secretDigests,
 } from "../../../../compiler/emit/digest.ts";
 import { isInside, prepareSecretsDirectory, writeSecretFile } from "../../../../compiler/emit/secrets-directory.ts";
-import { readState, requireCluster, updateState, type OutputLocation } from "../../../../compiler/emit/state-file.ts";
+import { readState, requireCluster, type OutputLocation } from "../../../../compiler/emit/state-file.ts";
 import { pathExists } from "../../../../compiler/emit/system.ts";
 import { createFiles } from "../../../../compiler/emit/whole-file.ts";
 import { createCache } from "../../../../compiler/generate/generate.ts";
@@ -110,18 +110,14 @@ function reasonOf(result: RemoteResult): string {
   return reason === withoutRoot ? `${reason}; ${rootHelp}` : reason;
 }
 
-/** Plans identify the deployed files by their digests, which may be from a lost key. The executor applies the aliases to the hosts' records. */
+/** Plans identify the deployed files by their digests, which may be from a lost key. The aliases apply when a record is read. */
 function translateDigests(output: OutputLocation, digests: readonly KnownDigest[]): void {
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
   const pairs = digests.map(([digest, value]) => [digest, value.digestWith(digestOf).digest] as const);
-  const aliases = new Map(pairs.filter(([from, to]) => from.split(":")[0] !== to.split(":")[0]));
+  const aliases = pairs.filter(([from, to]) => from.split(":")[0] !== to.split(":")[0]);
   saveKey(output, key);
   saveAliases(output, Object.fromEntries(aliases));
-  if (aliases.size === 0 || readState(output).length === 0) return;
-  const translate = (text: string): string =>
-    text.replaceAll(/(?<=\{"secret":")[^"]+/g, (each) => aliases.get(each) ?? each);
-  updateState(output, (lines) => lines.map(({ text }) => `${translate(text)}\n`).join(""));
 }
 
 async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["files"]) {
@@ -131,8 +127,7 @@ async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["fi
   const missing = new Map(
     analysis.missingSecrets
       .filter(
-        ({ name }) =>
-          !/\/(?:ca|nodes\/[^/]+)\.pem$/.test(name) || !name.startsWith(`file:${cluster.certificates.directory}/`),
+        ({ name }) => !/\/(?:ca|nodes\/[^/]+)\.pem$/.test(name) || !name.includes(`${cluster.certificates.directory}/`),
       )
       .map(({ name, diagnostic }) => {
         const rest = name.replace(/^\w+:/, "");
