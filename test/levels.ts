@@ -159,7 +159,7 @@ export const parts: readonly Part[] = [
   {
     name: "manual-tools",
     contents: "the commands of the other pages",
-    ...scenarios("manual-{automation,mesos,tools}"),
+    ...scenarios("manual-{automation,mesos,teams,tools}"),
   },
   {
     name: "playbook",

@@ -78,7 +78,7 @@ git add cluster.mesos out.deployed; git commit --quiet --message Import`);
   Object.assign(variables, { SSH_KEY: keyFile, SSH_KNOWN_HOSTS: `${variables["HOME"]}/known_hosts` });
   await follow("docs/pipelines.md#deploy: install", job);
   await follow("docs/pipelines.md#deploy: echo", job);
-  await follow("docs/pipelines.md#deploy: mesosc apply cluster.mesos --yes", job);
+  await follow("docs/pipelines.md#deploy: mesosc apply cluster.mesos --yes --set", job);
   await expectLimit(reader, 90);
 });
 
