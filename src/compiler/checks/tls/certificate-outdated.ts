@@ -32,9 +32,8 @@ ensemble main on m[1..3] { tls = true  clientPort = 2181 }
   good: ["10.0.9.", "10.0.0."],
   context: { otherFiles: exampleIssuedFiles },
   *run(cluster, reader) {
-    for (const { name, span } of cluster.certificates.unissued.flatMap(
-      (each) => clientCertificate(each, cluster) ?? [],
-    )) {
+    const absent = cluster.certificates.unissued.flatMap((each) => clientCertificate(each, cluster) ?? []);
+    for (const { name, span } of absent) {
       const message = `client ${name} has no certificate`;
       yield { span, severity: "warning", message, label: "connects with TLS", help: reissueAdvice };
     }

@@ -15,6 +15,7 @@ import { certificatesInvalid, secretMissing } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import type { MissingSecret, SecretUse } from "./functions.ts";
 
+type SectionSettings = Omit<CertificateSettings, "names" | "subjects" | "unissued">;
 type FileDatum = Extract<Datum, { readonly kind: "file" | "secret" }>;
 
 /** Stands in for a withheld certificate. As a missing secret, it would change the mode and the owner of its file. */
@@ -31,13 +32,7 @@ export interface CertificateReader {
 }
 
 export function createCertificateReader(
-  {
-    directory,
-    keys: keyDirectory,
-    from,
-    issuer,
-    span: section,
-  }: Omit<CertificateSettings, "names" | "subjects" | "unissued">,
+  { directory, keys: keyDirectory, from, issuer, span: section }: SectionSettings,
   host: CompilerHost,
   report: Report,
 ): CertificateReader {
