@@ -96,7 +96,7 @@ ensemble main on zk* {
 
   it("corrects the drift from a fresh clone, in one run", async () => {
     const output = await run(`rm -r out out.deployed; ${apply} --yes && mesosc plan --check`);
-    expect(output).toMatch(/drift: snapCount.*Restarted zookeeper on zk2\..*exit 0/s);
+    expect(output).toMatch(/drift: snapCount.*done +1 +zookeeper +zk2 .*has finished.*exit 0/s);
   });
 
   it("rolls back a failure, and ends with its cause, the state of the cluster and the next command", async () => {

@@ -64,6 +64,11 @@ def trace(request: Request) -> object:
     return [*simulation.world.trace, *(f"VIOLATION: missed fault: {each}" for each in simulation.missed_faults())]
 
 
+def events(request: Request) -> object:
+    """What the executor reports to `mesosc apply` in the first run of a scenario."""
+    return _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0].events
+
+
 def summaries(request: Request) -> object:
     """The summary of the first run in each scenario of a restore."""
     campaign, outputs = _campaign(request), []
@@ -149,6 +154,6 @@ findings.json = SimpleNamespace(loads=lru_cache(maxsize=500)(json.loads))
 gc.set_threshold(50_000)
 
 received = ask_parent({"ready": True})
-scenario_functions = (run, trace, summaries, mutate, revert, fixes, record, run_sequences)
+scenario_functions = (run, trace, events, summaries, mutate, revert, fixes, record, run_sequences)
 functions = {each.__name__: each for each in (*scenario_functions, run_cases, read, contract, contract_gaps)}
 ask_parent({"result": functions[received["do"]](received)})

@@ -29,6 +29,7 @@ interface Request extends Readonly<Record<string, unknown>> {
   readonly do:
     | "run"
     | "trace"
+    | "events"
     | "summaries"
     | "mutate"
     | "revert"

@@ -4,6 +4,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { paragraphs, section, textTable } from "../plan/output/print-plan.ts";
 import type { PlanEvent } from "./apply-json.ts";
+import type { ReviewStep } from "./protocol.ts";
 
 const consentLabels = { downtime: "Downtime", "data-loss": "Data loss", revert: "Revert" } as const;
 
@@ -14,10 +15,6 @@ export function printReview(plan: PlanEvent, palette: Palette): string {
     visible,
   );
   if (plan.steps.length === 0) return paragraphs([heading]);
-  const steps = plan.steps.flatMap(({ number, text, details }) => [
-    `${String(number).padStart(4)}  ${text}`,
-    ...details.map((detail) => `      ${detail}`),
-  ]);
   const consents = plan.consents.map(({ kind, reason }) => {
     if (kind === "revert") return `${consentLabels.revert}: these steps undo the last change`;
     const step = plan.steps.find(({ text }) => text === reason);
@@ -27,11 +24,28 @@ export function printReview(plan: PlanEvent, palette: Palette): string {
   return `${paragraphs([
     heading,
     textTable(plan.changes).map(visible),
-    section([palette.strong("Steps")], steps.map(visible)),
+    section([palette.strong("Steps")], stepLines(plan.steps).map(visible)),
     section([palette.strong("Clients")], plan.clients.map(item)),
     section([palette.strong("Manual actions outside the cluster file")], plan.outside.map(item)),
     [...new Set([...reviewNotes(plan), ...consents])].map((line) => palette.warning(visible(line))),
   ])}\n`;
+}
+
+/** Consecutive steps for the same node-level files share a line. */
+function stepLines(steps: readonly ReviewStep[]): readonly string[] {
+  const rows: [ReviewStep, ...ReviewStep[]][] = [];
+  for (const step of steps) {
+    const row = rows.at(-1);
+    const isShared = row && [row[0], step].every((each) => each.brief && each.details.length === 0);
+    if (isShared && row[0].subject === step.subject) row.push(step);
+    else rows.push([step]);
+  }
+  return rows.flatMap((row) => {
+    const [{ number, subject, text, details }] = row;
+    const shared = `${subject}, without a restart: ${row.map(({ brief }) => brief).join("; ")}`;
+    if (row.length > 1) return `${`${number}-${number + row.length - 1}`.padStart(4).padEnd(5)} ${shared}`;
+    return [`${String(number).padStart(4)}  ${text}`, ...details.map((detail) => `      ${detail}`)];
+  });
 }
 
 export function reviewNotes({ warnings }: PlanEvent): readonly string[] {

@@ -48,7 +48,7 @@ export interface InterruptMessage {
 
 interface HostRequest {
   readonly id: number;
-  /** A node's name, or the address of a host that has left the cluster file. */
+  /** For messages: a node's name, a departed host's former name, or else its address. */
   readonly host: string;
   readonly address: string;
   /** The deadline, which mesosc enforces. */
@@ -91,6 +91,8 @@ export interface ReviewEvent {
   /** How many hosts were read. */
   readonly hosts: number;
   readonly unreachable: readonly string[];
+  /** The hosts that have left the cluster file are identified by address. Sentences use these names for them. */
+  readonly formerNames: Readonly<Record<string, string>>;
   /** A line for each service. */
   readonly health: readonly string[];
   /** Who deployed last, and when; "" if no host has recorded that. */
@@ -118,6 +120,8 @@ export interface ReviewStep {
   readonly hosts: readonly string[];
   /** The whole sentence: `zookeeper: rolling restart of z[1..3], leader last`. */
   readonly text: string;
+  /** For node-level files, which need no restart: the sentence's main part, such as `update on z1 and z2`. Otherwise, "". */
+  readonly brief: string;
   /** Further effects of the step, such as an install command. */
   readonly details: readonly string[];
 }
@@ -166,6 +170,8 @@ export interface EndEvent {
   readonly summary: readonly string[];
   /** The lines of the summary that say why the run has failed. */
   readonly causes: readonly string[];
+  /** The lines of the summary that only repeat the `action` events. The text output omits them. */
+  readonly repeated: readonly string[];
   /** A line for each service, if the cluster was read after a failure, an interruption or a maintenance. */
   readonly health: readonly string[];
   /** What the operator has to do after a failure, or "". */

@@ -19,3 +19,9 @@ export function printDiagnostics(
     .filter((each) => withBackground || !isBackground(each));
   messages.write(printText(shown, messages.palette));
 }
+
+/** For a command that prints diagnostics only if errors stop it. */
+export function checkedOrReported(shell: Shell, analysis: Analysis): Analysis["checked"] {
+  if (analysis.checked === undefined) printDiagnostics(shell, analysis);
+  return analysis.checked;
+}

@@ -27,6 +27,7 @@ export class TextDisplay implements Display {
   #widths: readonly number[] = [];
   /** The summary doesn't repeat the plan's warnings. */
   #warnings: readonly string[] = [];
+  #names = new Map<string, string>();
   #needsGap = false;
   #hasLiveLine = false;
   #timer: NodeJS.Timeout | undefined;
@@ -40,7 +41,7 @@ export class TextDisplay implements Display {
 
   show(event: ApplyJson): void {
     if (event.type === "plan") this.#showPlan(event);
-    else if (event.type === "action") this.#showAction(event);
+    else if (event.type === "action") this.#showAction({ ...event, host: this.#names.get(event.host) ?? event.host });
     else this.#showEnd(event);
   }
 
@@ -53,7 +54,9 @@ export class TextDisplay implements Display {
   #showPlan(plan: PlanEvent): void {
     const { steps } = plan;
     const widest = (texts: readonly string[]): number => texts.reduce((most, { length }) => Math.max(most, length), 0);
-    const [subjects, hosts] = [steps.map(({ subject }) => subject), steps.flatMap((step) => step.hosts)];
+    const subjects = steps.map(({ subject }) => subject);
+    this.#names = new Map(Object.entries(plan.formerNames));
+    const hosts = steps.flatMap((step) => step.hosts).map((host) => this.#names.get(host) ?? host);
     this.#widths = [String(steps.length).length, widest([...subjects, ...this.#services, "cluster"]), widest(hosts)];
     this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
     this.status("");
@@ -95,10 +98,10 @@ export class TextDisplay implements Display {
     this.#print([[`${state.padEnd(7)} ${text}`, ...details].join(" | ")]);
   }
 
-  #showEnd({ summary }: EndEvent): void {
+  #showEnd({ summary, repeated }: EndEvent): void {
     this.status("");
     this.#running.clear();
-    const lines = summary.filter((line) => !this.#warnings.includes(line));
+    const lines = summary.filter((line) => !this.#warnings.includes(line) && !repeated.includes(line));
     // Stack traces in the hosts' logs are indented with tabs.
     this.#print([...(this.#needsGap ? [""] : []), ...lines.map((line) => visible(line.replaceAll("\t", "  ")))]);
     this.#needsGap = false;

@@ -54,7 +54,7 @@ export function findPrerequisites(shell: Shell): string | UsageError {
 /** An end that doesn't come from the executor. */
 export function endEvent(outcome: EndEvent["outcome"], ...summary: readonly string[]): EndEvent {
   const causes = outcome === "finished" ? [] : summary;
-  return { type: "end", outcome, summary, causes, health: [], next: "", decisions: [] };
+  return { type: "end", outcome, summary, causes, repeated: [], health: [], next: "", decisions: [] };
 }
 
 export interface RunResult {

@@ -5,15 +5,41 @@ import { UsageError } from "../../operations/shell.ts";
 /** The flags of a call, keyed by the long name in camel case. */
 export type Flags = Readonly<Record<string, unknown>>;
 
-/** `-D name=value` and `--targets DIR`, for every command that reads a cluster file. */
-export function withClusterFlags(command: Command): void {
-  command
-    .addOption(repeatable("-D, --define <name=value>", "override a `let` variable (repeatable)"))
-    .addOption(targetsFlag());
+/** Every help page lists these after the command's own flags, in this order. */
+export const sharedFlags = {
+  "--ssh": "read the running hosts through your ssh",
+  "--from <dir>": "compare with an output directory, or with files collected from the hosts",
+  "--check": "change nothing; exit with 1 if changes are due",
+  "--dry-run": "show the plan, but change nothing",
+  "--yes": "don't ask; required without a terminal",
+  "--allow <consent>": "accept `downtime` or `revert` (repeatable)",
+  "--confirm <ensemble>": "accept losing its data, instead of typing its name (repeatable)",
+  "--set <name=value>": "set a variable from the list below (repeatable)",
+  "--node <selector>": "only these nodes, such as 'zk1,a*' (repeatable)",
+  "-o, --output <dir>": "output directory (default: out/ next to the cluster file)",
+  "-o, --output <file>": "write this file instead of standard output",
+  "--format <format>": "output format",
+  "-D, --define <name=value>": "override a `let` variable (repeatable)",
+  "--targets <dir>": "load custom targets from a directory (repeatable)",
+  "-h, --help": "print help",
+} as const;
+
+export type SharedFlag = keyof typeof sharedFlags;
+
+export function sharedFlag(syntax: SharedFlag): Option {
+  const text = sharedFlags[syntax];
+  return text.endsWith("(repeatable)") ? repeatable(syntax, text) : new Option(syntax, text);
 }
 
-export function targetsFlag(): Option {
-  return repeatable("--targets <dir>", "load custom targets from a directory (repeatable)");
+/** The first format is the default. */
+export function formatFlag(...formats: readonly string[]): Option {
+  return sharedFlag("--format <format>").choices(formats).default(formats[0]);
+}
+
+/** For every command that reads a cluster file: `-D`, `--targets`, and any `others`. */
+export function withClusterFlags(command: Command, ...others: readonly SharedFlag[]): void {
+  for (const flag of [...others, "-D, --define <name=value>", "--targets <dir>"] as const)
+    command.addOption(sharedFlag(flag));
 }
 
 /** A flag that collects the values of all its occurrences. */

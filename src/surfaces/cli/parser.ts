@@ -1,8 +1,11 @@
 // Builds the commander parser: global help and the loaded commands.
-import { Command } from "commander";
+import { Command, Help, type Option } from "commander";
 import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
+import { sharedFlags } from "./flags.ts";
 import type { ExitCode, Shell } from "../../operations/shell.ts";
+
+const rank = ({ flags }: Option): number => Object.keys(sharedFlags).indexOf(flags);
 
 /** `finish` receives the exit code of the command that ran. */
 export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish: (code: ExitCode) => void): Command {
@@ -13,7 +16,10 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print help")
     .helpCommand("help [command]", "Print help for a command.")
-    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .configureHelp({
+      subcommandTerm: (command) => command.name(),
+      visibleOptions: (command) => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
+    })
     .configureOutput({
       writeOut: (text) => shell.results.write(text),
       writeErr: (text) => shell.messages.write(text),
@@ -24,10 +30,7 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
     .enablePositionalOptions()
     .exitOverride();
   for (const each of loaded) {
-    const command = parser
-      .command(each.name, { hidden: each.hidden === true })
-      .description(each.summary)
-      .helpOption("-h, --help", "print help");
+    const command = parser.command(each.name, { hidden: each.hidden === true }).description(each.summary);
     each.configure(command);
     command.action(async () => {
       finish(await each.run(shell, { operands: command.args, flags: command.opts() }));

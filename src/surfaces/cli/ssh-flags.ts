@@ -1,7 +1,7 @@
 // The flags of the commands that connect to hosts through `ssh`.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { Help, type Command } from "commander";
+import type { Command } from "commander";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { SshSettings } from "../../operations/ssh/settings.ts";
@@ -13,24 +13,15 @@ const defaultParallel = 100;
 
 export function withSshFlags(command: Command): void {
   command
+    .optionsGroup("SSH options:")
     .option("--sudo", "run as root through sudo")
     .option("--no-sudo", "don't use sudo, even if the cluster file does")
     .option("--ssh-user <name>", "log in as this user")
     .option("--ssh-config <file>", "use this file instead of ~/.ssh/config")
     .addOption(repeatable("--ssh-option <name=value>", "pass an option to ssh, such as ProxyJump=bastion (repeatable)"))
     .option("--deadline <seconds>", `give up on a host after this time (default: ${defaultDeadline})`)
-    .option("--parallel <hosts>", `work on at most this many hosts at once (default: ${defaultParallel})`);
-}
-
-/** Keeps the help on one screen. The cluster file's `ssh` section makes these flags rare. */
-export function withBriefSshFlags(command: Command): void {
-  const count = command.options.length;
-  withSshFlags(command);
-  const ssh = command.options.slice(count);
-  command.configureHelp({
-    visibleOptions: (own) => new Help().visibleOptions(own).filter((each) => !ssh.includes(each)),
-  });
-  command.addHelpText("after", "  --sudo, --ssh-user, …      the SSH flags of `mesosc preflight --help`");
+    .option("--parallel <hosts>", `work on at most this many hosts at once (default: ${defaultParallel})`)
+    .optionsGroup("Options:");
 }
 
 /** The flags override the cluster's `ssh` section. */

@@ -101,7 +101,7 @@ async function makeHome({ lab, checkout, sshVariables }: Environment): Promise<s
 }
 
 const answers = [
-  { question: /(Accept the downtime|Apply to cluster \S+)\? \[y\/N\] $/, answer: "y" },
+  { question: /(Accept the downtime|(Apply to|these \w+ of) cluster \S+)\? \[y\/N\] $/, answer: "y" },
   // The other questions offer a flag, and would hide that the manual's command lacks it.
   { question: /\[y\/N\] $/, answer: "n" },
   { question: /type its name: $/, answer: "main" },

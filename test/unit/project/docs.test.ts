@@ -61,8 +61,7 @@ test("the commands and flags in the guides exist", async () => {
   const helpOf = async (command: string): Promise<string> => (await mesosc([command, "--help"])).results;
   const unknown: string[] = [];
   for (const [line, command = "", rest = ""] of scripts.matchAll(/(?<!#.*)\bmesosc ([a-z][a-z-]*)([^`|#\n]*)/g)) {
-    let help = await helpOf(command);
-    if (help.includes("the SSH flags of")) help += await helpOf("preflight");
+    const help = await helpOf(command);
     const flags = rest.replaceAll(/'[^']*'|"[^"]*"/g, "").match(/--[a-z][\w-]*/g) ?? [];
     const known = new Set(help.match(/--[a-z][\w-]*/g));
     if (!help.startsWith(`Usage: mesosc ${command}`) || flags.some((flag) => !known.has(flag))) unknown.push(line);

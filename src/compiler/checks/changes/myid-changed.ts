@@ -53,10 +53,10 @@ masters on m*`,
   },
 });
 
-/** `{ zk1: 1, zk3: 3 }`: the previous ID of each member, and one with an unused low byte for new members. */
+/** `{ zk1: 1, zk3: 3 }`: the previous ID of each member, and for new members a higher one, because a gap may be a retired server's. */
 export function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number>): string {
   const taken = new Set(Array.from(previous.values(), (id) => id % 256));
-  let free = 1;
+  let free = (Math.max(0, ...taken) % 254) + 1;
   const entries = ensemble.servers.flatMap(({ id, member }) => {
     if (member === undefined) return [];
     let kept = previous.get(member.node.name);

@@ -22,7 +22,8 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
   *run({ ensembles }) {
     for (const { servers } of ensembles) {
       const ids = new Set(servers.map(lowByte));
-      let free = 1;
+      // A lower ID, or that of a position, may belong to a retired server that can return. The usual IDs end at 254.
+      let free = (Math.max(servers.length, ...servers.map((server) => lowByte(server) ?? 0)) % 254) + 1;
       for (const [holder, ...others] of groupBy(servers, lowByte).values()) {
         for (const other of others) {
           // Point to the ID that was written, since an ID that follows from the position cannot be edited.

@@ -67,7 +67,7 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     changes,
     steps: withLockouts(withStops(rollout.steps, changes), ownEnsembles.map(timelineFor)),
     outside: [
-      ...(hasRemovals ? ownEnsembles.map(timelineFor).flatMap(staleListActions) : []),
+      ...(hasRemovals ? ownEnsembles.map(timelineFor).flatMap((each) => staleListActions(each, changes)) : []),
       ...blockedSourceActions(bundles, rollout.deployed),
     ],
   };
@@ -145,11 +145,14 @@ function alertChanges(
   return [{ subject: "alerts", urgency: "should", after: steps.length, action }];
 }
 
-function staleListActions(timeline: Timeline): readonly TimedAction[] {
+function staleListActions(timeline: Timeline, changes: readonly ClientChange[]): readonly TimedAction[] {
   const [stale, [server]] = [staleList(timeline), timeline.last];
-  return stale === undefined || server === undefined
-    ? []
-    : [{ service: server.service.name, text: staleListText(stale), before: stale.step }];
+  if (stale === undefined || server === undefined) return [];
+  const isListed = changes.some(({ subject, before }) => subject === "addresses" && before === stale.step);
+  const text = isListed
+    ? `make sure that undeclared clients also list ${stale.remaining}`
+    : staleListText(stale, "every client's");
+  return [{ service: server.service.name, text, before: stale.step }];
 }
 
 /** Each stop is as late as possible, so that it serves the most clients. A change that can precede step 1 needs none. */

@@ -6,7 +6,7 @@ import { parseServerLine } from "../../../compiler/record/server-line.ts";
 import { caChange, proofChange, requires, sessionCredentials } from "./authentication.ts";
 import { timingOf, type Finding } from "./client-change.ts";
 import { addressChange, countReachable, endpointsOf, likelyTls, listText, type Endpoint } from "./endpoints.ts";
-import { staleList } from "./stale-lists.ts";
+import { staleList, staleListText } from "./stale-lists.ts";
 import { settingText, type Server, type Timeline } from "./timeline.ts";
 
 /** `old` is undefined if the baseline doesn't record the client. `timelineOf` takes the name of an ensemble. */
@@ -87,13 +87,10 @@ function serverChanges(
     ? { ...change, action: `${connectText(next)}, and make those addresses lead to ${listText(wanted)}` }
     : change;
   const stale = staleList(timeline);
-  if (stale === undefined || (change.before ?? Infinity) <= stale.step) return [own];
-  const { step, isCertain, leaving, remaining } = stale;
-  const reason = isCertain
-    ? "removes the last server of an earlier list"
-    : "cuts it off if that is the only running server in its list";
-  const action = `list one of ${remaining}, unless it already does; stopping ${leaving} ${reason}`;
-  return [{ subject: "addresses", urgency: isCertain ? "must" : "verify", after: 0, before: step, action }, own];
+  // A mere precaution applies to all clients, so the plan lists it once, with the manual actions.
+  if (stale?.isCertain !== true || (change.before ?? Infinity) <= stale.step) return [own];
+  const action = staleListText(stale, "its");
+  return [{ subject: "addresses", urgency: "must", after: 0, before: stale.step, action }, own];
 }
 
 /** The servers in the client's list that an interrupted rollout has removed. */

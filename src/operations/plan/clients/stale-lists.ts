@@ -1,5 +1,5 @@
 // Finds the step that cuts off clients with an outdated server list. ZooKeeper's clients never learn of new servers.
-import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isVoter } from "./endpoints.ts";
 import type { Server, Timeline } from "./timeline.ts";
 
@@ -7,7 +7,7 @@ export interface StaleList {
   readonly step: number;
   /** Whether an earlier server list is known to lose its last server. */
   readonly isCertain: boolean;
-  /** The servers that stop, and those that a client needs one of, as code spans. */
+  /** The servers that stop, and those that a client needs one of: `z1` or `z2`. */
   readonly leaving: string;
   readonly remaining: string;
 }
@@ -24,21 +24,22 @@ export function staleList({ states, first, last }: Timeline): StaleList | undefi
   const oldest = isCertain ? leaving.filter((server) => joined(server) === earliest) : leaving;
   const left = states.map((servers) => oldest.filter(({ node }) => servers.some((each) => each.node === node)).length);
   const step = left.findIndex((count) => (isCertain ? count === 0 : count < oldest.length));
-  return { step, isCertain, leaving: names(oldest), remaining: names(staying.length > 0 ? staying : last) };
+  const remaining = names(staying.length > 0 ? staying : last).join(" or ");
+  return { step, isCertain, leaving: formatList(names(oldest)), remaining };
 }
 
-/** For the clients that the cluster file doesn't declare. */
-export function staleListText({ isCertain, leaving, remaining }: StaleList): string {
+/** `whose` is a possessive, such as `its`. */
+export function staleListText({ isCertain, leaving, remaining }: StaleList, whose: string): string {
   const reason = isCertain
-    ? `stopping ${leaving} removes the last server of an earlier list, and cuts off the clients that still have that list`
-    : `stopping ${leaving} cuts off a client if that is the only running server in its list, as after several replacements`;
-  return `make sure that every client lists one of ${remaining}: ${reason}`;
+    ? `stopping ${leaving} removes the last server of an earlier list`
+    : `${leaving} will stop, and clients don't discover new servers`;
+  return `make sure that ${whose} server list includes ${remaining}, because ${reason}`;
 }
 
 function joined({ service }: Server): number {
   return service.joined ?? 0;
 }
 
-function names(servers: readonly Server[]): string {
-  return `\`${joinNames(servers.map(({ node }) => node))}\``;
+function names(servers: readonly Server[]): readonly string[] {
+  return servers.map(({ node }) => `\`${node}\``);
 }

@@ -1,5 +1,4 @@
 // `mesosc backups`: lists the archives on the hosts, or takes one, through the operator's `ssh`.
-import { Option } from "commander";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { backupScript, backupScriptPath } from "../../../compiler/generate/backup.ts";
 import { installationOf, type Installation } from "../../../compiler/generate/installation.ts";
@@ -13,9 +12,9 @@ import { printBackups } from "../../../operations/backup/print-backups.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { ifKnown } from "../../../support/secret.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
@@ -40,10 +39,9 @@ export const backups: CliCommand = {
     command
       .argument("[file]", clusterFileHelp)
       .option("--take", "first take a verified backup of each ensemble")
-      .addOption(repeatable("--node <selector>", "use only these nodes (repeatable)"))
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
+      .addOption(formatFlag("text", "json"));
     withSshFlags(command);
-    withClusterFlags(command);
+    withClusterFlags(command, "--node <selector>");
     withExamples(command, {
       "mesosc backups cluster.mesos --sudo": "list the archives as NODE:PATH, for `mesosc restore`",
       "mesosc backups cluster.mesos --sudo --take": "take a backup now",
@@ -52,11 +50,8 @@ export const backups: CliCommand = {
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const cluster = analysis.checked;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 2;
-    }
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 2;
     const ssh = sshSettings(flags, shell, cluster);
     const installations = servicesWithBackups(cluster, selectedNodes(repeated(flags, "node"), analysis));
     const hasFailed = flags["take"] === true && !(await takeAll(installations, ssh, shell));

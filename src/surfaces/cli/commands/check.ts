@@ -1,7 +1,6 @@
 // `mesosc check`: reports problems in cluster files.
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { Option } from "commander";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { compareClusters } from "../../../compiler/checks/inherited/compare-clusters.ts";
 import { countDiagnostics } from "../../../compiler/diagnostics/count.ts";
@@ -15,7 +14,7 @@ import { analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { inputFiles } from "../input-files.ts";
 import type { Shell } from "../../../operations/shell.ts";
-import { repeatable, single, withClusterFlags } from "../flags.ts";
+import { repeatable, sharedFlag, single, withClusterFlags } from "../flags.ts";
 
 export const check: CliCommand = {
   name: "check",
@@ -23,7 +22,11 @@ export const check: CliCommand = {
   configure(command) {
     command
       .argument("[files...]", "cluster files, directories or globs (default: this directory); - reads standard input")
-      .addOption(new Option("--format <format>", "output format").choices([...formats.keys()]).default("text"))
+      .addOption(
+        sharedFlag("--format <format>")
+          .choices([...formats.keys()])
+          .default("text"),
+      )
       .option("--fix", "apply the safe fixes, then report the remaining problems; with -, print the fixed source")
       .option("--strict", "fail on warnings as well as errors")
       .option("--omit-allowed", "omit the diagnostics that `allow` comments suppress");

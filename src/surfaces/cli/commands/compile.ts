@@ -1,5 +1,4 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
-import { Option } from "commander";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { readAliases } from "../../../compiler/emit/digest.ts";
@@ -23,7 +22,7 @@ import {
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
-import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
 
 export const compile: CliCommand = {
   name: "compile",
@@ -35,22 +34,16 @@ export const compile: CliCommand = {
         "-o, --output <path>",
         "output directory (default: out/ next to the cluster file), or the file of a snapshot (default: standard output)",
       )
-      .option("--check", "print a diff instead of writing; exit with 1 if anything would change")
-      .addOption(
-        new Option(
-          "--format <format>",
-          "a directory per node (default), a tar archive per node, an Ansible playbook (default if the output has one), or one text file without secrets for golden-file tests",
-        ).choices(["tree", "tar", "ansible", "snapshot"]),
-      )
-      .addOption(repeatable("--node <selector>", "write only these nodes, such as 'master1,slave*' (repeatable)"))
+      .addOption(sharedFlag("--format <format>").choices(["tree", "tar", "ansible", "snapshot"]))
       .option("--force", "overwrite or delete conflicting files that mesosc did not create");
-    withClusterFlags(command);
+    withClusterFlags(command, "--check", "--node <selector>");
     withExamples(command, {
       "mesosc compile cluster.mesos": "write all nodes to out/<node>/etc/…",
       "mesosc compile cluster.mesos -o out/ --check": "show what would change in out/",
       "mesosc compile cluster.mesos -o out/ --node 'slave[1..3]'": "write only three nodes",
-      "mesosc compile cluster.mesos -o out/ --format ansible": "also write inventory.yml and rollout.yml",
-      "mesosc compile --format snapshot -o cluster.snap": "write a snapshot for code review",
+      "mesosc compile cluster.mesos -o out/ --format ansible": "also write a playbook; later compiles keep it",
+      "mesosc compile cluster.mesos -o out/ --format tar": "write an archive per node instead of a tree",
+      "mesosc compile --format snapshot -o cluster.snap": "write one text file without secrets, for code review",
       "mesosc compile --format snapshot -o cluster.snap --check": "compare with the snapshot",
       "mesosc compile cluster.mesos -o out/ -D version=1.11.0": "override `let version`",
     });

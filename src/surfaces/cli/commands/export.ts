@@ -1,10 +1,9 @@
 // `mesosc export`: prints the resolved cluster as JSON.
-import { Option } from "commander";
 import { exportJson } from "../../../operations/export/export-json.ts";
 import { analyzeFile } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { repeatable, repeated, withClusterFlags } from "../flags.ts";
+import { formatFlag, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import type { ExitCode } from "../../../operations/shell.ts";
@@ -13,11 +12,8 @@ const exportCommand: CliCommand = {
   name: "export",
   summary: "Print the resolved cluster as JSON, without secrets.",
   configure(command) {
-    command
-      .argument("[file]", clusterFileHelp)
-      .addOption(repeatable("--node <selector>", "include only these nodes and their services (repeatable)"))
-      .addOption(new Option("--format <format>", "output format").choices(["json"]).default("json"));
-    withClusterFlags(command);
+    command.argument("[file]", clusterFileHelp).addOption(formatFlag("json"));
+    withClusterFlags(command, "--node <selector>");
     withExamples(command, {
       "mesosc export cluster.mesos --node zk1": "print the settings of one node",
       "mesosc export | jq -e 'all(.services[]; .tls)'": "fail unless every service has `tls = true`",
@@ -25,11 +21,9 @@ const exportCommand: CliCommand = {
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const analysis = await analyzeFile(shell, file, flags, { withholdsSecrets: true });
-    if (analysis.checked === undefined) {
-      printDiagnostics(shell, analysis);
-      return 1;
-    }
-    const json = exportJson(analysis.checked, selectedNodes(repeated(flags, "node"), analysis));
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 1;
+    const json = exportJson(cluster, selectedNodes(repeated(flags, "node"), analysis));
     shell.results.write(`${JSON.stringify(json, undefined, 2)}\n`);
     return 0;
   },

@@ -9,6 +9,7 @@ import { textDifference } from "../../../compiler/emit/unified.ts";
 import { format } from "../../../compiler/syntax/format.ts";
 import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
+import { sharedFlag } from "../flags.ts";
 import { inputFiles } from "../input-files.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import type { ExitCode, Shell } from "../../../operations/shell.ts";
@@ -22,11 +23,11 @@ export const fmt: CliCommand = {
         "[files...]",
         "cluster files, directories or globs (default: this directory); - formats standard input to standard output",
       )
-      .option("--check", "print a diff instead of writing; exit with 1 if any file needs formatting");
+      .addOption(sharedFlag("--check"));
     withExamples(command, {
       "mesosc fmt cluster.mesos": "format one file in place",
       "mesosc fmt .": "format every *.mesos file in this directory",
-      "mesosc fmt --check .": "check formatting, for example in CI",
+      "mesosc fmt --check .": "print a diff instead of writing, for example in CI",
       "mesosc fmt - < cluster.mesos": "print the formatted source",
     });
     withSection(command, "Settings", [

@@ -23,9 +23,8 @@ export const graph: CliCommand = {
   configure(command) {
     command
       .argument("[file]", clusterFileHelp)
-      .option("-o, --output <file>", "write this .svg or .html file instead of printing SVG to standard output")
       .option("--live", "query the running services, and mark outages and drift");
-    withClusterFlags(command);
+    withClusterFlags(command, "-o, --output <file>");
     withExamples(command, {
       "mesosc graph cluster.mesos -o cluster.svg": "write a picture for documents and printing",
       "mesosc graph cluster.mesos -o cluster.html": "write an interactive page with web UI links and client settings",

@@ -1,11 +1,10 @@
 // `mesosc ports`: prints the connection table.
-import { Option } from "commander";
 import { portsJson } from "../../../operations/ports/ports-json.ts";
 import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import type { ExitCode } from "../../../operations/shell.ts";
@@ -14,11 +13,8 @@ export const ports: CliCommand = {
   name: "ports",
   summary: "List the cluster's ports, and who connects to each.",
   configure(command) {
-    command
-      .argument("[file]", clusterFileHelp)
-      .addOption(repeatable("--node <selector>", "list only the ports of these nodes (repeatable)"))
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json", "csv"]).default("text"));
-    withClusterFlags(command);
+    command.argument("[file]", clusterFileHelp).addOption(formatFlag("text", "json", "csv"));
+    withClusterFlags(command, "--node <selector>");
     withExamples(command, {
       "mesosc ports cluster.mesos": "list all connections",
       "mesosc ports cluster.mesos --node zk1": "list the connections to one node",
@@ -29,11 +25,8 @@ export const ports: CliCommand = {
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
     const { results, messages } = shell;
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const { checked: cluster } = analysis;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 1;
-    }
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 1;
     const table = portsJson(cluster, selectedNodes(repeated(flags, "node"), analysis));
     const format = single(flags, "format");
     if (format === "json") results.write(`${JSON.stringify(table, undefined, 2)}\n`);

@@ -1,7 +1,6 @@
 // `mesosc preflight`: checks over SSH that each host meets the requirements of its node.
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { Option } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
@@ -17,10 +16,10 @@ import { requirementsOf } from "../../../operations/preflight/requirements.ts";
 import { resultsOf, type HostRun } from "../../../operations/preflight/results.ts";
 import { preflightScript, standaloneScript } from "../../../operations/preflight/script.ts";
 import { analyzeFile } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { deployedState } from "../../../operations/output/deployed-state.ts";
-import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
+import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
@@ -35,12 +34,10 @@ export const preflight: CliCommand = {
   configure(command) {
     command
       .argument("[file]", clusterFileHelp)
-      .addOption(repeatable("--node <selector>", "check only these nodes (repeatable)"))
       .option("--script <node>", "print the script for one node instead of connecting")
-      .option("-o, --output <dir>", "use the state file of this output directory (default: out next to the file)")
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
+      .addOption(formatFlag("text", "json"));
     withSshFlags(command);
-    withClusterFlags(command);
+    withClusterFlags(command, "--node <selector>", "-o, --output <dir>");
     withExamples(command, {
       "mesosc preflight cluster.mesos --sudo": "check all hosts; changes nothing",
       "mesosc preflight cluster.mesos --sudo --node 'zk*'": "check some hosts",
@@ -52,11 +49,8 @@ export const preflight: CliCommand = {
     if (scriptNode !== undefined && ("node" in flags || single(flags, "format") === "json"))
       throw new UsageError("--script can't be used with --node or --format json", "remove one of them");
     const analysis = await analyzeFile(shell, file, flags);
-    const cluster = analysis.checked;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 2;
-    }
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 2;
     const settings = sshSettings(flags, shell, cluster);
     const output = outputIn(flags, shell) ?? join(dirname(file), defaultOutputDirectory);
     const context = { deployed: deployedState(shell, output, cluster.name), policy: analysis };

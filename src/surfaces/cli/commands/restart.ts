@@ -1,7 +1,7 @@
 // `mesosc restart`: restarts services, or patches and reboots their hosts, without losing a quorum.
 import { withExamples, type CliCommand } from "../command.ts";
 import { maintain, withMaintenanceFlags } from "../deploy/maintain.ts";
-import { repeatable } from "../flags.ts";
+import { repeatable, sharedFlag } from "../flags.ts";
 
 export const restart: CliCommand = {
   name: "restart",
@@ -10,7 +10,7 @@ export const restart: CliCommand = {
     command
       .addOption(repeatable("--run <command>", "first run this on each host, as root"))
       .option("--reboot", "reboot each host")
-      .addOption(repeatable("--confirm <ensemble>", "accept that a reboot erases its data (also: masters)"))
+      .addOption(sharedFlag("--confirm <ensemble>"))
       .option("--fresh", "start over instead of resuming");
     withMaintenanceFlags(command);
     withExamples(command, {

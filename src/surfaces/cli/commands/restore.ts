@@ -1,15 +1,16 @@
 // `mesosc restore`: its operands and flags.
-import { Option, type Command } from "commander";
+import type { Command } from "commander";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { restoreEnsemble } from "../../../operations/restore/restore.ts";
 import { variablesOf } from "../../../operations/rollout/variables.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
 import { analyzeFile } from "../analyze-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
-import { repeatable, repeated, single, withClusterFlags } from "../flags.ts";
+import { repeated, single } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
-import { sshSettings, withSshFlags } from "../ssh-flags.ts";
+import { withExecutorFlags } from "../deploy/executor-command.ts";
+import { sshSettings } from "../ssh-flags.ts";
 
 export const restore: CliCommand = {
   name: "restore",
@@ -22,15 +23,9 @@ export const restore: CliCommand = {
       )
       .argument("[file]", clusterFileHelp)
       .allowExcessArguments()
-      .option("--dry-run", "verify the archive and show the steps, but change nothing")
-      .option("--confirm <ensemble>", "don't ask for the ensemble's name; required without a terminal")
       .option("--clone", "accept a backup of a different cluster or ensemble")
-      .option("--ensemble <name>", "restore into this ensemble (default: the one that the backup was taken from)")
-      .addOption(repeatable("--set <name=value>", "set a rollout variable, such as tries=600"))
-      .option("-o, --output <dir>", "the cluster's output directory (default: out/ next to the cluster file)")
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
-    withSshFlags(command);
-    withClusterFlags(command);
+      .option("--ensemble <name>", "restore into this ensemble (default: the one that the backup was taken from)");
+    withExecutorFlags(command, ["--confirm <ensemble>"]);
     withForeignFlagHelp(command);
     withExamples(command, {
       "mesosc restore --sudo": "list all copies of the data, and restore the newest after a lost majority",
@@ -63,11 +58,8 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
   const isDryRun = flags["dryRun"] === true;
   // The checks that compare with the deployed state don't apply: a restore may downgrade, or replace all servers.
   const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, { needsSecrets: !isDryRun });
-  const cluster = analysis.checked;
-  if (cluster === undefined) {
-    printDiagnostics(shell, analysis);
-    return 2;
-  }
+  const cluster = checkedOrReported(shell, analysis);
+  if (cluster === undefined) return 2;
   const ssh = sshSettings(flags, shell, cluster);
   const variables = variablesOf(repeated(flags, "set"), cluster);
   if ("set" in flags && ansibleArguments.length > 0)
@@ -75,7 +67,7 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
   const options = {
     ensemble: single(flags, "ensemble"),
     output: single(flags, "output"),
-    confirm: single(flags, "confirm"),
+    confirm: repeated(flags, "confirm").at(-1),
     isClone: flags["clone"] === true,
     isJson: single(flags, "format") === "json",
     isDryRun,

@@ -27,7 +27,7 @@ import { printUnreached, unreachableHosts } from "../../../compiler/record/unrea
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
 import { deployedState, locationOf } from "../../../operations/output/deployed-state.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
@@ -38,7 +38,7 @@ import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell, type Stream } from "../../../operations/shell.ts";
-import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
+import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const status: CliCommand = {
   name: "status",
@@ -46,18 +46,13 @@ export const status: CliCommand = {
   configure(command) {
     command
       .argument("[file]", clusterFileHelp)
-      .addOption(repeatable("--node <selector>", "query only these nodes, and show their details (repeatable)"))
-      .option("--from <dir>", "compare with files collected from the hosts instead of querying the services")
-      .option("--ssh", "check health and files on the hosts, through your ssh")
       .option("--history", "list who has changed which settings; implies --ssh")
       .option("--watch", "refresh every 5 seconds; if the output is not a terminal, print only changes")
       .option("--save <dir>", "update the state file of this output directory, for the next plan")
       .addOption(new Option("--timeout <seconds>", "timeout for each request").default("2"))
-      .addOption(
-        new Option("--format <format>", "output format").choices(["text", "json", "prometheus"]).default("text"),
-      );
+      .addOption(formatFlag("text", "json", "prometheus"));
     withSshFlags(command);
-    withClusterFlags(command);
+    withClusterFlags(command, "--node <selector>", "--from <dir>", "--ssh");
     withExamples(command, {
       "mesosc status cluster.mesos": "query all services on the ports in the cluster file",
       "mesosc status cluster.mesos --node slave7": "show everything that one node's services report",
@@ -73,11 +68,9 @@ export const status: CliCommand = {
     const milliseconds = timeoutIn(flags);
     rejectConflicts(flags);
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const { checked: cluster, files, targets } = analysis;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 2;
-    }
+    const { files, targets } = analysis;
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 2;
     const ssh = optionalSshSettings(flags, shell, cluster);
     const sessions = ssh && openSessions(ssh, shell);
     const nodes = selectedNodes(repeated(flags, "node"), analysis);

@@ -32,8 +32,10 @@ export function impliedConsents({ unsafe, revert }: Variables): readonly string[
   return [...(unsafe === "true" ? ["downtime"] : []), ...(revert === "true" ? ["revert"] : [])];
 }
 
+/** The last question consists of `action` and the cluster's name. */
 export async function confirm(
   plan: PlanEvent,
+  action: string,
   allowed: readonly string[],
   flags: Flags,
   { ask, messages }: Shell,
@@ -54,7 +56,7 @@ export async function confirm(
     const answer = (await ask(`To abandon the data of ${visible(name)}, type its name: `)).trim();
     if (answer !== name) return { reason: `the name is ${name}, not "${visible(answer)}"`, exitCode: 1 };
   }
-  for (const question of [...missing.map((kind) => questions[kind]), `Apply to cluster ${plan.cluster}?`])
+  for (const question of [...missing.map((kind) => questions[kind]), `${action} cluster ${plan.cluster}?`])
     if (!(await answersYes(ask, question))) return { reason: "the plan wasn't confirmed", exitCode: 1 };
   messages.write("\n");
   return undefined;

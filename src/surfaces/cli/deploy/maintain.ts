@@ -1,42 +1,22 @@
 // What `restart`, `stop` and `start` have in common: their operands, their flags, and the request to the executor.
-import { Option, type Command } from "commander";
+import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { capitalize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Maintenance } from "../../../operations/deploy/protocol.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
 import { without } from "../../../support/group-by.ts";
-import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
 import type { Call } from "../command.ts";
-import { repeatable, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
-import { sshSettings, withBriefSshFlags } from "../ssh-flags.ts";
-import { onlyClusterFile } from "../input-files.ts";
+import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
-import {
-  openOutputDirectory,
-  rejectOutputOfBase,
-  requireOwnOutput,
-} from "../../../operations/output/output-directory.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
-import { allowedConsents, confirm } from "./confirm.ts";
-import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
-import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
-import { variablesOf } from "../../../operations/rollout/variables.ts";
+import { runOperation, withExecutorFlags } from "./executor-command.ts";
 
 export function withMaintenanceFlags(command: Command): void {
-  command
-    .argument("[names...]", "services, roles or nodes (default: all), and a .mesos file")
-    .option("--dry-run", "show the plan, but change nothing")
-    .option("--yes", "don't ask; required without a terminal")
-    .addOption(repeatable("--allow <consent>", "with --yes: accept `downtime`"))
-    .addOption(repeatable("--node <selector>", "select nodes, even if a service has the same name"))
-    .addOption(repeatable("--set <name=value>", "set a rollout variable, such as tries=600"))
-    .option("-o, --output <dir>", "output directory (default: out/)")
-    .addOption(new Option("--format <format>", "output format").choices(["text", "json"]));
-  withBriefSshFlags(command);
-  withClusterFlags(command);
+  command.argument("[names...]", "services, roles or nodes (default: all), and a .mesos file");
+  withExecutorFlags(command, ["--yes", "--allow <consent>", "--node <selector>"], readVariables);
 }
 
 const readVariables = /^(down|drain_\w+|ignore_\w+|pause|reboot_timeout|run_timeout|tries|unchecked|unlock|unsafe)$/;
@@ -46,45 +26,26 @@ export async function maintain(
   shell: Shell,
   { operands, flags }: Call,
 ): Promise<ExitCode> {
-  const [allowed, options] = [allowedConsents(flags), optionsOf(flags)];
+  const options = optionsOf(flags);
   const files = operands.filter((operand) => /\.mesos$|\//.test(operand));
   const [given, second] = files;
   if (second !== undefined) throw new UsageError(`${visible(second)}: only one cluster file is allowed`);
-  const inputs = { needsSecrets: true, disk: unchangingDisk() };
-  const analysis = await analyzeFile(shell, given ?? onlyClusterFile(shell.folder), flags, inputs);
-  const cluster = analysis.checked;
-  const services = cluster && serviceGroups(cluster).map(({ service }) => service);
-  const { results, environment } = shell;
-  const display =
-    flags["format"] === "json" ? jsonDisplay(results) : new TextDisplay(results, environment["TERM"], services);
-  if (cluster === undefined) {
-    printDiagnostics(shell, analysis);
-    display.show(invalidCluster);
-    return 1;
-  }
-  const selection = selectionOf(without(operands, files), flags, cluster, analysis);
-  const variables = variablesOf(repeated(flags, "set"), cluster);
-  const unread = Object.keys(variables).find((name) => !readVariables.test(name));
-  if (unread !== undefined)
-    throw new UsageError(`--set ${unread} has no effect on \`mesosc ${command}\``, "use it with `mesosc apply`");
-  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false });
-  rejectOutputOfBase(output, analysis);
-  requireOwnOutput(output, cluster);
-  const isDryRun = flags["dryRun"] === true;
-  const request: DeployRequest = {
+  return runOperation(shell, given, flags, {
     command,
-    start: { operation: "maintenance", maintenance: { command, ...selection, ...options }, variables },
-    cluster,
-    output,
-    ssh: sshSettings(flags, shell, cluster),
-    display,
-    isDryRun,
-    ask: isDryRun || flags["yes"] === true ? undefined : shell.ask,
-    // Pending edits aren't deployed, so the checks of a change don't apply.
-    analyze: () => Promise.resolve(analysis),
-    confirm: (plan) => confirm(plan, allowed, flags, shell),
-  };
-  return deploy(request, shell);
+    action: question(command, options),
+    start(cluster, analysis, variables) {
+      const selection = selectionOf(without(operands, files), flags, cluster, analysis);
+      const unread = Object.keys(variables).find((name) => !readVariables.test(name));
+      if (unread !== undefined)
+        throw new UsageError(`--set ${unread} has no effect on \`mesosc ${command}\``, "use it with `mesosc apply`");
+      return { operation: "maintenance", maintenance: { command, ...selection, ...options }, variables };
+    },
+  });
+}
+
+function question(command: Maintenance["command"], { run, reboots }: Pick<Maintenance, "run" | "reboots">): string {
+  const action = reboots ? "reboot these hosts" : `${command} these services`;
+  return `${capitalize(run === "" ? action : `run the command, and ${action}`)} of`;
 }
 
 function optionsOf(flags: Flags): Pick<Maintenance, "run" | "reboots" | "isFresh" | "reason"> {

@@ -151,7 +151,8 @@ class SshDriver:
 
     def perform(self, name: str, host: str, step: int, scope: Scope) -> Result:
         run = self.new_run(scope)
-        connection = SshConnection(self.channel, self.project.directory, self.read, host, run.plan.address(host))
+        shown = run.plan.former_names.get(host, host)
+        connection = SshConnection(self.channel, self.project.directory, self.read, shown, run.plan.address(host))
         return perform(name, Task(run, Host(run, host, connection), step, run.options, run.plan.inventory))
 
     def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:

@@ -27,7 +27,7 @@ refuse_without_data() {
     "$2, then run: $start_command" \
     "$(without_majority)" \
     "If the data is lost, resync this member, but only while a majority of the cluster is healthy without it." \
-    "The playbook checks that if you add -e mesosc_resync=NODE. To resync manually, without that check, run as root:" \
+    "\`mesosc apply --set resync=NODE\` checks that. To resync manually, without that check, run as root:" \
     "  $(resync_command)"
 }
 
@@ -194,7 +194,7 @@ add_configured() {
   "Run the same \`mesosc restore\` command again."
 [ ! -e "$records/$service.paused" ] || refuse "a rollout has stopped it until it gets its new files." \
   "With its previous files, it could accept writes that the other members never see." \
-  "Run the playbook again. To start it anyway, run: rm $(quoted "$records/$service.paused") && $start_command"
+  "Run \`mesosc apply\` or the playbook again. To start it anyway, run: rm $(quoted "$records/$service.paused") && $start_command"
 [ ! -e "$records/$service.stopped" ] || refuse "\`mesosc stop\` has taken it out of service." "To bring it back, run \`mesosc start\`."
 find_directories
 each_directory require_mount

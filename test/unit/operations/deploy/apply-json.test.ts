@@ -9,12 +9,12 @@ ensemble main on z*`;
 
 test("a manual action cites its step as the review does", () => {
   const plan = planBetween(ensemble(5), ensemble(3));
-  const step = { number: 1, text: "", action: "", subject: "", hosts: [], details: [] };
+  const step = { number: 1, text: "", action: "", subject: "", brief: "", hosts: [], details: [] };
   const lists = { unreachable: [], health: [], drift: [], clients: [], warnings: [], consents: [], steps: [step] };
   const citations = plan.steps.map((_, index) => `step ${index + 101}`);
   const { outside } = planEvent(
     "c",
-    { type: "review", hosts: 5, lastChange: "", approval: "", citations, ...lists },
+    { type: "review", hosts: 5, lastChange: "", approval: "", citations, formerNames: {}, ...lists },
     plan,
     [],
   );

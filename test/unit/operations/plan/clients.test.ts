@@ -77,10 +77,9 @@ authProvider.1 = org.apache.zookeeper.server.auth.SASLAuthenticationProvider`);
   });
 
   test("a replaced server", () => {
-    expect(advice(zk(), zk("", undefined, [2, 3, 4]))).toMatchInlineSnapshot(`
-      "solr may have to change before step 7: list one of z[2..3], unless it already does; stopping z1 cuts it off if that is the only running server in its list
-      solr should change after step 2: in its server list, add 10.0.0.4:2181, and remove 10.0.0.1:2181"
-    `);
+    expect(advice(zk(), zk("", undefined, [2, 3, 4]))).toMatchInlineSnapshot(
+      `"solr should change after step 2: in its server list, add 10.0.0.4:2181, and remove 10.0.0.1:2181"`,
+    );
   });
 
   test("a new port with IPv6", () => {
@@ -272,14 +271,27 @@ test("unknown earlier settings are reported, but are no change", () => {
   expect(printPlan(plan, "text")).toContain("solr may have to change: the baseline doesn't record its settings");
 });
 
+test("advice about the last server of an earlier list is given to each client once", () => {
+  const withHistory = stored(zk("", undefined, [3, 4, 5]), (lines) =>
+    lines.replaceAll(/"id":([45]),/g, '$&"joined":$1,'),
+  );
+  const lines = printPlan(planFrom(withHistory, zk("", undefined, [4, 5, 6])), "text").split("\n");
+  expect(lines.filter((line) => line.includes("before step 7"))).toMatchInlineSnapshot(`
+    [
+      "   -  solr must change before step 7, or it is cut off: make sure that its server list includes \`z4\` or \`z5\`, because stopping \`z3\` removes the last server of an earlier list",
+      "   -  zookeeper: before step 7, make sure that undeclared clients also list \`z4\` or \`z5\`",
+    ]
+  `);
+});
+
 test("without declared clients, the last server of an earlier list gets its own warning", () => {
   const [before, after] = [zk("", "", [3, 4, 5]), zk("", "", [4, 5, 6])];
   const withHistory = stored(before, (lines) => lines.replaceAll(/"id":([45]),/g, '$&"joined":$1,'));
   expect(planJson(planFrom(withHistory, after)).outside.at(-1)?.text).toMatchInlineSnapshot(
-    `"before step 7, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` removes the last server of an earlier list, and cuts off the clients that still have that list"`,
+    `"before step 7, make sure that every client's server list includes \`z4\` or \`z5\`, because stopping \`z3\` removes the last server of an earlier list"`,
   );
   expect(planJson(planFrom(stored(before), after)).outside.at(-1)?.text).toMatchInlineSnapshot(
-    `"before step 7, make sure that every client lists one of \`z[4..5]\`: stopping \`z3\` cuts off a client if that is the only running server in its list, as after several replacements"`,
+    `"before step 7, make sure that every client's server list includes \`z4\` or \`z5\`, because \`z3\` will stop, and clients don't discover new servers"`,
   );
 });
 
@@ -308,7 +320,7 @@ test("only clients with a buffer setting have to follow the servers' limit", () 
 
 test.each(["text", "markdown"] as const)("the %s plan lists a change that several clients need once", (format) => {
   const plan = printPlan(planFrom(stored(zk("", two)), zk("", two, [1, 2, 4])), format).replaceAll("`", "");
-  expect(plan.match(/\w.* may have to change/g)).toEqual(["solr, kafka each may have to change"]);
+  expect(plan.match(/\w.* should change/g)).toEqual([expect.stringMatching(/^solr.*kafka.* each should change$/)]);
 });
 
 test("promoted and demoted servers keep their addresses", () => {

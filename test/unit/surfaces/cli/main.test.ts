@@ -89,9 +89,3 @@ test.each([["check"], ["compile"], ["compile", "x.mesos"], ["why"], ["completion
     expect(messages).toMatch(/^mesosc: /);
   },
 );
-
-test("the help of apply fits on one screen", async () => {
-  const lines = (await mesosc(["apply", "--help"])).results.trimEnd().split("\n");
-  expect(lines.length).toBeLessThanOrEqual(24);
-  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-});

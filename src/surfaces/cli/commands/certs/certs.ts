@@ -5,12 +5,12 @@ import { printProblems } from "../../../../compiler/emit/problem.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 import { needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
 import { analyzeWithoutCertificates } from "../../analyze-files.ts";
-import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../../operations/output/print-diagnostics.ts";
 import { readCertsFlags, splitClusterFile } from "./certs-flags.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
-import { single, withClusterFlags } from "../../flags.ts";
+import { formatFlag, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
-import { rejectSshFlags, withBriefSshFlags } from "../../ssh-flags.ts";
+import { rejectSshFlags, withSshFlags } from "../../ssh-flags.ts";
 import { UsageError, type ExitCode } from "../../../../operations/shell.ts";
 import { printRecovery, recover } from "./recover.ts";
 
@@ -18,22 +18,21 @@ export const certs: CliCommand = {
   name: "certs",
   summary: "Issue, renew and list the cluster's TLS certificates.",
   configure(command) {
-    const check = new Option("--check", "change nothing; exit with 1 if a certificate needs an update");
+    const check = sharedFlag("--check");
     command
       .argument("[file]", clusterFileHelp)
       .addOption(check.conflicts(["renew", "newCa", "pkcs12", "accept", "subject", "recover"]))
       .option("--renew [name...]", "replace the keys and certificates of these nodes or clients (default: all)")
       .option("--new-ca", "replace the CA and all certificates")
-      .option("--recover", "fetch lost keys and passwords from the hosts, over SSH")
-      .option("-o, --output <dir>", "the output directory whose state file --recover updates (default: out/)")
+      .option("--recover", "fetch lost keys and passwords from the hosts, over SSH, and update the state file")
       .option("--pkcs12 [client...]", "also keep PKCS#12 stores for these clients (default: all)")
       .addOption(
         new Option("--accept <file...>", "install signed certificates from files or directories").conflicts("renew"),
       )
       .option("--subject <name>", "attributes for signing requests, such as /C=DE/O=Example")
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"));
-    withBriefSshFlags(command);
-    withClusterFlags(command);
+      .addOption(formatFlag("text", "json"));
+    withSshFlags(command);
+    withClusterFlags(command, "-o, --output <dir>");
     withExamples(command, {
       "mesosc certs cluster.mesos": "issue missing and expiring certificates",
       "mesosc certs cluster.mesos --check": "check them in CI, without private keys",
@@ -46,11 +45,8 @@ export const certs: CliCommand = {
     const { results, messages, folder } = shell;
     const { file = onlyClusterFile(folder), flags } = splitClusterFile(call);
     const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const { checked: cluster } = analysis;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 1;
-    }
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 1;
     const { directory, root } = cluster.certificates;
     const options = readCertsFlags(flags, cluster, folder);
     const isRecovery = flags["recover"] === true;

@@ -29,7 +29,7 @@ export const clientConfig: CliCommand = {
     command
       .argument("[file]", clusterFileHelp)
       .argument("[ensemble]", "ensemble and optional chroot path, such as main/kafka; main/ selects the root")
-      .option("--for <client>", "declared client or product to print the settings for")
+      .option("--for <client>", "the ZooKeeper client to configure")
       .option("--part <file>", "print only the settings for this file, such as login.conf")
       .option("--tls", "use the ensemble's TLS port (the default with `tls = true`, or without a plaintext port)")
       .option("--acls", "print the zkCli.sh commands that confine each declared client to its path")

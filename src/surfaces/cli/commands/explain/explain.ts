@@ -26,7 +26,7 @@ import { messagesLike, messagesOf, preferring } from "./log-messages.ts";
 import { UsageError, unknownName, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
-import { single, targetsFlag, type Flags } from "../../flags.ts";
+import { formatFlag, sharedFlag, single, type Flags } from "../../flags.ts";
 import type { ClientFacts, DaemonTarget, Targets } from "../../../../compiler/targets/target.ts";
 import type { Version } from "../../../../compiler/catalog/version.ts";
 import { readOptionOrVariable } from "../../../../compiler/record/setting-name.ts";
@@ -43,8 +43,8 @@ export const explain: CliCommand = {
       .allowExcessArguments()
       .addOption(new Option("--version <version>", "show only this version of the daemon"))
       .addOption(new Option("--full", "print complete cluster files in the examples of a code"))
-      .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
-      .addOption(targetsFlag());
+      .addOption(formatFlag("text", "json"))
+      .addOption(sharedFlag("--targets <dir>"));
     withExamples(command, {
       "mesosc explain quorum-wrong": "explain a diagnostic code",
       "mesosc explain": "list all codes",

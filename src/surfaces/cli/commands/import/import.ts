@@ -23,26 +23,26 @@ import { collectorHelp, nodeSources } from "../../hosts/node-sources.ts";
 import { UsageError, type Shell } from "../../../../operations/shell.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
 import { Secret, secretsDirectory } from "../../../../support/secret.ts";
-import { single, targetsFlag } from "../../flags.ts";
+import { sharedFlag, single } from "../../flags.ts";
 
 const import_: CliCommand = {
   name: "import",
   summary: "Create a cluster file from an existing cluster's configuration.",
   configure(command) {
     command
-      .argument("[path...]", "directory with one subdirectory or tar archive per node, or the files of a single node")
-      .option("--ssh", "collect from running hosts through your ssh; the arguments are then hosts instead of paths")
-      .option(
-        "-o, --output <file>",
-        "write this file, plus secrets/ and files/ next to it, instead of printing to standard output",
-      );
+      .argument(
+        "[path...]",
+        "directory with one subdirectory or tar archive per node, or the files of a single node; with --ssh, hosts",
+      )
+      .addOption(sharedFlag("--ssh"))
+      .addOption(sharedFlag("-o, --output <file>"));
     command.option("--collector", "print a shell script that collects the configuration of a running host");
     withSshFlags(command);
-    command.addOption(targetsFlag());
+    command.addOption(sharedFlag("--targets <dir>"));
     withExamples(command, {
       "mesosc import --ssh zk1 zk2 zk3 --sudo -o prod.mesos": "import what runs on these hosts",
       "mesosc import --collector > collect.sh": "review it, then run: ssh m1 sudo sh -s <collect.sh >nodes/m1.tar",
-      "mesosc import nodes/ -o cluster.mesos": "import nodes/m1/etc/…, nodes/m2.tar, …",
+      "mesosc import nodes/ -o cluster.mesos": "import nodes/m1/, nodes/m2.tar, …; also writes secrets/ and files/",
       "mesosc import out/": "recover a cluster file from compiled output",
     });
   },

@@ -7,7 +7,7 @@ import { withExamples, type CliCommand } from "../../command.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 import { clientNamed, loadTargets, withClients } from "../../load-targets.ts";
 import { scraperClient, starterEnsemble, starterFile, type StarterClient } from "./starter-file.ts";
-import { repeatable, repeated, single, targetsFlag, type Flags } from "../../flags.ts";
+import { repeatable, repeated, sharedFlag, single, type Flags } from "../../flags.ts";
 
 export const init: CliCommand = {
   name: "init",
@@ -15,12 +15,12 @@ export const init: CliCommand = {
   configure(command) {
     command
       .option("--nodes <nodes...>", "host names, addresses or patterns, such as 10.0.0.[1..6]")
-      .addOption(repeatable("--for <client>", "create only a ZooKeeper ensemble, and declare this client"))
+      .addOption(repeatable("--for <client>", "the ZooKeeper client to configure"))
       .option("--production", "create an ensemble with installation, TLS, a firewall, metrics and backups")
       .option("--clients <addresses...>", "with --production: the addresses or networks that the firewall admits")
       .option("--os <name>", "the hosts' operating system (default: debian12)")
-      .option("-o, --output <file>", "create this file instead of printing to standard output")
-      .addOption(targetsFlag());
+      .addOption(sharedFlag("-o, --output <file>"))
+      .addOption(sharedFlag("--targets <dir>"));
     withExamples(command, {
       "mesosc init": "print an example for six hosts",
       "mesosc init --nodes 10.0.0.[11..15] -o cluster.mesos": "create a file for five hosts",

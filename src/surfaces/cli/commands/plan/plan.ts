@@ -1,7 +1,6 @@
 // `mesosc plan`: shows how a change to the cluster file affects the running cluster.
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { Option } from "commander";
 import {
   readDeployedCluster,
   openOutput,
@@ -31,7 +30,7 @@ import { locationOf } from "../../../../operations/output/deployed-state.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
 import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";
-import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported, printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { without } from "../../../../support/group-by.ts";
@@ -45,7 +44,7 @@ import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type Shell } from "../../../../operations/shell.ts";
-import { repeatable, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
+import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
@@ -67,12 +66,11 @@ export const plan: CliCommand = {
   configure(command) {
     command
       .argument("[file]", clusterFileHelp)
-      .option("--from <dir>", "compare with the deployed state: an output directory, or files collected from the hosts")
+      .addOption(sharedFlag("-o, --output <dir>").conflicts(["from", "since"]))
       .option("--since <revision>", "compare with the cluster file at a git revision")
       .addOption(repeatable("--installed <daemon=version>", "record the version installed on the hosts (repeatable)"))
-      .option("--check", "exit with 1 if there are changes")
-      .addOption(new Option("--format <format>", "output format").choices([...planFormats]).default("text"));
-    withClusterFlags(command);
+      .addOption(formatFlag(...planFormats));
+    withClusterFlags(command, "--from <dir>", "--check");
     withExamples(command, {
       "mesosc plan cluster.mesos --from out/": "show changes, restarts and the order of the steps",
       "mesosc plan cluster.mesos --from nodes/": "compare with files from `mesosc import --collector`",
@@ -80,7 +78,7 @@ export const plan: CliCommand = {
     });
   },
   async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }) {
-    const [from, since] = [single(flags, "from"), single(flags, "since")];
+    const [from, since] = [single(flags, "from") ?? single(flags, "output"), single(flags, "since")];
     if (from !== undefined && since !== undefined) {
       throw new UsageError("--from and --since can't be used together", "remove one of them");
     }
@@ -134,16 +132,15 @@ function failsCheck(change: Plan): boolean {
 
 /** If the cluster file has errors, prints them and returns undefined. */
 async function findBaseline(shell: Shell, file: string, flags: Flags): Promise<Baseline | undefined> {
-  const [from, since] = [single(flags, "from"), single(flags, "since")];
+  const [from, since] = [single(flags, "from") ?? single(flags, "output"), single(flags, "since")];
   if (since !== undefined) return fromRevision(shell, file, since, flags);
   const output = await fromOutput(shell, file, from, flags);
   if (output !== undefined || from === undefined) return output;
   if (!existsSync(resolve(shell.folder, from)) && isRevision(resolve(shell.folder, file), from))
     throw new UsageError(`${visible(from)} does not exist`, `did you mean \`--since ${visible(from)}\`?`);
   const analysis = await analyzeFile(shell, file, flags);
-  if (analysis.checked !== undefined) return fromHostFiles(shell, from, analysis.checked, analysis.targets);
-  printDiagnostics(shell, analysis);
-  return undefined;
+  const cluster = checkedOrReported(shell, analysis);
+  return cluster && fromHostFiles(shell, from, cluster, analysis.targets);
 }
 
 /**

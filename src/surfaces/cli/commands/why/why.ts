@@ -4,7 +4,7 @@ import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts
 import { originsOf, pathsOf, type FileOrigins, type Variables } from "../../../../compiler/generate/why.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { analyzeFile } from "../../analyze-files.ts";
-import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../../operations/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { onlyClusterFile } from "../../input-files.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
@@ -29,11 +29,8 @@ export const why: CliCommand = {
   },
   async run(shell, { operands: [operand, file], flags }): Promise<ExitCode> {
     const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags);
-    const { checked: cluster } = analysis;
-    if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
-      return 1;
-    }
+    const cluster = checkedOrReported(shell, analysis);
+    if (cluster === undefined) return 1;
     if (operand === undefined) shell.results.write(cluster.nodes.map(({ name }) => `${name}\n`).join(""));
     else answer(shell, cluster, findLocation(operand, cluster), analysis);
     return 0;

@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Mapping
 
 START_AT_THE_TOP = "A run has to start at its first task. It skips completed steps by itself."
+
+
+def with_names(message: str, names: Mapping[str, str]) -> str:
+    """Replaces each address that stands alone, and so means a host. Flags, `HOST:PATH` and `HOST:PORT` keep theirs."""
+    return re.sub(r"(?<!\S)\S+?(?=[.,:;?)]*(?!\S))", lambda word: names.get(word[0], word[0]), message)
 
 
 def listed(names: Iterable[str]) -> str:

@@ -122,7 +122,7 @@ class Cluster:
         return facts.records.get(service) or (self.project.record(host, service) if is_final else None)
 
     def _is_declared(self, variable: str, host: str) -> bool:
-        return not {host, self.plan.address(host)}.isdisjoint(self.options.names(variable))
+        return not {self.plan.node(host), host, self.plan.address(host)}.isdisjoint(self.options.names(variable))
 
 
 @dataclass(frozen=True)

@@ -34,7 +34,7 @@ def ownership(
     plan: Plan, facts: Mapping[str, Facts], options: Options, new_id: str, recorded: Collection[str]
 ) -> Ownership:
     """`facts` has the hosts that were reached, and `recorded` the addresses in the state file."""
-    adopt, gone = options.names("adopt"), options.names("gone")
+    adopt, gone = options.names("adopt"), map(plan.host, options.names("gone"))
     machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
     aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
     owner = _stored_owner(plan, facts) or f"{plan.cluster} {new_id}"

@@ -109,6 +109,12 @@ class Plan(PlanFile):
         """The name of a host in the steps."""
         return next((name for name, address in self.left.items() if address == host), host)
 
+    @cached_property
+    def former_names(self) -> dict[str, str]:
+        """By address, for messages. Omits an address that a node has taken over, or that could be an ordinary word."""
+        taken = set(self.nodes.values())
+        return {address: name for name, address in self.left.items() if address not in taken and not address.isalpha()}
+
     def host(self, node: str) -> str:
         return self.left.get(node, node)
 

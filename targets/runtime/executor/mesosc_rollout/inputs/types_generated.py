@@ -300,6 +300,7 @@ class ReviewStep(TypedDict):
     subject: str
     hosts: list[str]
     text: str
+    brief: str
     details: list[str]
 
 
@@ -320,6 +321,7 @@ class ReviewEvent(TypedDict):
     type: Literal["review"]
     hosts: int
     unreachable: list[str]
+    formerNames: dict[str, str]
     health: list[str]
     lastChange: str
     steps: list[ReviewStep]
@@ -360,6 +362,7 @@ class EndEvent(TypedDict):
     outcome: EndEventOutcome
     summary: list[str]
     causes: list[str]
+    repeated: list[str]
     health: list[str]
     next: str
     decisions: list[Decision]

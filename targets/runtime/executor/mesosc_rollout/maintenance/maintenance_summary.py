@@ -39,15 +39,16 @@ def describe(run: Run) -> Account:
         stays_down = "Stopped services stay down, also after a reboot, until you run `mesosc start`."
         outcome, advice = "has finished in", [stays_down] if command == "stop" else []
     title = f"The {command} {outcome} {elapsed_seconds(run)} s."
-    return Account([title, *failure_lines(run), *_progress_lines(run), *_drained_lines(run), *advice])
+    done, todo = _progress_lines(run)
+    return Account([title, *failure_lines(run), *done, *todo, *_drained_lines(run), *advice], repeated=done)
 
 
 def _ends_restart(run: Run) -> bool:
     return run.maintenance["command"] == "restart" and not run.has_failed and not run.interrupted.get()
 
 
-def _progress_lines(run: Run) -> list[str]:
-    lines = []
+def _progress_lines(run: Run) -> tuple[list[str], list[str]]:
+    lines, todo = [], []
     for number, entry in enumerate(review.entries(run), 1):
         steps = {index: step for index, step in enumerate(run.rollout.steps) if step.number == number}
         remaining = dict.fromkeys(host for index in steps for host in run.remaining(index))
@@ -57,8 +58,8 @@ def _progress_lines(run: Run) -> list[str]:
             step = steps[min(steps)]
             lines.append(f"{verb} {listed(done)}." if verb else f"{step.describe(step.kind.past, listed(done))}.")
         if remaining:
-            lines.append(f"Still to do: step {number} on {listed(remaining)}.")
-    return lines
+            todo.append(f"Still to do: step {number} on {listed(remaining)}.")
+    return lines, todo
 
 
 def _drained_lines(run: Run) -> list[str]:

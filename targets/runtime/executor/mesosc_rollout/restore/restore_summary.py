@@ -21,11 +21,13 @@ def describe(run: Run) -> Account:
     restore = restores(run).get()
     if restore is None:
         raise RolloutError(START_AT_THE_TOP)
+    repeated = describe_done(run.finished_bundles())
     if run.has_failed:
         account = _failure(run, restore)
         title = f"The restore has failed after {elapsed_seconds(run)} s."
-        return account._replace(lines=[title, *failure_lines(run), *account.lines])
-    return Account(_outcome(run, restore), would_change=run.is_check_mode and bool(review.entries(run)))
+        return account._replace(lines=[title, *failure_lines(run), *account.lines], repeated=repeated)
+    would_change = run.is_check_mode and bool(review.entries(run))
+    return Account(_outcome(run, restore), would_change=would_change, repeated=repeated)
 
 
 def _failure(run: Run, restore: Restore) -> Account:

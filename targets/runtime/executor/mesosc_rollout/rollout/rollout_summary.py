@@ -20,7 +20,14 @@ def describe(run: Run) -> Account:
     pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
     is_paused = pending or run.remaining_bundles()
     lines = _failed(run) if run.has_failed else _paused(run, pending) if is_paused else _finished(run)
-    return Account([*lines, *backup_tasks.describe(run)])
+    return Account([*lines, *backup_tasks.describe(run)], repeated=_repeated(run))
+
+
+def _repeated(run: Run) -> list[str]:
+    """The progress shows neither a drain nor a version, and a rollback is part of the outcome."""
+    plain = [index for index, step in enumerate(run.rollout.steps) if not step.drains and not step.installs]
+    steps = [_taken(run, index) for index in plain if run.done(index).names()]
+    return [*boot.describe_done(run), *around(steps, run.finished_bundles(), describe_done)]
 
 
 def _has_changes(run: Run) -> bool:
@@ -73,16 +80,21 @@ def _completed(run: Run) -> list[str]:
     for index in [*range(len(run.rollout.steps)), ROLLBACK]:
         step, done = run.step(index), run.done(index).all()
         if done:
-            hosts = listed(sorted(done, key=lambda host: done[host].time))
-            verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
-            version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
-            lines.append(f"{step.describe(verb, hosts)}{version}.")
+            lines.append(_taken(run, index))
         if returned := [host for host in step.returning if host in done]:
             lines.append(f"{step.service} has the data again that was kept on {listed(returned)}.")
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
     lines = [*software_tasks.describe_done(run), *around(lines, run.finished_bundles(), describe_done)]
     return [*lines, *replaced_lines(run), *removals.describe(run)]
+
+
+def _taken(run: Run, index: int) -> str:
+    step, done = run.step(index), run.done(index).all()
+    hosts = listed(sorted(done, key=lambda host: done[host].time))
+    verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
+    version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
+    return f"{step.describe(verb, hosts)}{version}."
 
 
 def _not_rolled_back(run: Run) -> list[str]:

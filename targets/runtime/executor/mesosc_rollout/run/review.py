@@ -33,6 +33,7 @@ class Entry:
     consents: tuple[Consent, ...] = ()
     index: int | None = None
     """In the steps of the rollout or of the restore; None for node-level files."""
+    brief: str = ""
 
 
 def entries(run: Run) -> Sequence[Entry]:
@@ -157,6 +158,7 @@ def event(run: Run) -> ReviewEvent:
             subject=entry.subject,
             hosts=list(entry.hosts),
             text=entry.text,
+            brief=entry.brief,
             details=list(entry.details),
         )
         for number, entry in enumerate(entries(run), 1)
@@ -169,6 +171,7 @@ def event(run: Run) -> ReviewEvent:
         type="review",
         hosts=len(run.cluster.reached),
         unreachable=[host for host, facts in run.cluster.gathered.all().items() if facts.unreachable],
+        formerNames=run.plan.former_names,
         health=health_lines(run),
         lastChange=standing.latest.describe() if standing.latest else "",
         steps=steps,
@@ -210,8 +213,9 @@ def _software_entries(run: Run) -> Iterator[Entry]:
 def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
     for changes in grouped(each for each in run.rollout.bundles if each.is_early == is_early):
         first, planned = changes[0], [each.host for each in changes]
-        hosts = _selected(run, planned)
-        yield Entry(first.action, first.name, hosts, describe_planned(changes)[0], _postponed(planned, hosts))
+        hosts, text = _selected(run, planned), describe_planned(changes)[0]
+        brief = f"{first.kind.verb} on {listed(planned)}"
+        yield Entry(first.action, first.name, hosts, text, _postponed(planned, hosts), brief=brief)
 
 
 def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from typing import Protocol, Union, cast
 
 from ..base import advice
 from ..base.errors import RolloutError
+from ..base.wording import with_names
 from ..decisions.bundles import BundleChange
 from ..inputs.types_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
 from ..run import history, review, schedule
@@ -21,6 +22,8 @@ from .summary import Summary, failure_lines, summaries, warning_lines
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
+VERBATIM = ("host", "hosts", "unreachable", "value", "change")
+"""The keys of events in which an address stays an address."""
 
 
 class Driver(Protocol):
@@ -131,17 +134,19 @@ class Runner:
         return action
 
     def emit(self, event: Event) -> None:
-        """Puts the advice in all texts into the words of the command."""
+        """Puts the advice in all texts into the words of the command, and calls departed hosts by their former names."""
         terms, options = advice.RESTORE if self.scope.is_restore else advice.APPLY, self.run().options
         if self.scope.maintenance:
             terms = advice.maintenance_terms(self.scope.maintenance["command"])
+        # A run with a damaged plan.json doesn't begin.
+        names = self.run().plan.former_names if self.run().began.names() else {}
 
-        def rendered(value: object) -> object:
+        def rendered(value: object, key: str = "") -> object:
             if isinstance(value, str):
-                return advice.render(value, terms, options)
+                return advice.render(value if key in VERBATIM else with_names(value, names), terms, options)
             if isinstance(value, dict):
-                return {key: rendered(each) for key, each in value.items()}
-            return list(map(rendered, value)) if isinstance(value, list) else value
+                return {key: rendered(each, key) for key, each in value.items()}
+            return [rendered(each, key) for each in value] if isinstance(value, list) else value
 
         self.driver.emit(cast("Event", rendered(event)))
 
@@ -163,6 +168,7 @@ class Runner:
             outcome=outcome,
             summary=summary.text,
             causes=failure_lines(run),
+            repeated=list(summary.repeated),
             health=list(summary.health),
             next=summary.next_step,
             decisions=decisions,

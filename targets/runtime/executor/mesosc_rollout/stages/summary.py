@@ -23,6 +23,8 @@ class Account(NamedTuple):
     lines: Sequence[str]
     next_step: str = ""
     would_change: bool = False
+    repeated: Sequence[str] = ()
+    """The lines that only repeat the progress. They are for the playbook, whose progress is hard to read."""
 
 
 class Summary(NamedTuple):
@@ -33,6 +35,7 @@ class Summary(NamedTuple):
     """A line for each service, if they were probed after the release."""
     warnings: Sequence[str] = ()
     next_step: str = ""
+    repeated: Sequence[str] = ()
 
     @property
     def text(self) -> list[str]:
@@ -61,7 +64,7 @@ def report(describe: Callable[[Run], Account], task: Task) -> Result:
     else:
         account = describe(run)
         summary = Summary(account.lines, _final_health(run), warning_lines(run), account.next_step or next_step)
-    summaries(run).put(summary)
+    summaries(run).put(summary._replace(repeated=account.repeated))
     lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
     return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": account.would_change, "msg": lines}
 

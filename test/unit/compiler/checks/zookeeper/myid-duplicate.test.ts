@@ -21,13 +21,17 @@ test("the IDs of observers count too", () => {
   expect(messages("myid-duplicate", text)).toEqual(["zk4 and zk3 have the same server ID, 4"]);
 });
 
-test("the help suggests the lowest free ID", () => {
-  expect(help("myid-duplicate", `${nodes}ensemble main on zk[1..3] { ids = { zk3: 2 } }\n`)).toContain("3 is free");
+test.each([
+  ["zk[1,3,4,5] { ids = { zk1: 1, zk3: 3, zk4: 4 } }", 5],
+  ["zk[1,2,4] { ids = { zk4: 2 } }", 4],
+  ["zk[1..3] { ids = { zk1: 254, zk2: 254 } }", 1],
+])("the help for %s suggests no ID that a retired server may have", (ensemble, id) => {
+  expect(help("myid-duplicate", `${nodes}ensemble main on ${ensemble}\n`)).toContain(`${id} is free`);
 });
 
 test("the fixes for three members with the same ID use different IDs", () => {
   const once = afterFix("myid-duplicate", `${nodes}ensemble main on zk[1..3] { ids = { zk1: 9, zk2: 9, zk3: 9 } }\n`);
-  expect(afterFix("myid-duplicate", once)).toContain("ids = { zk1: 9, zk2: 1, zk3: 2 }");
+  expect(afterFix("myid-duplicate", once)).toContain("ids = { zk1: 9, zk2: 10, zk3: 11 }");
 });
 
 // With ZooKeeper 3.8.0, the first ensemble elects a leader and creates ephemeral nodes. With extended types, it doesn't.

@@ -40,6 +40,7 @@ const step = {
   subject: "zookeeper",
   hosts: ["z1"],
   text: "zookeeper: restart z1",
+  brief: "",
   details: [],
 };
 const finished = endEvent("finished", "Finished.");
@@ -50,7 +51,7 @@ const review = (more: Partial<ReviewEvent> = {}): [ReviewEvent, ExecutorEvent] =
     health: ["zookeeper: 3 of 3 healthy"],
     lastChange: "",
     steps: [step],
-    ...{ unreachable: [], drift: [], clients: [], warnings: [], consents: [], citations: [] },
+    ...{ unreachable: [], drift: [], clients: [], warnings: [], consents: [], citations: [], formerNames: {} },
     approval: "a1",
     ...more,
   },
@@ -143,6 +144,24 @@ test("asks for a decision, and reviews again; never with --yes", async () => {
   expect(questions).toEqual(["Down? [y/N] ", "Apply to cluster c? [y/N] "]);
   expect(starts.map(({ variables }) => variables)).toEqual([{}, { down: "z4" }, { down: "z4" }]);
   expect(await project().run("apply --yes", runs, ["y"])).toMatchObject({ exitCode: 1, questions: [] });
+});
+
+test.each([
+  ["restart", "Restart these services"],
+  ["restart --reboot", "Reboot these hosts"],
+  ["restart --run true --reboot", "Run the command, and reboot these hosts"],
+  ["stop z1", "Stop these services"],
+  ["start", "Start these services"],
+])("`%s` asks about what it does", async (line, action) => {
+  expect((await project().run(line, undefined, ["n"])).questions).toEqual([`${action} of cluster c? [y/N] `]);
+});
+
+test("`plan -o` reads the output directory of `apply -o`", async () => {
+  const { run } = project();
+  await run("apply --yes -o build");
+  const { exitCode, messages } = await run("plan -o build --check");
+  expect([exitCode, messages]).toEqual([0, expect.stringContaining("the deployed state (build.deployed)")]);
+  expect((await run("plan -o build --since HEAD")).exitCode).toBe(2);
 });
 
 test("plans from the hosts' records in a fresh clone", async () => {

@@ -1,0 +1,85 @@
+// What the commands that run the executor have in common: their flags, and the way from those to a deployment.
+import { Help, type Command } from "commander";
+import type { Analysis } from "../../../compiler/analysis.ts";
+import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
+import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
+import { variableKinds } from "../../../operations/deploy/variables.generated.ts";
+import {
+  openOutputDirectory,
+  rejectOutputOfBase,
+  requireOwnOutput,
+} from "../../../operations/output/output-directory.ts";
+import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
+import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
+import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
+import { variablesOf, type Variables } from "../../../operations/rollout/variables.ts";
+import type { ExitCode, Shell } from "../../../operations/shell.ts";
+import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
+import { withSection } from "../command.ts";
+import { formatFlag, repeated, single, withClusterFlags, type Flags, type SharedFlag } from "../flags.ts";
+import { onlyClusterFile } from "../input-files.ts";
+import { sshSettings, withSshFlags } from "../ssh-flags.ts";
+import { allowedConsents, confirm, impliedConsents } from "./confirm.ts";
+
+/** `variables` matches the names that the command accepts in `--set`. */
+export function withExecutorFlags(command: Command, others: readonly SharedFlag[], variables = /./): void {
+  command.addOption(formatFlag("text", "json"));
+  withClusterFlags(command, "--dry-run", "--set <name=value>", "-o, --output <dir>", ...others);
+  withSshFlags(command);
+  const names = [...variableKinds.keys()].filter((name) => variables.test(name)).join(", ");
+  withSection(command, "Variables (see docs/reference/apply.md)", new Help().boxWrap(names, 78).split("\n"));
+}
+
+interface Operation {
+  readonly command: string;
+  /** Begins the last question, which ends with the cluster's name. */
+  readonly action: string;
+  /** Throws `UsageError` for a selection or a variable that doesn't fit the cluster. */
+  start(cluster: CheckedCluster, analysis: Analysis, variables: Variables): DeployRequest["start"];
+}
+
+/** For `apply` and the maintenance commands. `given` is the cluster file's name. */
+export async function runOperation(
+  shell: Shell,
+  given: string | undefined,
+  flags: Flags,
+  operation: Operation,
+): Promise<ExitCode> {
+  const { command, action } = operation;
+  const isRollout = command === "apply";
+  const allowed = allowedConsents(flags);
+  const file = given ?? onlyClusterFile(shell.folder);
+  const inputs = { needsSecrets: true, disk: unchangingDisk() };
+  const analysis = await analyzeFile(shell, file, flags, inputs);
+  const cluster = checkedOrReported(shell, analysis);
+  const services = cluster && !isRollout ? serviceGroups(cluster).map(({ service }) => service) : [];
+  const { results, environment } = shell;
+  const display =
+    flags["format"] === "json" ? jsonDisplay(results) : new TextDisplay(results, environment["TERM"], services);
+  if (cluster === undefined) {
+    display.show(invalidCluster);
+    return 1;
+  }
+  const start = operation.start(cluster, analysis, variablesOf(repeated(flags, "set"), cluster));
+  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false });
+  rejectOutputOfBase(output, analysis);
+  // A renamed cluster adopts its hosts, and keeps its state file.
+  if (start.variables["adopt"] !== "all") requireOwnOutput(output, cluster);
+  const isDryRun = flags["dryRun"] === true;
+  const request: DeployRequest = {
+    command,
+    start,
+    cluster,
+    output,
+    ssh: sshSettings(flags, shell, cluster),
+    display,
+    isDryRun,
+    ask: isDryRun || flags["yes"] === true ? undefined : shell.ask,
+    // A maintenance doesn't deploy pending edits, so the checks of a change don't apply.
+    analyze: async (previous) =>
+      previous && isRollout ? analyzeFile(shell, file, flags, { ...inputs, previous }) : analysis,
+    confirm: (plan, decided) =>
+      confirm(plan, action, isRollout ? [...allowed, ...impliedConsents(decided)] : allowed, flags, shell),
+  };
+  return deploy(request, shell);
+}

@@ -1,0 +1,34 @@
+// The help pages agree with each other.
+import { expect, test } from "vitest";
+import { variableKinds } from "../../../../src/operations/deploy/variables.generated.ts";
+import { commands } from "../../../../src/surfaces/cli/commands.generated.ts";
+import { mesosc } from "../../../helpers/cli.ts";
+
+const pages = new Map<string, string>();
+for (const name of commands.keys()) pages.set(name, (await mesosc([name, "--help"])).results);
+
+/** Each flag and its description, without the choices and the default of `--format`. */
+function flagsOf(page: string): ReadonlyMap<string, string> {
+  const entries = page.matchAll(/^ {2}(-\S.*?) {2,}(.*(?:\n {4,}.*)*)/gm);
+  return new Map(
+    [...entries].map(([, flag = "", text = ""]) => [flag, text.replaceAll(/\s+/g, " ").replace(/ \(choices:.*/, "")]),
+  );
+}
+
+test.each([...pages])("%s describes its flags like every other command, in the same order", (_, page) => {
+  const own = flagsOf(page);
+  expect([...own.keys()]).toContain("-h, --help");
+  for (const other of [...pages.values()].map(flagsOf))
+    expect([...own].filter(([flag]) => other.has(flag))).toEqual([...other].filter(([flag]) => own.has(flag)));
+  expect(page).not.toMatch(/mesosc \S+ --help/);
+});
+
+test("the help of apply and restore lists all variables", () => {
+  for (const command of ["apply", "restore"])
+    for (const name of variableKinds.keys()) expect(pages.get(command)).toMatch(new RegExp(` ${name}\\b`));
+});
+
+test.each(["restart", "stop", "start"])("the help of %s lists only the variables that it reads", (command) => {
+  expect(pages.get(command)).toContain("run_timeout");
+  expect(pages.get(command)).not.toContain("resync");
+});
