@@ -20,6 +20,7 @@ messages:
   - text: "[scallop] Error: Unknown option '…'"
     cause: this version does not support the option, or an environment variable was mistaken for an option
     codes: [option-unknown, option-too-new, option-removed, environment-reserved]
+    help: Remove or correct the option, or set the role's `version` to the installed one
 
   - text: "Bad arguments for option '…': …"
     cause: >-
@@ -638,6 +639,7 @@ messages:
   - text: "BindException: Address already in use"
     cause: the HTTP or HTTPS port is already in use on this host
     codes: [port-clash]
+    help: Find the process that uses the port with `ss -ltnp`, and stop it, or change the port in the cluster file
 
   - text: Keystore was tampered with, or password was incorrect
     cause: "`ssl_keystore_password` isn't the password of the keystore in `ssl_keystore_path`"
@@ -792,3 +794,227 @@ messages:
     cause: "`checkpoint` differs from the value at Marathon's first registration"
     codes: [state-invalidated]
     help: Restore the previous value, which the rest of the message shows
+
+  - text: "UnsatisfiedLinkError: …: cannot open shared object file"
+    cause: a library that libmesos needs isn't installed, or `MESOS_NATIVE_JAVA_LIBRARY` names a missing file
+    help: List the missing libraries with `ldd` on libmesos.so, and install their packages
+
+  - text: No java installations was detected
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: java.lang.OutOfMemoryError
+    cause: the JVM has run out of memory
+    help: Raise the heap size with `jvm { heap = … }`, but keep it below the host's memory
+
+  - text: java.lang.OutOfMemoryError thrown from the UncaughtExceptionHandler
+    cause: the JVM has run out of memory
+    help: Raise the heap size with `jvm { heap = … }`, but keep it below the host's memory
+
+  - text: "java.lang.OutOfMemoryError: GC overhead limit exceeded"
+    cause: the heap is so full that the JVM does little but collect garbage
+    help: Raise the heap size with `jvm { heap = … }`, but keep it below the host's memory
+
+  - text: "java.lang.OutOfMemoryError: Requested array size exceeds VM limit"
+    cause: the process tried to allocate an array of about 2 GB, which a larger `jvm { heap }` doesn't allow either
+    help: Find the oversized request or response in the stack trace, and make it smaller
+
+  - text: "java.lang.OutOfMemoryError: Direct buffer memory"
+    cause: network buffers have reached their limit, which by default equals the heap size
+    help: >-
+      Raise the heap size with `jvm { heap = … }`, but keep it below the host's memory, or raise
+      `-XX:MaxDirectMemorySize` if `jvm { options }` sets it
+
+  - text: "java.lang.OutOfMemoryError: Cannot reserve … bytes of direct buffer memory"
+    cause: network buffers have reached their limit, which by default equals the heap size
+    help: >-
+      Raise the heap size with `jvm { heap = … }`, but keep it below the host's memory, or raise
+      `-XX:MaxDirectMemorySize` if `jvm { options }` sets it
+
+  - text: "java.lang.OutOfMemoryError: Metaspace"
+    cause: the memory for classes, which is separate from `jvm { heap }`, is full
+    help: Raise or remove `-XX:MaxMetaspaceSize` in `jvm { options }`
+
+  - text: "java.lang.OutOfMemoryError: Compressed class space"
+    cause: the memory for classes, which is separate from `jvm { heap }`, is full
+    help: Raise or remove `-XX:CompressedClassSpaceSize` in `jvm { options }`
+
+  - text: "java.lang.OutOfMemoryError: PermGen space"
+    cause: the memory for classes, which is separate from `jvm { heap }`, is full
+    help: Raise or remove `-XX:MaxPermSize` in `jvm { options }`
+
+  - text: "java.lang.OutOfMemoryError: unable to create … native thread"
+    cause: the service has reached its limit of threads, or the host has no memory left outside the heap
+    help: Raise `TasksMax` and `LimitNPROC` in `service`. If the host is short of memory, lower `jvm { heap }`
+
+  - text: os::commit_memory(…) failed; error=…
+    cause: the host or container has no memory left for the JVM
+    help: Lower `jvm { heap }`, or give the host more memory
+
+  - text: "java.lang.UnsupportedClassVersionError: mesosphere/marathon/…"
+    cause: the installed Java is older than this version of the service requires
+    help: Install a newer Java, or set `jvm { home = … }` to one. `mesosc preflight` shows the required version
+
+  - text: No space left on device
+    cause: a disk that the service writes to is full
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+
+  - text: "java.io.IOException: No space left on device"
+    cause: a disk that the service writes to is full
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+
+  - text: "java.io.FileNotFoundException: … (No space left on device)"
+    cause: a disk that the service writes to is full
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+
+  - text: "java.nio.file.FileSystemException: …: No space left on device"
+    cause: a disk that the service writes to is full
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+
+  - text: Read-only file system
+    cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
+    help: >-
+      Check `dmesg` and `findmnt`, repair and remount the file system, and start the service. If it is writable, add the
+      path to `ReadWritePaths` in `service`
+
+  - text: "java.io.IOException: Read-only file system"
+    cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
+    help: >-
+      Check `dmesg` and `findmnt`, repair and remount the file system, and start the service. If it is writable, add the
+      path to `ReadWritePaths` in `service`
+
+  - text: "java.io.FileNotFoundException: … (Read-only file system)"
+    cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
+    help: >-
+      Check `dmesg` and `findmnt`, repair and remount the file system, and start the service. If it is writable, add the
+      path to `ReadWritePaths` in `service`
+
+  - text: "java.nio.file.FileSystemException: …: Read-only file system"
+    cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
+    help: >-
+      Check `dmesg` and `findmnt`, repair and remount the file system, and start the service. If it is writable, add the
+      path to `ReadWritePaths` in `service`
+
+  - text: Too many open files
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "java.io.IOException: Too many open files"
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "java.io.FileNotFoundException: … (Too many open files)"
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "java.nio.file.FileSystemException: …: Too many open files"
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "java.net.SocketException: Too many open files"
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "java.io.IOException: Input/output error"
+    cause: a disk has failed a read or a write
+    help: Check `dmesg` for the device, and repair or replace the disk
+
+  - text: "java.io.IOException: Disk quota exceeded"
+    cause: the service's user has reached its quota on a file system
+    help: Free some space or raise the quota, and start the service
+
+  - text: "java.security.cert.CertificateExpiredException: NotAfter: …"
+    cause: a certificate has expired, according to this host's clock
+    help: >-
+      Run `mesosc certs`, or renew your own certificate, and run `mesosc apply`. If it shouldn't have expired, correct
+      the host's clock
+
+  - text: "java.security.cert.CertificateNotYetValidException: NotBefore: …"
+    cause: a certificate isn't valid yet, because this host's clock is behind, or the issuer's was ahead
+    help: >-
+      Compare `date -u` on the hosts and on the controller, and correct the wrong clock. If it was the controller's, run
+      `mesosc certs --renew` and `mesosc apply`
+
+  - text: "CertPathValidatorException: validity check failed"
+    cause: a certificate has expired or isn't valid yet, according to this host's clock
+    help: >-
+      Check the clock with `date -u`, and the certificates with `mesosc certs --check`. If one has expired, run `mesosc
+      certs`, or renew your own certificate, and run `mesosc apply`
+
+  - text: "Received fatal alert: certificate_expired"
+    cause: the peer considers this side's certificate expired
+    help: >-
+      Run `mesosc certs`, or renew your own certificate, and run `mesosc apply`. If it shouldn't have expired, correct
+      the host's clock
+
+  - text: "java: command not found"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "java: not found"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "/bin/java: No such file or directory"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "exec: java: not found"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "env: 'java': No such file or directory"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "Failed at step EXEC spawning …java: No such file or directory"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "Failed to locate executable …java: No such file or directory"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "Unable to locate executable '…java': No such file or directory"
+    cause: Java isn't installed, or isn't at the path that the service uses
+    help: Install Java, or set `jvm { home = … }` to its directory. `mesosc preflight` shows the required version
+
+  - text: "NoRouteToHostException: No route to host"
+    cause: the other host is down, or a firewall rejects the connection
+    help: Check that the host is up. `mesosc ports` lists the connections that firewalls must allow
+
+  - text: "error while loading shared libraries: …: cannot open shared object file"
+    cause: >-
+      a library that the program needs isn't installed, often because the package was built for a different version of
+      the operating system
+    help: >-
+      List the missing libraries with `ldd PROGRAM`, and install their packages. For a library outside the standard
+      directories, run `ldconfig`, or set `LD_LIBRARY_PATH` in `environment`
+
+  - text: Failed at step EXEC spawning …
+    cause: systemd can't run the service's program, because it or its interpreter is missing or isn't executable
+    help: Install the program that the line names. `mesosc preflight` lists everything that the host lacks
+
+  - text: Main process exited, code=exited, status=203/EXEC
+    cause: systemd can't run the service's program, such as `java`, because it is missing or isn't executable
+    help: >-
+      Install the program in `ExecStart` of `systemctl cat SERVICE`. `mesosc preflight` lists everything that the host
+      lacks
+
+  - text: "Failed to determine user credentials: …"
+    cause: the service's user doesn't exist on this host
+    help: Create the user, or set `user` to an existing one
+
+  - text: Start request repeated too quickly
+    cause: the service has failed several times in a row, so systemd has stopped restarting it
+    help: Correct the first error in its log, which `mesosc status --ssh` shows, and run `mesosc start`

@@ -65,6 +65,9 @@ messages:
       this version does not support the option, its name is misspelled, or there is a stray file in the configuration
       directory
     codes: [option-unknown, option-too-new, option-removed]
+    help: >-
+      Remove or correct the option, or set `version` to the installed one, and run `mesosc apply`. If the cluster file
+      doesn't set it, delete the file of that name from the configuration directory, or the `MESOS_` variable
 
   - text: Failed to load non-boolean flag '…' via '…'
     cause: an option that is not a boolean has the prefix `no-`
@@ -657,11 +660,13 @@ messages:
     since: 0.22.0
     cause: the port is already in use on this host
     codes: [port-clash]
+    help: Find the process that uses the port with `ss -ltnp`, and stop it, or change the port in the cluster file
 
   - text: "Failed to initialize, bind …: Address already in use"
     until: 0.21.2
     cause: the port is already in use on this host
     codes: [port-clash]
+    help: Find the process that uses the port with `ss -ltnp`, and stop it, or change the port in the cluster file
 
   - text: "Failed to initialize: Failed to bind on …: Cannot assign requested address"
     since: 0.22.0
@@ -1428,3 +1433,66 @@ messages:
     cause: a framework re-registered with a different role, and the master keeps the previous one
     codes: [role-changed]
     help: Restart the masters, so that the framework registers with a new leader
+
+  - text: No space left on device
+    cause: a disk that the service writes to is full
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+
+  - text: Read-only file system
+    cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
+    help: >-
+      Check `dmesg` and `findmnt`, repair and remount the file system, and start the service. If it is writable, add the
+      path to `ReadWritePaths` in `service`
+
+  - text: Too many open files
+    cause: the service has reached its limit of open files, which includes its connections
+    help: >-
+      Raise `service { open_files = … }`. If the number keeps growing, find the client that leaks connections with `ss
+      -tnp`
+
+  - text: "Error with certificate at depth: … certificate has expired"
+    since: 0.23.0
+    cause: a certificate has expired, according to the clock of the host that checks it
+    help: >-
+      Renew it with `mesosc certs`, or with your own CA, and run `mesosc apply`. If it shouldn't have expired, correct
+      the host's clock
+
+  - text: sslv3 alert certificate expired
+    since: 0.23.0
+    cause: the peer considers this side's certificate expired
+    help: >-
+      Renew it with `mesosc certs`, or with your own CA, and run `mesosc apply`. If it shouldn't have expired, correct
+      the peer's clock
+
+  - text: "Error with certificate at depth: … certificate is not yet valid"
+    since: 0.23.0
+    cause: a certificate isn't valid yet, because this host's clock is behind, or the issuer's was ahead
+    help: >-
+      Compare `date -u` on the hosts and on the controller, and correct the wrong clock. If it was the controller's, run
+      `mesosc certs --renew` and `mesosc apply`
+
+  - text: "error while loading shared libraries: …: cannot open shared object file"
+    cause: >-
+      a library that the program needs isn't installed, often because the package was built for a different version of
+      the operating system
+    help: >-
+      List the missing libraries with `ldd PROGRAM`, and install their packages. For a library outside the standard
+      directories, run `ldconfig`, or set `LD_LIBRARY_PATH` in `environment`
+
+  - text: Failed at step EXEC spawning …
+    cause: systemd can't run the service's program, because it or its interpreter is missing or isn't executable
+    help: Install the program that the line names. `mesosc preflight` lists everything that the host lacks
+
+  - text: Main process exited, code=exited, status=203/EXEC
+    cause: systemd can't run the service's program, such as `java`, because it is missing or isn't executable
+    help: >-
+      Install the program in `ExecStart` of `systemctl cat SERVICE`. `mesosc preflight` lists everything that the host
+      lacks
+
+  - text: "Failed to determine user credentials: …"
+    cause: the service's user doesn't exist on this host
+    help: Create the user, or set `user` to an existing one
+
+  - text: Start request repeated too quickly
+    cause: the service has failed several times in a row, so systemd has stopped restarting it
+    help: Correct the first error in its log, which `mesosc status --ssh` shows, and run `mesosc start`

@@ -1132,6 +1132,10 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, halfReplaced, { ...replaced, hosts: z3IsOff }],
     { status: 0, consents: [], changed: ["change z1", "change z2", "change z4"] },
   ],
+  "a departed host can be declared gone by its former name": [
+    [deployed, { ...replaced, stopped: ["z3"], hosts: z3IsOff, variables: { mesosc_gone: "z3" } }],
+    { status: 0, ...matching(/^(?![^]*10\.0\.0\.3)[^]*Started zookeeper on z4/) },
+  ],
   "the replacement of a server that is down has downtime": [
     [deployed, { ...replaced, stopped: ["z3"], hosts: z3IsOff, variables: { mesosc_down: "10.0.0.3" } }],
     { status: 0, consents: ["downtime"], ...matching(/Restarted zookeeper.*Started zookeeper on z4/s) },
