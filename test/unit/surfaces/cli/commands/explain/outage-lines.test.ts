@@ -1,7 +1,7 @@
 // The errors that end a service have the right cause and a remedy, also without the log's prefix.
 import { expect, test } from "vitest";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
-import { messagesLike } from "../../../../../../src/operations/logs/log-messages.ts";
+import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];
 const [java, mesos] = [
