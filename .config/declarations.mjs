@@ -9,36 +9,21 @@ export function readDeclarations(path, text) {
   const { statements } = ts.createSourceFile(path, text, ts.ScriptTarget.Latest);
   return statements
     .flatMap(valuesOf)
-    .filter(({ value }) => value !== undefined && isDeclaration(value))
-    .map(({ exported, value }) => ({ path, exported, ...propertiesOf(path, value) }));
+    .filter((value) => value !== undefined && isDeclaration(value))
+    .map((call) => ({ path, name: codeOf(path, call), isCheck: call.expression.text.endsWith("Check") }));
 }
 
-function propertiesOf(path, call) {
-  const callee = call.expression.text;
-  const property = (name) => call.arguments[0]?.properties?.find((each) => each.name?.text === name)?.initializer;
-  const literal = (name) => {
-    const value = property(name);
-    if (value !== undefined && ts.isStringLiteral(value)) return value.text;
-    throw new Error(`${path}: \`${name}\` must be a string literal in the argument of \`${callee}\``);
-  };
-  const isError = callee === "declareError";
-  return {
-    name: literal("code"),
-    isCheck: callee.endsWith("Check"),
-    severity: isError ? "error" : literal("severity"),
-    isAllowable: !isError && property("allowable")?.kind !== ts.SyntaxKind.FalseKeyword,
-  };
+function codeOf(path, call) {
+  const value = call.arguments[0]?.properties?.find((each) => each.name?.text === "code")?.initializer;
+  if (value !== undefined && ts.isStringLiteral(value)) return value.text;
+  throw new Error(`${path}: \`code\` must be a string literal in the argument of \`${call.expression.text}\``);
 }
 
-/** The values of `export default …` and `const name = …`. A constant without `export` becomes the default export. */
+/** The values of `export default …` and `const name = …`. */
 function valuesOf(statement) {
-  if (ts.isExportAssignment(statement)) return [{ exported: "default", value: statement.expression }];
+  if (ts.isExportAssignment(statement)) return [statement.expression];
   if (!ts.isVariableStatement(statement)) return [];
-  const isExported = statement.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
-  return statement.declarationList.declarations.map(({ name, initializer }) => ({
-    exported: isExported ? name.text : "default",
-    value: initializer,
-  }));
+  return statement.declarationList.declarations.map(({ initializer }) => initializer);
 }
 
 function isDeclaration(value) {

@@ -15,7 +15,7 @@ import { reference } from "./reference.ts";
 const here = import.meta.dirname;
 
 export async function buildSite(folder: string): Promise<void> {
-  const [texts, facts] = [guides(), await reference()];
+  const [texts, facts] = [guides(), reference()];
   const pages = [await home(), await playgroundPage(), ...texts.pages, ...facts.pages];
   // The last group is for maintainers, so the reference comes before it.
   const sections = texts.sections.toSpliced(-1, 0, ...facts.sections);

@@ -21,9 +21,9 @@ const optionsPage = ({ name }: DaemonTarget): string => `reference/${name}.html`
 const codePage = (code: string): string => `diagnostics/${code}.html`;
 const messagesPage = "reference/messages.html";
 
-export async function reference(): Promise<{ readonly pages: readonly Page[]; readonly sections: readonly Section[] }> {
+export function reference(): { readonly pages: readonly Page[]; readonly sections: readonly Section[] } {
   const options = daemons.map(daemonPage);
-  const diagnostics = await diagnosticPages();
+  const diagnostics = diagnosticPages();
   const messages = messagePage();
   const list = listPage(diagnostics);
   const overview = overviewPage([...options, list, messages]);
@@ -95,9 +95,8 @@ function sourcesHtml(citations: readonly Citation[]): string {
   return links.length === 0 ? "" : `<p class="note">Sources: ${links.join(", ")}</p>`;
 }
 
-async function diagnosticPages(): Promise<readonly Page[]> {
-  const declared = await Promise.all([...codes.values()].map((entry) => entry.load()));
-  return [...declared, ...outputProblems].map((each) => {
+function diagnosticPages(): readonly Page[] {
+  return [...codes.values(), ...outputProblems].map((each) => {
     const { code, severity, title, why } = each;
     const path = codePage(code);
     const advice = allowingAdvice(each);

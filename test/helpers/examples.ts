@@ -20,24 +20,19 @@ export interface CodeExample {
   readonly checked: boolean;
 }
 
-export const examples: readonly CodeExample[] = (
-  await Promise.all(
-    [...codes.values()].map(async ({ layer, load }) => {
-      const code = await load();
-      return Object.entries(examplesOf(code)).map(([kind, { whole }]): CodeExample => {
-        const { before, ...marked } = whole;
-        const texts = Object.fromEntries(Object.entries(marked).map(([file, text]) => [file, withoutCarets(text)]));
-        const given = {
-          ...code.context,
-          ...(before === undefined ? {} : { previous: before }),
-          settings: settingsWith(code.code),
-        };
-        // `port-shared` requires the analyses of several files.
-        const checked = !elsewhere.includes(layer) && code.code !== "port-shared";
-        return { code, kind: kind as "bad" | "good", marked, texts, given, checked };
-      });
-    }),
-  )
-).flat();
+export const examples: readonly CodeExample[] = [...codes.values()].flatMap((code) => {
+  return Object.entries(examplesOf(code)).map(([kind, { whole }]): CodeExample => {
+    const { before, ...marked } = whole;
+    const texts = Object.fromEntries(Object.entries(marked).map(([file, text]) => [file, withoutCarets(text)]));
+    const given = {
+      ...code.context,
+      ...(before === undefined ? {} : { previous: before }),
+      settings: settingsWith(code.code),
+    };
+    // `port-shared` requires the analyses of several files.
+    const checked = !elsewhere.includes(code.layer) && code.code !== "port-shared";
+    return { code, kind: kind as "bad" | "good", marked, texts, given, checked };
+  });
+});
 
 export const badExamples = examples.filter(({ kind, checked }) => kind === "bad" && checked);

@@ -1,5 +1,6 @@
 // Types for declaring diagnostics. Each code has one declaration, used for messages, `explain`, the docs and editors.
 import { spanText, type Span } from "../text/source.ts";
+import { isObject } from "../../support/json.ts";
 
 export type Severity = "error" | "warning" | "information";
 
@@ -176,4 +177,17 @@ export function declare<Data>(code: Code<Data>): Code<Data> {
 /** Declares an error that prevents compiling and can't be suppressed. */
 export function declareError<Data>(code: Omit<Code<Data>, "severity" | "allowable">): Code<Data> {
   return { severity: "error", allowable: false, ...code };
+}
+
+/** The codes that the modules of each layer export, sorted by name. */
+export function codesByName(
+  modules: readonly (readonly [layer: string, exports: Readonly<Record<string, unknown>>])[],
+): ReadonlyMap<string, Code & { readonly layer: string }> {
+  const isCode = (value: unknown): value is Code => isObject(value) && "why" in value;
+  const all = modules.flatMap(([layer, exports]) =>
+    Object.values(exports)
+      .filter(isCode)
+      .map((code) => ({ ...code, layer })),
+  );
+  return new Map(all.sort((left, right) => (left.code < right.code ? -1 : 1)).map((code) => [code.code, code]));
 }

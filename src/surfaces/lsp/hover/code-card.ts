@@ -8,8 +8,8 @@ export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | 
 }
 
 /** The Markdown version of the `mesosc explain CODE` page. */
-export async function codePage(name: string): Promise<string> {
-  const code = await codes.get(name)?.load();
+export function codePage(name: string): string {
+  const code = codes.get(name);
   if (code === undefined) return `Unknown code ${name}.\n`;
   const { severity, title, why } = code;
   const { bad, good } = examplesOf(code);

@@ -25,10 +25,10 @@ import { includedBy } from "../../../compiler/link/includes.ts";
 export const completion = declareRequest(
   CompletionRequest.type,
   { completionProvider: { resolveProvider: true, triggerCharacters: ["$", "{", ".", '"', "/", "="] } },
-  async ({ textDocument, position, context }, session): Promise<CompletionItem[]> => {
+  ({ textDocument, position, context }, session): CompletionItem[] => {
     const [found] = session.filePositions(textDocument.uri, position);
     if (found === undefined) return [];
-    const { suggestions, span } = await complete(found);
+    const { suggestions, span } = complete(found);
     // After the `{` of a block, Enter must start a new line and not accept a suggestion.
     if (context?.triggerCharacter === "{" && found.source.text[found.offset - 2] !== "$") return [];
     const defaultRange = session.range(span);
@@ -48,7 +48,7 @@ export const completionResolve = declareRequest(CompletionResolveRequest.type, {
   return { ...item, documentation: session.markup(optionCard(facts, target, version)) };
 });
 
-function complete(position: FilePosition): Completions | Promise<Completions> {
+function complete(position: FilePosition): Completions {
   const cursor = cursorAt(position);
   if (cursor.comment !== undefined) return suggestInComment(position, cursor.comment);
   if (cursor.string !== undefined) return suggestInString(position, cursor, cursor.string);
@@ -130,13 +130,13 @@ function suggestDeclarations({ analysis, file }: FilePosition): Suggestions {
 }
 
 /** Completions in comments: `mesosc: allow CODE`. */
-async function suggestInComment({ source, offset }: FilePosition, comment: string): Promise<Completions> {
+function suggestInComment({ source, offset }: FilePosition, comment: string): Completions {
   const [, typed = ""] = /([^\s]*)$/.exec(comment) ?? [];
   const tail = /^\S*/.exec(source.text.slice(offset, offset + 200))?.[0] ?? "";
   const span = { source, start: offset - typed.length, end: offset + tail.length };
   if (/^(?:#|\/\/)\s*mesosc\s*:\s*allow\s+\S*$/.test(comment)) {
     const hasReason = /^[ \t]/.test(source.text.slice(span.end, span.end + 1));
-    return { suggestions: await suggestCodes(hasReason ? "" : " "), span };
+    return { suggestions: suggestCodes(hasReason ? "" : " "), span };
   }
   if (/^(?:#|\/\/)\s*mesosc\s*:\s*\S*$/.test(comment)) {
     return { suggestions: [{ kind: "keyword", label: "allow", snippet: "allow " }], span };
@@ -153,14 +153,11 @@ async function suggestInComment({ source, offset }: FilePosition, comment: strin
   return { suggestions: [allow], span: { source, start, end: offset } };
 }
 
-async function suggestCodes(following: string): Promise<Suggestions> {
-  const allowable = [...codes].filter(([, entry]) => entry.allowable !== false);
-  return Promise.all(
-    allowable.map(async ([label, entry]): Promise<Suggestion> => {
-      const code = await entry.load();
-      return { kind: "code", label, detail: code.title, documentation: codeSummary(code), snippet: label + following };
-    }),
-  );
+function suggestCodes(following: string): Suggestions {
+  const allowable = [...codes].filter(([, code]) => code.allowable !== false);
+  return allowable.map(([label, code]) => {
+    return { kind: "code", label, detail: code.title, documentation: codeSummary(code), snippet: label + following };
+  });
 }
 
 /**

@@ -17,19 +17,19 @@ import type { FilePosition } from "../session.ts";
 export const hover = declareRequest(
   HoverRequest.type,
   { hoverProvider: true },
-  async ({ textDocument, position }, session): Promise<Hover | null> => {
+  ({ textDocument, position }, session): Hover | null => {
     const generated = lineAt(textDocument.uri, position, session);
     if (generated !== undefined) return { contents: session.markup(originCard(generated)) };
     for (const each of session.filePositions(textDocument.uri, position)) {
-      const found = await hoverAt(each);
+      const found = hoverAt(each);
       if (found !== undefined) return { contents: session.markup(found.text), range: session.range(found.span) };
     }
     return null;
   },
 );
 
-async function hoverAt(position: FilePosition): Promise<HoverText | undefined> {
-  const allowed = await hoverComment(position);
+function hoverAt(position: FilePosition): HoverText | undefined {
+  const allowed = hoverComment(position);
   if (allowed !== undefined) return allowed;
   const path = syntaxAt(position.file, position.offset);
   const leaf = path.at(-1);
@@ -48,13 +48,13 @@ async function hoverAt(position: FilePosition): Promise<HoverText | undefined> {
 }
 
 /** The code in `# mesosc: allow CODE reason`. */
-async function hoverComment({ file, offset, source }: FilePosition): Promise<HoverText | undefined> {
+function hoverComment({ file, offset, source }: FilePosition): HoverText | undefined {
   const comment = file.comments.find(({ span }) => span.start <= offset && offset <= span.end);
   if (comment === undefined) return undefined;
   for (const { index, 0: word } of comment.text.matchAll(/[a-z]+(?:-[a-z]+)+/g)) {
     const start = comment.span.start + index;
     if (offset < start || offset > start + word.length) continue;
-    const code = await codes.get(word)?.load();
+    const code = codes.get(word);
     if (code !== undefined) return { text: codeSummary(code), span: { source, start, end: start + word.length } };
   }
   return undefined;

@@ -1,6 +1,5 @@
 // The examples of all codes: `bad` has exactly the marked diagnostics, `good` has none, and the fix works.
 import { describe, expect, test } from "vitest";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { withoutCarets } from "../../../../src/compiler/diagnostics/examples.ts";
@@ -55,12 +54,6 @@ const fixable: readonly string[] = [
   "zk-path-missing",
   "zk-path-shared",
 ];
-
-test("the generated list matches each code's declaration", async () => {
-  const listed = [...codes].map(([code, { severity, allowable }]) => ({ code, severity, allowable }));
-  const declarations = await Promise.all([...codes.values()].map(({ load }) => load()));
-  expect(listed).toEqual(declarations.map(({ code, severity, allowable }) => ({ code, severity, allowable })));
-});
 
 const replacements = examples.flatMap(({ kind, code: { code, bad, good } }) =>
   kind === "bad" && typeof good !== "string" ? [[code, bad, good[0]] as const] : [],

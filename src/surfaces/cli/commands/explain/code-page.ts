@@ -94,17 +94,12 @@ const headings = new Map([
 const letters = { error: "E", warning: "W", information: "I" };
 
 /** Prints one line per code, grouped by `layer`, the source directory that declares it. */
-export function listOfCodes(
-  all: readonly { readonly layer: string; readonly code: PageCode }[],
-  palette: Palette,
-): string {
-  const column = Math.max(0, ...all.map(({ code }) => code.code.length));
+export function listOfCodes(all: readonly (PageCode & { readonly layer: string })[], palette: Palette): string {
+  const column = Math.max(0, ...all.map(({ code }) => code.length));
   const sections = [...headings].map(([folder, heading]) => {
     const lines = all
       .filter(({ layer }) => layer === folder)
-      .map(
-        ({ code }) => `  ${palette[code.severity](letters[code.severity])} ${code.code.padEnd(column)}  ${code.title}`,
-      );
+      .map(({ code, severity, title }) => `  ${palette[severity](letters[severity])} ${code.padEnd(column)}  ${title}`);
     return `${palette.strong(heading)}\n${lines.join("\n")}\n`;
   });
   return `${sections.join("\n")}\nE = error, W = warning, I = information\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;

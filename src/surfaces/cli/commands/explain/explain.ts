@@ -71,7 +71,7 @@ async function answerFor(words: readonly string[], flags: Flags, shell: Shell): 
   const [first, second] = words;
   if (first === undefined) return allCodes(shell);
   const version = single(flags, "version");
-  const code = second === undefined && version === undefined ? await codeNamed(first) : undefined;
+  const code = second === undefined && version === undefined ? codeNamed(first) : undefined;
   if (code !== undefined) return codeAnswer(code, flags, shell);
   const context = { targets: await loadTargets(flags, shell), version, flags, shell };
   if (second === undefined || words.length > 2) return answerForName(words.join(" "), context);
@@ -209,24 +209,18 @@ async function codeAnswer(code: PageCode, flags: Flags, shell: Shell): Promise<A
   };
 }
 
-async function codeNamed(name: string): Promise<PageCode | undefined> {
+function codeNamed(name: string): PageCode | undefined {
   // Accepts a code as `check` prints it: `error[quorum-wrong]:`.
   const wanted = name.replace(/^(?:error|warning|information)?\[(.*)\]:?$/, "$1");
-  return (await codes.get(wanted)?.load()) ?? outputProblems.find(({ code }) => code === wanted);
+  return codes.get(wanted) ?? outputProblems.find(({ code }) => code === wanted);
 }
 
-async function allCodes(shell: Shell): Promise<Answer> {
-  const declared = await Promise.all(
-    [...codes.values()].map(async (entry) => ({ layer: entry.layer, code: await entry.load() })),
-  );
-  const all: readonly { readonly layer: string; readonly code: PageCode }[] = [
-    ...declared,
-    ...outputProblems.map((code) => ({ layer: code.layer, code })),
-  ];
+function allCodes(shell: Shell): Answer {
+  const all = [...codes.values(), ...outputProblems];
   return {
     text: () => listOfCodes(all, shell.results.palette),
     json: () => ({
-      codes: all.map(({ code: { code, severity, title } }) => ({ code, severity, title })),
+      codes: all.map(({ code, severity, title }) => ({ code, severity, title })),
     }),
   };
 }
