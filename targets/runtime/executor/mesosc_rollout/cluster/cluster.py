@@ -93,8 +93,8 @@ class Cluster:
         return [host for host in hosts if self.report(host, service).is_serving]
 
     def voter_reports(self, group: Group) -> dict[str, Report]:
-        unreached = Report("unreachable")
-        return {host: self.report(host, group.service) if host in self.reached else unreached for host in group.voters}
+        """The data of a voter that wasn't probed is as unreadable as that of an unreachable one."""
+        return {host: self.probed(host, group.service) or Report("unreachable") for host in group.voters}
 
     def data_order(self, group: Group) -> DataOrder:
         return DataOrder(

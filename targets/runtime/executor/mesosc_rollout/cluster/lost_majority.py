@@ -29,9 +29,8 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
 
 def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: Collection[str] = ()) -> str:
     """Members that are only down are no reason to restore. `damaged` has further members whose data is known to be unusable."""
-    unusable = {*damaged, *without_data(reports)}
-    unusable.update(host for host, each in reports.items() if not each.is_reached or each.data == "unmounted")
-    if 2 * len(unusable.intersection(reports)) < len(reports):
+    unreadable = [host for host, each in reports.items() if not each.is_serving and each.data != "present"]
+    if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
     if group.is_registrar:
         return "If a majority of the masters has lost its log or its host for good, [[restore_log]]."

@@ -22,7 +22,7 @@ from .summary import Summary, failure_lines, summaries, warning_lines
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
-VERBATIM = ("host", "hosts", "unreachable", "value", "change")
+VERBATIM = ("host", "hosts", "unreachable", "value", "change", "lines")
 """The keys of events in which an address stays an address."""
 
 
