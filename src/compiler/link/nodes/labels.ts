@@ -34,10 +34,11 @@ export function checkLabels(
   { targets, report }: LinkContext,
 ): void {
   const labels = firstOfEach([...drafts.values()], ({ block }) => block).flatMap(({ block, syntax }) =>
-    Array.from(block.settings.values(), (entry) => ({ ...entry, block, syntax })),
+    Array.from(block.settings.values(), ({ key, keySpan, value }) => ({ key, keySpan, value, block, syntax })),
   );
-  const isRead = (key: string): boolean =>
-    uses.has(`node.${key}`) || failureDomains.includes(key) || languageSetting(key, "node") !== undefined;
+  const isRead = memoizeText(
+    (key) => uses.has(`node.${key}`) || failureDomains.includes(key) || languageSetting(key, "node") !== undefined,
+  );
   const unread = groupBy(labels, ({ key }) => (isRead(key) ? undefined : key));
   if (unread.size === 0) return;
   const membersByBlock = groupBy(membersOf(roles), ({ node }) => drafts.get(node.name)?.block);
