@@ -77,8 +77,15 @@ export const ciRun: Selection = {
 export const parts: readonly Part[] = [
   {
     name: "sweeps",
-    contents: "the unit tests, with all generated inputs",
+    contents: "the unit tests of each module, with all generated inputs",
     include: ["test/unit/**/*.test.ts"],
+    exclude: ["test/unit/system/*.test.ts"],
+    isSeeded: true,
+  },
+  {
+    name: "system-sweeps",
+    contents: "the same for the tests of the whole compiler",
+    include: ["test/unit/system/*.test.ts"],
     isSeeded: true,
   },
   {
