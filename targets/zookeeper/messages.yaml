@@ -2590,3 +2590,7 @@ messages:
   - text: Start request repeated too quickly
     cause: the service has failed several times in a row, so systemd has stopped restarting it
     help: Correct the first error in its log, which `mesosc status --ssh` shows, and run `mesosc start`
+
+  - text: "mesosc: not starting …"
+    cause: the start guard has refused the start, to protect the data
+    help: The following lines of the log have the remedy

@@ -35,28 +35,32 @@ function overload({ checkout, servers }: Scenario, kind: "heap" | "session"): Pr
   const classes = ["zookeeper", "zookeeper-jute", "slf4j-api"].map((name) => `/usr/share/java/${name}.jar`).join(":");
   const program = join(import.meta.dirname, "scripts/Overload.java");
   return checkout.run(
-    `timeout 120 java ${quickJava} -cp ${classes} ${program} ${servers.map(({ address }) => address).join()} ${kind}`,
+    `timeout 90 java ${quickJava} -cp ${classes} ${program} ${servers.map(({ address }) => address).join()} ${kind}`,
   );
 }
 
-scenario("servers run out of heap, and then hit jute.maxbuffer", { baseline }, async (run) => {
-  await overload(run, "heap");
-  const exhausted = await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap[^]*full_restart/);
-  const larger = baseline.replace("64MB", "256MB");
-  run.checkout.write("prod.mesos", larger);
-  await follow(run, exhausted, "mesosc apply");
-  await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
+scenario(
+  "servers run out of heap, and then hit jute.maxbuffer",
+  { baseline: baseline.replace("64MB", "40MB") },
+  async (run) => {
+    await overload(run, "heap");
+    const exhausted = await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap[^]*full_restart/);
+    const larger = baseline.replace("64MB", "256MB");
+    run.checkout.write("prod.mesos", larger);
+    await follow(run, exhausted, "mesosc apply");
+    await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
 
-  await overload(run, "session");
-  const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
-  const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
-  assert.include(output, "A restore can't help");
-  assert.notInclude(output, ", damaged");
-  run.checkout.write("prod.mesos", larger.replace("backup {", "jute.maxbuffer = 6MB  backup {"));
-  await follow(run, limited, "mesosc apply");
-  const history = await run.checkout.run(`mesosc status --history ${ssh}`);
-  assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
-});
+    await overload(run, "session");
+    const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
+    const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
+    assert.include(output, "A restore can't help");
+    assert.notInclude(output, ", damaged");
+    run.checkout.write("prod.mesos", larger.replace("backup {", "jute.maxbuffer = 6MB  backup {"));
+    await follow(run, limited, "mesosc apply");
+    const history = await run.checkout.run(`mesosc status --history ${ssh}`);
+    assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
+  },
+);
 
 const restarted = (script: string): string => `systemctl stop zookeeper; ${script}; systemctl start zookeeper || true`;
 const java = '"$(readlink -m /etc/alternatives/java)"';

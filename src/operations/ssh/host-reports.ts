@@ -66,7 +66,9 @@ function reportRequest(
 ): readonly InputPart[] {
   const calls = services.map((status) => {
     const { desired, member } = status.service;
-    const secrets = secretsBySetting(desired).flatMap(([, own]) => own.map((each) => ifKnown(() => reveal(each))));
+    const known = secretsBySetting(desired).flatMap(([, own]) => own.map((each) => ifKnown(() => reveal(each)) ?? ""));
+    // No daemon logs its keys, and sudo may record this input.
+    const secrets = known.filter((each) => !each.includes("PRIVATE KEY"));
     const variables = `secrets=${quoteShell(secrets.join("\n"))} log_noise=${quoteShell(healthOf(member)?.log_noise ?? "")}`;
     return `${variables} diagnose ${quoteShell(desired.name)} ${isHealthy(status) === true ? "healthy" : "unhealthy"}`;
   });

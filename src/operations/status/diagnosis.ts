@@ -38,7 +38,7 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
     hostProblem(status, facts) ??
     (ended === null ? undefined : endProblem(ended, status)) ??
     loggedProblem(errors, status) ??
-    unknownProblem(ended, errors);
+    unknownProblem(ended, errors, status);
   return { ...known, ...finding };
 }
 
@@ -115,7 +115,7 @@ function missingPeers({ probe }: ServiceStatus, peers: readonly ServiceStatus[],
 function endProblem({ kind }: RunEnd, { service }: ServiceStatus): Finding | undefined {
   if (kind === "stopped") return { cause: "it was stopped on its host, without `mesosc stop`", remedy: null };
   if (kind !== "oom") return undefined;
-  const heap = service.member.role.target.java === undefined ? "" : ", or lower `jvm { heap }`";
+  const heap = service.member.role.target.java.length === 0 ? "" : ", or lower `jvm { heap }`";
   return {
     cause: "the host, or the service's control group, ran out of memory",
     remedy: `Add memory, raise its \`MemoryMax\` if it has one${heap}`,
@@ -127,8 +127,12 @@ function loggedProblem(errors: readonly string[], { service }: ServiceStatus): F
   return found && { error: found.line, cause: found.facts.cause, remedy: remedyIn(found.facts) ?? null };
 }
 
-function unknownProblem(ended: RunEnd | null, [error]: readonly string[]): Finding {
-  const remedy =
-    ended?.kind === "signal" ? "Read its log. `dmesg` shows whether the kernel has killed it" : "Read its log";
-  return { error: error ?? null, cause: "unknown", remedy };
+/** A service that only rejects the health check has a problem of its own, with the remedy. */
+function unknownProblem(ended: RunEnd | null, [error]: readonly string[], { probe, service }: ServiceStatus): Finding {
+  if (ended === null && probe.state === "closed") return { cause: null, remedy: null };
+  const sentences = ["Read its log"];
+  if (ended?.kind === "signal") sentences.push("`dmesg` shows whether the kernel has killed it");
+  if (ended === null && probe.state !== "down")
+    sentences.push(`If it hangs, run \`mesosc restart ${service.desired.name} ${service.node.name}\``);
+  return { error: error ?? null, cause: "unknown", remedy: sentences.join(". ") };
 }
