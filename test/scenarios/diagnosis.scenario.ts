@@ -44,10 +44,10 @@ scenario(
   { baseline: baseline.replace("64MB", "40MB") },
   async (run) => {
     await overload(run, "heap");
-    const exhausted = await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap[^]*full_restart/);
+    await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap/);
     const larger = baseline.replace("64MB", "256MB");
-    run.checkout.write("prod.mesos", larger);
-    await follow(run, exhausted, "mesosc apply");
+    // The servers can recover and crash again at any time, so a rolling restart might be refused.
+    assertSucceeded(await run.checkout.rollOut(larger, "--set full_restart=zookeeper"));
     await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
 
     await overload(run, "session");
