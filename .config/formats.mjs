@@ -28,6 +28,9 @@ const inputTypes = {
 /** The base classes of those in plan.py. All other objects stay dictionaries. */
 const dataclasses = ["PlannedStep", "PlannedGroup", "PlanFile"];
 
+/** The keys of a step that plan.py converts itself. They keep the names that released versions wrote. */
+const converted = ["needs", "isWhole"];
+
 /** The enums that the executor refers to by name. */
 const namedEnums = [
   "PlannedStepAction",
@@ -213,7 +216,8 @@ function pythonList(start, words, end) {
 
 function pythonClass({ name, fields }) {
   if (dataclasses.includes(name)) {
-    const body = fields.map(({ key, shape }) => `    ${snake(key)}: ${dataclassField(shape)}\n`);
+    const copied = fields.filter(({ key }) => !converted.includes(key));
+    const body = copied.map(({ key, shape }) => `    ${snake(key)}: ${dataclassField(shape)}\n`);
     return `@dataclass(frozen=True)\nclass ${name}:\n${body.join("")}`;
   }
   const body = fields.map(

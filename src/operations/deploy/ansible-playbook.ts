@@ -31,11 +31,11 @@ interface Slot {
 const rollback = "-1";
 
 export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []): PlaybookView {
-  const planned = plan.steps.map(({ action, service, group, number, text, changesMembership }, index): Slot => {
+  const planned = plan.steps.map(({ action, service, group, number, text, isWhole }, index): Slot => {
     // succession.py may exchange these two steps.
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
       return { service, name: surveyedName(index, `${service}: replace a server`) };
-    if (changesMembership && plan.groups.some((each) => each.name === group && each.fallback !== undefined))
+    if (isWhole && plan.groups.some((each) => each.name === group && each.fallback !== undefined))
       return { service, name: surveyedName(index, `${service}: change the voters`) };
     const name = number === 0 ? text : `step ${number} of ${plan.outline.length}: ${text}`;
     if (action !== "backup") return { service, name };

@@ -53,11 +53,8 @@ interface OutlineStep {
   readonly text: string;
 }
 
-interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" | "installs"> {
+interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" | "needs" | "isWhole" | "installs"> {
   readonly action: Step["action"];
-  readonly needsOf: Step["needs"]["of"];
-  readonly needsCount: number;
-  readonly changesMembership: boolean;
   /** The position in `outline`, from 1; 0 for a step planned in advance. */
   readonly number: number;
   /** The sentence that `mesosc plan` prints. */
@@ -307,9 +304,8 @@ function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep
     service,
     group,
     nodes,
-    needsOf: needs.of,
-    needsCount: needs.count,
-    changesMembership: isWhole,
+    needs,
+    isWhole,
     installs,
     source: step.from ?? "",
     settles: previous?.wait !== "later",

@@ -35,10 +35,10 @@ test("a swap demotes the voter first and promotes the observer last, and both ke
     3  zookeeper: restart z4 as a voter, and wait until \`srvr\` reports its mode"
   `);
   const { steps } = executorPlan(serviceGroups(checked(after)), planBetween(before, after));
-  expect(steps.map(({ action, changesMembership, joins }) => ({ action, changesMembership, joins }))).toEqual(
-    Array.from({ length: 3 }, () => ({ action: "restart", changesMembership: true, joins: false })),
+  expect(steps.map(({ action, isWhole, joins }) => ({ action, isWhole, joins }))).toEqual(
+    Array.from({ length: 3 }, () => ({ action: "restart", isWhole: true, joins: false })),
   );
-  expect(steps[0]).toMatchObject({ needsOf: ["z1", "z2"], needsCount: 2 });
+  expect(steps[0]?.needs).toEqual({ of: ["z1", "z2"], count: 2 });
 });
 
 test("observers are promoted one per phase", () => {

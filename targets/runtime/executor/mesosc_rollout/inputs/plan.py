@@ -6,10 +6,10 @@ import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, fields
 from functools import cached_property
-from typing import TypeVar
+from typing import TypeVar, cast
 
 from .kinds import KINDS, Action, Kind
-from .types_generated import OPTIONAL_IN_PLAN, PlanFile, PlannedGroup, PlannedStep
+from .types_generated import OPTIONAL_IN_PLAN, PlanFile, PlannedGroup, PlannedStep, PlannedStepNeeds
 
 Parsed = TypeVar("Parsed")
 
@@ -17,6 +17,9 @@ Parsed = TypeVar("Parsed")
 @dataclass(frozen=True)
 class Step(PlannedStep):
     action: Action
+    needs_of: tuple[str, ...] = ()
+    needs_count: int = 0
+    changes_membership: bool = False
 
     # The survey fills in the rest.
     hosts: tuple[str, ...] = ()
@@ -136,7 +139,12 @@ def parse_plan(content: bytes) -> Plan:
 
 
 def _steps(written: Iterable[Mapping[str, object]]) -> tuple[Step, ...]:
-    return tuple(_parse(Step, PlannedStep, step) for step in written)
+    steps = []
+    for step in written:
+        needs = cast(PlannedStepNeeds, step["needs"])
+        parts = {"needs_of": tuple(needs["of"]), "needs_count": needs["count"], "changes_membership": step["isWhole"]}
+        steps.append(_parse(Step, PlannedStep, step, **parts))
+    return tuple(steps)
 
 
 def _parse(kind: type[Parsed], base: type, written: Mapping[str, object], **parts: object) -> Parsed:

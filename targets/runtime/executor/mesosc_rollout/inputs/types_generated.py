@@ -30,12 +30,14 @@ OPTIONAL_IN_PLAN = {
 }
 
 
+class PlannedStepNeeds(TypedDict):
+    of: list[str]
+    count: int
+
+
 @dataclass(frozen=True)
 class PlannedStep:
     action: str
-    needs_of: tuple[str, ...] = ()
-    needs_count: int = 0
-    changes_membership: bool = False
     number: int = 0
     text: str = ""
     text_for_one: str = ""
