@@ -107,6 +107,7 @@ class Shell:
             return False
         if not host.is_writable:
             self.lines.append("problem the lock in /var/lib/mesosc can't be written: No space left on device")
+            self.lines.append("unwritable")
             return False
         host.lock, host.lock_renewed = self.holder, self.clock.now
         return True

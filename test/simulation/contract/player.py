@@ -181,10 +181,11 @@ class Player:
 
 
 def _facts(command: Command, reply: Reply) -> list[str]:
-    """The model has no sockets, no contents of files, and not the masters' complete pages."""
+    """The model has no sockets, no contents of files, no logs, and not the masters' complete pages."""
     lines = [line for line in reply.lines if FACT.match(line) and not re.match(r"connect\S+ [0-9A-F]", line)]
+    lines = [line for line in lines if not re.match(r"logged |report \S+ log ", line)]
     if command.words[0] in ("restore_start", "restore_restart"):
-        return [line for line in lines if not line.startswith(("logged ", "cause "))]
+        return [line for line in lines if not line.startswith("cause ")]
     if command.words[0] in ("lines", "removed_lines"):
         return ["no difference" if words_after("old", lines) == words_after("new", lines) else "a difference"]
     if command.words[0] == "roster" and isinstance(roster := parse_roster(lines, 0), Roster):

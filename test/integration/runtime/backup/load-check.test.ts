@@ -49,7 +49,7 @@ describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load chec
     const verdict = await loadVerdict(clusterWith(limit), [folder, folder]);
     expect(verdict).toMatch(new RegExp(`^yes ${zxid} (0|\\d{10}) ZooKeeper 3\\.\\d\\.\\d+ loads the data$`));
     expect(filesIn(folder)).toEqual(before);
-    expect(await loadVerdict(clusterWith(""), [folder, folder, zxid])).toMatch(/^no /);
+    expect(await loadVerdict(clusterWith(""), [folder, folder, zxid])).toMatch(/^limited /);
     expect(await loadVerdict(clusterWith(""), [folder, folder, zxid], "load_version=3.99.0")).toMatch(
       /^unknown .*too old/,
     );
