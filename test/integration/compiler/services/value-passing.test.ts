@@ -286,7 +286,9 @@ describe.skipIf(lacks("namespaces", "start-stop-daemon", "dash"))("values reach 
     const arrived = new Map(services.map((service) => [service, readReceived(tree, service, each)]));
     const altered = accepted.flatMap((value) => {
       const found = arrived.get(value.service)?.[value.section]?.(value.name);
-      return found === value.text ? [] : [{ ...value, found }];
+      // By definition, a final newline is not part of a secret.
+      const expected = secrets.includes(value.name) ? value.text.replace(/\n$/, "") : value.text;
+      return found === expected ? [] : [{ ...value, found }];
     });
     expect(altered).toEqual([]);
   });
