@@ -29,6 +29,12 @@ export function makeGroup(...path: readonly string[]): string[] {
   });
 }
 
+/** The directory of this process's memory cgroup, if that controller has a v1 hierarchy, which a host can't use. */
+export function ownMemoryGroup(): string | undefined {
+  const [, path] = /^\d+:memory:(.*)$/m.exec(readFileSync("/proc/self/cgroup", "utf8")) ?? [];
+  return path === undefined ? undefined : join("/sys/fs/cgroup/memory", path);
+}
+
 /** Whether this process may create groups; `name` must not be in use. */
 export function canMakeGroup(name: string): boolean {
   try {

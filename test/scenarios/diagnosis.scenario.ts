@@ -1,11 +1,13 @@
 // Outages, each repaired only with what `mesosc status --ssh` prints.
+import { mkdtempSync, readFileSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert } from "vitest";
+import { ownMemoryGroup } from "../helpers/cgroups.ts";
 import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile } from "./harness/cluster-files.ts";
-import { shell, within } from "./harness/hosts.ts";
+import { isListening, shell, waitFor, within } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 const ssh = '--ssh-config "$SSH_CONFIG"';
@@ -61,6 +63,36 @@ scenario(
     assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
   },
 );
+
+/** Leaves the server no memory, until the kernel has killed it. */
+async function starve(host: Node): Promise<void> {
+  const parent = ownMemoryGroup();
+  if (parent === undefined) {
+    await shell(host, "systemctl set-property --runtime zookeeper MemoryMax=1M MemorySwapMax=0");
+    await waitFor("the OOM killer", () => !isListening(host));
+    await shell(host, "systemctl set-property --runtime zookeeper MemoryMax=infinity");
+    return;
+  }
+  const group = mkdtempSync(join(parent, "starved-"));
+  const children = readdirSync(`${host.proc()}/task`).flatMap((task) =>
+    readFileSync(`${host.proc()}/task/${task}/children`, "utf8").trim().split(" "),
+  );
+  const server = children.find((id) => readFileSync(`/proc/${id}/comm`, "utf8") === "java\n");
+  try {
+    writeFileSync(join(group, "memory.limit_in_bytes"), "4096");
+    writeFileSync(join(group, "cgroup.procs"), server ?? assert.fail("no server runs"));
+    await waitFor("the OOM killer", () => readFileSync(join(group, "tasks"), "utf8") === "");
+  } finally {
+    rmdirSync(group);
+  }
+}
+
+scenario("the kernel's OOM killer ends a server", { baseline }, async (run) => {
+  await starve(run.hosts.z1);
+  await statusWith(run, /killed by the kernel's OOM killer[^]*ran out of memory[^]*Add memory/);
+  await untilServing(run, run.servers);
+  await statusWith(run, /healthy again[^]*OOM killer[^]*recently crashed/);
+});
 
 const restarted = (script: string): string => `systemctl stop zookeeper; ${script}; systemctl start zookeeper || true`;
 const java = '"$(readlink -m /etc/alternatives/java)"';

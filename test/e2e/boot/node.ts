@@ -43,10 +43,10 @@ for group; do echo 0 >"$group/cgroup.procs"; done
 # Every node has only cgroup v2, regardless of the test host.
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
 mount -t overlay mesosc-boot -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$layers/root"
-# nft needs the capability for the node's own network namespace.
+# nft needs the first capability for the node's own network namespace, and dmesg the second.
 exec systemd-nspawn --quiet --register=no --keep-unit --machine="$name" --uuid="$id" \
   --network-namespace-path="/run/netns/$name" --resolv-conf=off --timezone=off --link-journal=no \
-  --capability=CAP_NET_ADMIN --console=pipe --directory="$layers/root" "$init"`;
+  --capability=CAP_NET_ADMIN,CAP_SYSLOG --console=pipe --directory="$layers/root" "$init"`;
 
 /** Creates nodes from compiled trees, each with its address on the bridge of the lab, without booting them. */
 export async function makeNodes<Name extends string>(
