@@ -1,5 +1,10 @@
 # yaml-language-server: $schema=../schemas/yaml/messages.json
 definitions:
+  - &raise-limit >-
+    This is a limit, not corruption. Raise `jute.maxbuffer` above the reported length on all servers, and run `mesosc
+    apply`, with `--set full_restart=zookeeper` if no server is healthy. That recovers everything. A client that logs
+    it needs the same limit
+  - &impossible-length ["Unreasonable length = -", "Unreasonable length = #########"]
   - &resync >-
     If the data is damaged or lost, and the other servers have a healthy majority, run
     `mesosc apply --set resync=NODE:SERVICE`. If no healthy majority is left, run `mesosc restore`. For the
@@ -572,14 +577,17 @@ messages:
       same `jute.maxbuffer` on servers and clients, or reduce the number of children per znode
 
   - text: Unreasonable length = …
+    clues: *impossible-length
+    cause: the length is impossible, so a data file is corrupt, or the bytes on a connection are in a different protocol
+    recovery: *resync
+
+  - text: Unreasonable length = …
+    clues: ["Unreasonable length"]
     cause: >-
       a transaction, a znode or a request is larger than the limit `jute.maxbuffer`, as when a session with many
       ephemeral znodes closes
     codes: [limits-disagree]
-    help: >-
-      This is a limit, not corruption. Raise `jute.maxbuffer` above the reported length on all servers, and run `mesosc
-      apply`, with `--set full_restart=zookeeper` if no server is healthy. That recovers everything. A client that logs
-      it needs the same limit. Only a length that is negative or has more than eight digits indicates damage instead
+    help: *raise-limit
 
   - text: Failed to verify both host address and host name
     since: 3.5.5
@@ -853,10 +861,7 @@ messages:
     clues: ["Unreasonable length"]
     cause: the leader sent a transaction or a znode that is larger than the follower's `jute.maxbuffer`
     codes: [limits-disagree]
-    help: >-
-      This is a limit, not corruption. Raise `jute.maxbuffer` above the reported length on all servers, and run `mesosc
-      apply`, with `--set full_restart=zookeeper` if no server is healthy. That recovers everything. A client that logs
-      it needs the same limit. Only a length that is negative or has more than eight digits indicates damage instead
+    help: *raise-limit
 
   - text: Have smaller server identifier, so dropping the connection
     cause: >-
@@ -878,18 +883,15 @@ messages:
     recovery: *resync
 
   - text: Unable to load database on disk
-    clues: ["Unreasonable length = -"]
-    cause: a file in the data directory is corrupt, because one of its entries has a negative length
+    clues: *impossible-length
+    cause: a file in the data directory is corrupt, because one of its entries has an impossible length
     recovery: *resync
 
   - text: Unable to load database on disk
     clues: ["Unreasonable length"]
     cause: the data contains a transaction that is larger than the limit `jute.maxbuffer`
     codes: [limits-disagree]
-    help: >-
-      This is a limit, not corruption. Raise `jute.maxbuffer` above the reported length on all servers, and run `mesosc
-      apply`, with `--set full_restart=zookeeper` if no server is healthy. That recovers everything. A client that logs
-      it needs the same limit. Only a length that is negative or has more than eight digits indicates damage instead
+    help: *raise-limit
 
   - text: The current epoch, …, is older than the last zxid, …
     cause: the `currentEpoch` file is older than the data, because of a full disk or an incomplete copy
@@ -1411,10 +1413,7 @@ messages:
     clues: ["Unreasonable length"]
     cause: the leader sent a transaction or a znode that is larger than the observer's `jute.maxbuffer`
     codes: [limits-disagree]
-    help: >-
-      This is a limit, not corruption. Raise `jute.maxbuffer` above the reported length on all servers, and run `mesosc
-      apply`, with `--set full_restart=zookeeper` if no server is healthy. That recovers everything. A client that logs
-      it needs the same limit. Only a length that is negative or has more than eight digits indicates damage instead
+    help: *raise-limit
 
   - text: Exception while listening
     until: 3.7.2

@@ -53,6 +53,8 @@ scenario(
     await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
 
     await overload(run, "session");
+    // A server only fails when it reads the transaction from its log or from the leader.
+    await Promise.all(run.servers.map((host) => shell(host, "systemctl restart zookeeper")));
     const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
     const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
     assert.include(output, "A restore can't help");

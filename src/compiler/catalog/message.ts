@@ -8,7 +8,8 @@ export interface MessageFacts extends VersionRange {
   readonly text: NonEmptyString;
   /**
    * For a message with several causes, which has one entry for each: the surrounding text that points to this cause, such
-   * as stack frames. `…` separates parts that must all be present. The first entry with a matching clue is the cause.
+   * as stack frames. `…` separates parts that must all be present, and `#` can stand for each digit. The first entry with a
+   * matching clue is the cause.
    */
   readonly clues?: Distinct<NonEmptyString>;
   /** The cause, in one sentence. */

@@ -29,7 +29,8 @@ export function remedyIn({ help, codes: [code] = [] }: MessageFacts): string | u
 
 /** For each message, the cause that the surrounding text points to. Otherwise all causes, with the general ones first. */
 export function likelyCauses(messages: readonly LogMessage[], text: string): readonly LogMessage[] {
-  const isPresent = (clue: string): boolean => clue.split("…").every((part) => text.includes(part.trim()));
+  const searched = `${text}\n${text.replaceAll(/\d/g, "#")}`;
+  const isPresent = (clue: string): boolean => clue.split("…").every((part) => searched.includes(part.trim()));
   return [...groupBy(messages, ({ facts }) => facts.text).values()].flatMap((causes) => {
     const indicated = causes.find(({ facts }) => facts.clues?.some(isPresent) === true);
     if (indicated !== undefined) return [indicated];
