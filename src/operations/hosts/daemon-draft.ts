@@ -46,7 +46,7 @@ export interface DaemonDraft {
 export function createDraft(found: Candidate, service: ServiceDefinition, hostFiles: NodeFiles): DaemonDraft {
   const behavior = new Map(service.behavior);
   const openFiles = found.command?.openFiles;
-  if (openFiles !== undefined && !behavior.has("open_files")) behavior.set("open_files", openFiles);
+  if (openFiles !== undefined) behavior.set("open_files", openFiles);
   return {
     found,
     service,

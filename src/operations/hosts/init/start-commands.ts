@@ -52,19 +52,16 @@ export function commandsOf(service: ServiceDefinition, files: NodeFiles, targets
     commands.push({ ...inherited, words, user, scriptEnvironment, startsScript: scripts.length > 0 });
     for (const { file = inherited.file, script } of scripts) {
       const environment = new Map([...inherited.environment, ...environmentOf(script)]);
-      const openFiles = openFilesIn(script.commands) ?? inherited.openFiles;
+      const openFiles = openFilesIn(script.commands, inherited.openFiles, user ?? service.user);
       const directory = script.folder ?? inherited.directory;
       for (const each of script.commands) add(each, { user, environment, openFiles, directory, file }, depth + 1);
     }
   }
 
   const file = service.file ?? `service ${service.name}`;
+  const [openFiles, directory] = [service.behavior.get("open_files"), service.workingDirectory];
   for (const words of service.commands)
-    add(
-      words,
-      { user: undefined, environment: nothing, openFiles: undefined, directory: service.workingDirectory, file },
-      0,
-    );
+    add(words, { user: undefined, environment: nothing, openFiles, directory, file }, 0);
   return commands;
 }
 

@@ -2,6 +2,7 @@
 import type { NodeFiles } from "../files/node-files.ts";
 import { environmentOf, readShell } from "../syntax/shell.ts";
 import { behaviorOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
+import { openFilesIn } from "./start-script.ts";
 
 /** Stanzas that are imported, or that only affect how upstart monitors the process. All others are reported. */
 const understood =
@@ -60,7 +61,7 @@ function readJob(files: NodeFiles, name: string): ServiceDefinition {
     commandVariables: new Set(withoutHooks.match(/(?<=\$\{?)\w+/g)),
     user,
     behavior: behaviorOf({
-      open_files: valueOf("limit nofile")?.trim().split(/\s+/).at(-1),
+      open_files: openFilesIn(main.commands, valueOf("limit nofile")?.trim().split(/\s+/).at(-1), user),
       stop_timeout: wordOf("kill timeout"),
     }),
     unhandled: unhandledStanzas(files.read(path) ?? "", user),

@@ -187,6 +187,15 @@ describe("the keys of a Compose service", () => {
 });
 
 describe("the files of a Compose project", () => {
+  test.each(["/tmp", "/tmp/zk", "/var/tmp/zk", "/mnt/zk", "/usr/local/zk"])("are found in %s", async (folder) => {
+    expect(await imported({ [`${folder}/compose.yaml`]: service(tick("5000")) })).toContain("tickTime = 5000");
+  });
+
+  test("are reported if all of them are missing", async () => {
+    const output = await imported(unit("ExecStart=/usr/bin/docker compose -f /tmp/a.yml up"));
+    expect(output).toContain("/tmp/a.yml: Compose reads this file");
+  });
+
   const data = "volumes: [data:/data]";
   const project: Files = {
     "/data/zk/a.yml": service(tick("${TICK:-1000}"), data, "cpus: 1"),

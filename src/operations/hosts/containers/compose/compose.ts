@@ -26,10 +26,11 @@ function composeServices(files: NodeFiles): readonly ServiceDefinition[] {
     .flatMap((project) => servicesOf(project, project.services, files));
 }
 
-/** Searches these directories and their subdirectories, plus one more level in `/home`, `/root`, `/opt` and `/srv`. */
+/** Searches two levels of all directories except the system's own, plus one more level in `/home`, `/root`, `/opt` and `/srv`. */
 function commonDirectories(files: NodeFiles): readonly string[] {
   const within = (folder: string): readonly string[] => files.list(folder).map((name) => `${folder}/${name}`);
-  const parents = ["/opt", "/srv", "/etc", "/var/lib", "/root", "/home"];
+  const top = files.list("/").filter((name) => !/^(?:proc|sys|dev|usr|var|s?bin|lib\w*)$/.test(name));
+  const parents = [...top.map((name) => `/${name}`), "/var/lib", "/var/tmp", "/usr/local"];
   const folders = parents.flatMap((parent) => [parent, ...within(parent)]);
   const deeper = folders.filter((folder) => /^\/(?:home|root|opt|srv)\/./.test(folder)).flatMap(within);
   return ["/", ...folders, ...deeper];
@@ -48,6 +49,9 @@ export function startedByCompose(service: ServiceDefinition, files: NodeFiles): 
     const command = composeCommandIn(words, folder, new Map([...service.environment, ...environment]));
     const project = command === undefined ? undefined : readProject(command, files);
     if (command === undefined || project === undefined) continue;
+    // Without any of its files, only the names indicate whether a project concerns the cluster.
+    const isMissing = project.files.every((path) => files.resolve(path) === undefined);
+    if (isMissing && !/zookeeper|\bzk|mesos|marathon|chronos/i.test([service.name, ...project.files].join())) continue;
     const names = command.others;
     project.unused.push({ names, file, reason: `import ignores ${names.join(", ")} in \`docker compose\`` });
     started.push(...servicesOf(project, selectedBy(command, project), files));

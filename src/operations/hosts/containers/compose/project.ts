@@ -37,11 +37,11 @@ interface Place {
 /** `networks`, `secrets`, `configs` and `models` affect only the services that reference them, and are reported there. */
 const understood = /^(?:version|name|include|services|volumes|networks|secrets|configs|models|x-.*)$/;
 
-/** Returns undefined if none of the project's files exist on the host. */
+/** Returns undefined if the command names no file, and its directory has none. */
 export function readProject(command: ComposeCommand, files: NodeFiles): Project | undefined {
   const paths = filesOf(command, files);
   const [first] = paths;
-  if (first === undefined || paths.every((path) => files.resolve(path) === undefined)) return undefined;
+  if (first === undefined) return undefined;
   const folder = pathsIn("--project-directory", command).at(-1) ?? folderOf(first);
   const variableFiles = pathsIn("--env-file", command);
   const variables = variablesOf(variableFiles, folder, command.environment, files);
