@@ -25,6 +25,9 @@ const noGreeting = /(?:kex|ssh)_exchange_identification|Exceeded MaxStartups|by 
 const incidental =
   /^(?:.*UNKNOWN port 65535\s*$|Warning: Permanently added|Disconnected from|Killed by signal|stdio forwarding failed).*/gm;
 
+/** The second message is that of sudo-rs. */
+export const sudoDenial = /sudoers|not allowed to|may not run sudo|afraid I can't do that/;
+
 const remedies: readonly (readonly [message: RegExp, help: string])[] = [
   [/HOST IDENTIFICATION HAS CHANGED/, "find out why the host key has changed, then update your known_hosts file"],
   [/Host key verification failed/, "verify the host key, and add it to your known_hosts file"],
@@ -37,8 +40,11 @@ const remedies: readonly (readonly [message: RegExp, help: string])[] = [
   [/bash: (?:command )?not found/, "install bash on the host"],
   [/sudo: (?:command )?not found/, "install sudo on the host, or use --ssh-user root --no-sudo"],
   [/must have a tty/, "turn off `requiretty` for this user in the host's sudoers file"],
-  [/sudoers|not allowed to|may not run sudo/, "allow the user to run sh and bash through sudo, or use --ssh-user root"],
-  [/sudo: (?!unable to resolve)/, `if sudo requires a password, run mesosc on a terminal, or set ${passwordVariable}`],
+  [sudoDenial, "allow the user to run sh and bash through sudo, or use --ssh-user root"],
+  [
+    /sudo(?:-rs)?: (?!unable to resolve)/,
+    `if sudo requires a password, run mesosc on a terminal, or set ${passwordVariable}`,
+  ],
 ];
 
 /** For an `ssh` that ended before the remote shell started. */

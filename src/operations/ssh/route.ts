@@ -34,6 +34,9 @@ const defaults = options(
   "ServerAliveCountMax=3",
 );
 
+/** Settings for interactive logins, which would break a script. Older versions of `ssh` reject their names. */
+const forScripts = { RemoteCommand: "none", StdinNull: "no", ForkAfterAuthentication: "no" };
+
 export async function routeTo(destination: string, settings: SshSettings, shell: Shell): Promise<Route> {
   const words = [...settings.arguments, "-T", ...defaults, "--", destination];
   const query = (...first: readonly string[]) => effectiveOptions([...options(...first), ...words], settings, shell);
@@ -41,6 +44,9 @@ export async function routeTo(destination: string, settings: SshSettings, shell:
   if (effective.isOwnJumpHost) {
     words.unshift(...options("ProxyJump=none"));
     effective = await query();
+  }
+  for (const [name, value] of Object.entries(forScripts)) {
+    if ((effective.get(name.toLowerCase()) ?? value) !== value) words.unshift(...options(`${name}=${value}`));
   }
   // If the name of a control socket doesn't depend on the user, its connection can be that of a different user.
   const socket = effective.get("controlpath");

@@ -2,7 +2,7 @@
 import { memoize } from "../../support/memoize.ts";
 import { Slots } from "../../support/slots.ts";
 import { UsageError, type Shell } from "../shell.ts";
-import type { LoginFailure } from "./failure.ts";
+import { sudoDenial, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
 import type { SshProcess } from "./process.ts";
 
@@ -86,7 +86,7 @@ export async function answerSudo(
       return undefined;
     }
     // sudo reports a missing permission only after a correct password.
-    if (!promptsAgain && /sudoers|not allowed to|not found/.test(ssh.stderr)) return undefined;
+    if (!promptsAgain && (sudoDenial.test(ssh.stderr) || ssh.stderr.includes("not found"))) return undefined;
     const isRejected = promptsAgain || ssh.exitCode === 1;
     if (!password.isAccepted)
       password.failure = {

@@ -69,6 +69,11 @@ Match LocalAddress ${blank}
 
 const clientConfig = `Host alias
   HostName ${healthy}
+Host interactive
+  HostName ${healthy}
+  RemoteCommand tmux attach
+  RequestTTY force
+  StdinNull yes
 Host *
   IdentityFile key
   KexAlgorithms curve25519-sha256
@@ -128,6 +133,10 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
     ]);
     expect(progress).toContain("Testing: 3 of 4 done, waiting for ");
     expect(progress.slice(progress.lastIndexOf("\r"))).not.toContain("Testing");
+  });
+
+  it("ignores the settings for interactive logins", async () => {
+    expect((await runScript("id -un", ["interactive"])).outcomes).toEqual(["root\n"]);
   });
 
   it("gives up on a silent host at the deadline", async () => {
