@@ -1450,7 +1450,11 @@ packagings:
       prefix:
         - { path: "/opt/zookeeper-{release}" }
         - { since: 3.5.5, path: "/opt/apache-zookeeper-{release}-bin" }
-      download: { mirror: "https://archive.apache.org/dist/zookeeper", directory: "zookeeper-{release}" }
+      download:
+        current: https://downloads.apache.org/zookeeper
+        mirror: https://archive.apache.org/dist/zookeeper
+        directory: zookeeper-{release}
+        suffixes: { 3.5.0: -alpha, 3.5.1: -alpha, 3.5.2: -alpha, 3.5.3: -beta, 3.5.4: -beta }
   confluent:
     - sources:
         - "confluentinc/cp-ansible: roles/zookeeper"

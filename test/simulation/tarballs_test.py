@@ -63,7 +63,7 @@ class Tarballs(unittest.TestCase):
 
     def fetch(self, **fields: str) -> Path:
         url = "" if "path" in fields else f"{self.scheme}://127.0.0.1:{self.server.server_port}/zk"
-        return Path(fetch({"title": "ZK 1", "name": "zk-1", "url": url, "sha512": "", **fields}).path)
+        return Path(fetch({"title": "ZK 1", "name": "zk-1", "url": url, "firstUrl": "", "sha512": "", **fields}).path)
 
     def refuses(self, message: str, **fields: str) -> None:
         self.assertRaisesRegex(RolloutError, message, self.fetch, **fields)
@@ -101,6 +101,12 @@ class Tarballs(unittest.TestCase):
     def test_version_that_has_left_the_mirror(self) -> None:
         self.server.files = {}
         self.refuses("without `mirror`, mesosc uses Apache's archive")
+
+    def test_prefers_the_site_with_current_versions(self) -> None:
+        first = f"{self.scheme}://127.0.0.1:{self.server.server_port}/current"
+        self.fetch(firstUrl=first).unlink()
+        self.server.files = {"/current": GOOD, "/current.sha512": CHECKSUM.encode()}
+        self.assertEqual(self.fetch(firstUrl=first).read_bytes(), GOOD)
 
     def test_unusable_cache(self) -> None:
         (self.folder / "mesosc").touch()

@@ -13,6 +13,8 @@ export interface Tarball {
   readonly name: string;
   /** The URL of the file, or "" if `path` is set. */
   readonly url: string;
+  /** Where to try first, or "". Apache throttles its archive, but its download site has only current versions. */
+  readonly firstUrl: string;
   /** The file or its directory on the controller. */
   readonly path: string;
   /** "" if the checksum is in the .sha512 file next to the tarball. */
@@ -54,13 +56,18 @@ function tarballOf(member: Member): Tarball | undefined {
   const fill = (text: string): string => text.replaceAll("{release}", member.release);
   const usual = entryForVersion(prefix, member.version)?.path;
   if (download === undefined || usual === undefined) return undefined;
-  const name = fill(usual).replace(/.*\//, "");
-  const mirror = (textOf(member, "mirror") || download.mirror).replace(/\/+$/, "");
-  const path = member.software?.tarball ?? "";
+  const suffix = download.suffixes?.[member.release] ?? "";
+  const name = fill(usual).replace(/.*\//, "") + suffix;
+  const [path, mirror] = [member.software?.tarball ?? "", textOf(member, "mirror")];
+  const urlAt = (site: string | undefined): string =>
+    site === undefined || path !== ""
+      ? ""
+      : `${site.replace(/\/+$/, "")}/${fill(download.directory)}${suffix}/${name}.tar.gz`;
   return {
     title: daemonTitle(member),
     name,
-    url: path === "" ? `${mirror}/${fill(download.directory)}/${name}.tar.gz` : "",
+    url: urlAt(mirror || download.mirror),
+    firstUrl: mirror === "" ? urlAt(download.current) : "",
     path,
     sha512: textOf(member, "sha512").toLowerCase(),
     prefix: (member.prefix ?? fill(usual)).replace(/\/+$/, ""),

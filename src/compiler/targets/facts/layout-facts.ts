@@ -300,7 +300,14 @@ export interface LayoutFacts extends VersionRange, InstanceLayout {
   /** The packages that `install = true` installs, if the operating system's repositories have them. */
   readonly packages?: readonly string[];
   /** Where `install = true` downloads a tarball: `MIRROR/DIRECTORY/NAME.tar.gz`, with the name of the default `prefix`. */
-  readonly download?: { readonly mirror: string; readonly directory: string };
+  readonly download?: {
+    readonly mirror: string;
+    readonly directory: string;
+    /** A site with only the current versions, which is tried first. */
+    readonly current?: string;
+    /** By version: what follows `DIRECTORY` and `NAME`, such as `-beta`. */
+    readonly suffixes?: Readonly<Record<string, string>>;
+  };
   readonly installed?: InstalledFacts;
   /** In addition to the daemon's own dependencies. */
   readonly dependencies?: readonly DependencyFacts[];

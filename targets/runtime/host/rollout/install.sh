@@ -135,12 +135,18 @@ install_packages() {
   done
   [ ${#missing[@]} != 0 ] || return 0
   manager=$(package_manager)
-  [ "$manager" = apt-get ] || { with_install_log "$manager" -y install "${missing[@]}"; return; }
+  [ "$manager" = apt-get ] || { with_install_log "$manager" -y install "${missing[@]}" && require_packages "${missing[@]}"; return; }
   # A broken repository only matters if it has one of the packages.
   stale=$(with_apt_lock apt-get -q update)
   apt_install "${missing[@]}" && return
   [ -z "$stale" ] || echo "$stale"
   return 1
+}
+
+# yum succeeds if it finds any of the packages.
+require_packages() {
+  local name
+  for name; do has_package "$name" || { echo "The repositories have no package $name."; return 1; }; done
 }
 
 apt_install() {
@@ -152,7 +158,7 @@ apt_install() {
 with_apt_lock() {
   local output limit=$((SECONDS + 600))
   until output=$(LC_ALL=C with_install_log "$@"); do
-    if [[ ! $output =~ Could\ not\ get\ lock|locked\ by\ another ]] || [ $SECONDS -ge $limit ] || ! holds_lock; then
+    if [[ ! $output =~ Could\ not\ get\ lock|locked\ by ]] || [ $SECONDS -ge $limit ] || ! holds_lock; then
       echo "$output"
       return 1
     fi

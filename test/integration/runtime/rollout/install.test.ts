@@ -28,6 +28,22 @@ run daemon_services=a 'daemon_command=: hunter2; env >/environment'; grep -c hun
     expect(await printedBy(`${steps} || true`)).toBe("0\n0");
   });
 
+  test("fails if yum has skipped a package", async () => {
+    const steps = `${prepare}; rm -f /usr/bin/dnf
+printf '%s\\n' '#!/bin/sh' 'touch /installed' >/usr/local/bin/yum
+printf '%s\\n' '#!/bin/sh' '[ -e /installed ] && [ "$3" = found ]' >/usr/local/bin/rpm
+chmod +x /usr/local/bin/{yum,rpm}; run 'system_packages=found misspelled'; cat /reply`;
+    expect(await printedBy(steps)).toBe("4\nThe repositories have no package misspelled.");
+  });
+
+  test("waits for the lock of dpkg, whose message names the holder", async () => {
+    const steps = `${prepare}; touch /etc/debian_version
+printf '%s\\n' '#!/bin/sh' '[ "$1" = -qy ] && mkdir /tried 2>/dev/null || exit 0' \\
+  'echo "dpkg: error: dpkg frontend lock was locked by /usr/bin/apt process with pid 7"; exit 2' >/usr/local/bin/apt-get
+chmod +x /usr/local/bin/apt-get; run system_packages=absent; ls -d /tried`;
+    expect(await printedBy(steps)).toBe("0\n/tried");
+  });
+
   test.skipIf(lacks("insserv"))("keeps a package from enabling its SysV script", async () => {
     const steps = `${prepare}; rm -f /etc/init.d/* /etc/rc?.d/*
 printf '%s\\n' '### BEGIN INIT INFO' '# '{'Provides: a',Required-St{art,op}:,'Default-Start: 2','Default-Stop: 0'} '### END INIT INFO' >/a

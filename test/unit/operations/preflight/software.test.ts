@@ -42,6 +42,15 @@ test("a tarball comes with Java, its user and the tools", () => {
   ]);
 });
 
+test.each([
+  ["3.9.7", "", "https://downloads.apache.org/zookeeper/zookeeper-3.9.7/apache-zookeeper-3.9.7-bin.tar.gz"],
+  ["3.9.7", 'software { mirror = "https://example.com/zk" }', ""],
+  ["3.5.4", "", "https://downloads.apache.org/zookeeper/zookeeper-3.5.4-beta/zookeeper-3.5.4-beta.tar.gz"],
+])("the first site for %s with `%s`", (version, settings, firstUrl) => {
+  const [first] = installs(source(`packaging = tarball  version = ${version}  ${settings}`));
+  expect(first).toMatchObject({ tarball: { firstUrl, prefix: expect.not.stringContaining("beta") } });
+});
+
 test.each(['home = "/opt/jdk-17"', "version = 21"])("the default Java isn't installed for `%s`", (setting) => {
   expect(installs(source(`${tarball}  jvm { ${setting} }`))).not.toContainEqual({ package: "default-jre-headless" });
 });

@@ -196,6 +196,7 @@ class Tarball(TypedDict):
     title: str
     name: str
     url: str
+    firstUrl: str
     path: str
     sha512: str
     prefix: str

@@ -6,6 +6,7 @@ import hashlib
 import os
 import re
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple, NoReturn
 
@@ -54,6 +55,13 @@ def _downloaded(tarball: Tarball) -> Verified:
     checksum = tarball["sha512"] or _checksum_beside(file)
     if file.exists() and _digest(file) == checksum:
         return Verified(str(file), checksum)
+    if tarball["firstUrl"]:
+        with suppress(RolloutError):
+            return _download_to(file, tarball["firstUrl"], tarball)
+    return _download_to(file, url, tarball)
+
+
+def _download_to(file: Path, url: str, tarball: Tarball) -> Verified:
     checksum = tarball["sha512"] or _checksum_in(_download(f"{url}.sha512"))
     if not checksum:
         raise RolloutError(f"{url}.sha512 has no checksum. Correct `mirror`, or set `sha512` in `software`.")
@@ -71,8 +79,9 @@ def _downloaded(tarball: Tarball) -> Verified:
 
 def _download(url: str) -> bytes:
     # Few runs download anything, and these modules are slow to load.
+    import ssl
     from http.client import HTTPException
-    from urllib.request import BaseHandler, build_opener
+    from urllib.request import BaseHandler, HTTPSHandler, build_opener
 
     class RequireTls(BaseHandler):
         """Checks each request, because one redirect without TLS can lead to any other site."""
@@ -83,7 +92,10 @@ def _download(url: str) -> bytes:
         ftp_request = http_request
 
     content, deadline = bytearray(), time.monotonic() + DOWNLOAD_SECONDS
-    opener = build_opener(RequireTls) if url.startswith("https:") else build_opener()
+    context = ssl.create_default_context()
+    # From Python 3.13, this flag rejects a private CA without a key usage, which curl and browsers accept.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    opener = build_opener(HTTPSHandler(context=context), *([RequireTls] if url.startswith("https:") else []))
     try:
         with opener.open(url, timeout=SILENT_SECONDS) as response:
             while chunk := response.read1(1 << 16):
