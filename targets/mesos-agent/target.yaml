@@ -203,6 +203,36 @@ dependencies:
     when: { option: containerizers, is: docker }
     since: 0.25.0
     command: ["{setting:docker}", -H, "unix://{setting:docker_socket}", version]
+  # src/uri/fetchers/{curl,docker}.cpp
+  - title: curl
+    when: { option: image_providers, is: [docker, DOCKER, appc, APPC] }
+    command: [curl, --version]
+    onlyFor: pulling an image from a registry
+  # src/common/command_utils.cpp
+  - title: gzip
+    when: { option: image_providers, is: [docker, DOCKER, appc, APPC] }
+    command: [gzip, --version]
+    onlyFor: unpacking an image
+  # src/slave/containerizer/mesos/isolators/posix/disk.cpp
+  - { title: du, when: { option: isolation, is: [disk/du, posix/disk] }, command: [du, --version], onlyFor: measuring disk usage }
+  # src/linux/perf.cpp
+  - title: perf
+    when: { option: isolation, is: cgroups/perf_event }
+    command: [perf, --version]
+    onlyFor: the isolator cgroups/perf_event
+  # src/slave/containerizer/mesos/isolators/docker/volume/isolator.cpp
+  - title: dvdcli
+    when: { option: isolation, is: docker/volume }
+    command: [dvdcli, version]
+    onlyFor: the isolator docker/volume
+  # src/slave/containerizer/mesos/isolators/network/port_mapping.cpp
+  - { title: iproute2, when: { option: isolation, is: network/port_mapping }, command: [ip, -V], onlyFor: port mapping }
+  - { title: ethtool, when: { option: isolation, is: network/port_mapping }, command: [ethtool, --version], onlyFor: port mapping }
+  # src/slave/container_loggers/logrotate.cpp
+  - title: logrotate
+    when: { option: container_logger, is: org_apache_mesos_LogrotateContainerLogger }
+    command: [logrotate, --usage]
+    onlyFor: rotating the logs of tasks
 
 cgroups:
   - { on: [v2], since: 0.25.1, until: 0.26.2, absentIn: [0.26.0], source: "apache/mesos@0.26.2: src/slave/main.cpp" }

@@ -179,12 +179,14 @@ cluster c { os = debian8 }`,
 export const portFiltered = declare<Words>({
   code: "port-filtered",
   severity: "warning",
-  title: "unreachable port of a peer",
+  title: "blocked port",
   why: `A connection from this host to another service timed out, or was rejected as unreachable. A firewall is blocking the port, or the other host is down.
 
 A refused connection is no finding, because a service that isn't running yet refuses connections too. Preflight therefore can't detect a firewall that rejects connections in that way.
 
-With \`firewall = nftables\`, preflight skips the ports that the rollout may have to open first. It also reports a host whose route to a peer has a source address that the cluster file lacks.`,
+If firewalld or ufw is active on a host, preflight also reads its rules, and prints the command that opens the missing ports. That finding is an error for a new ZooKeeper server whose peers couldn't connect. mesosc never changes these firewalls, and a connection must pass them as well as mesosc's own.
+
+With \`firewall = nftables\`, preflight ignores timeouts on the ports that the rollout may have to open first. It also reports a host whose route to a peer has a source address that the cluster file lacks.`,
   bad: `
 ensemble main on m[1..3]`,
   good: [
@@ -271,6 +273,17 @@ export const userMissing = declare<Words>({
   bad: `
 ensemble main on m[1..3] { user = zookeper }`,
   good: ["zookeper", "zookeeper"],
+  ...fromWords,
+});
+
+export const userShared = declare<Words>({
+  code: "user-shared",
+  severity: "warning",
+  title: "container user that can log in on the host",
+  why: `With \`packaging = container\`, ZooKeeper runs as the image's user 1000, so its data, passwords and private keys belong to that ID. Most systems give the same ID to their first login user, who can then read and change these files without sudo.`,
+  bad: `
+ensemble main on m[1..3] { packaging = container  version = 3.9.7 }`,
+  good: ["container", "tarball"],
   ...fromWords,
 });
 

@@ -17,7 +17,7 @@ const backup = {
 
 /** Only defines functions, so that a node's requirements can follow. */
 const preflight = [
-  ...partsIn("preflight", "run files software ports network system keystores"),
+  ...partsIn("preflight", "run files software ports network firewalls system keystores"),
   ...partsIn("lib", "mounts storage processes sockets addresses services packages"),
 ];
 

@@ -1,16 +1,44 @@
-// Requires `nft` on a node with a firewall, and that a node connects from an address which its peers' firewalls admit.
+// Requires `nft` on a node with a firewall, that the host's own firewall admits the cluster's ports, and that a node
+// connects from an address which its peers' firewalls admit.
 import { portFiltered } from "../../compiler/host/codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
-import { restrictedPorts } from "../../compiler/model/network/connections.ts";
+import { ownPortsOn, restrictedPorts, type OwnPort } from "../../compiler/model/network/connections.ts";
 import { isLoopback } from "../../compiler/model/network/loopback.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { failure, type Requirement } from "./requirement.ts";
 import { toolRequirement } from "./tools.ts";
 
-export function firewallRequirements(cluster: Cluster, node: Node): readonly Requirement[] {
-  return [...toolRequirements(node), ...routeRequirements(cluster, node)];
+/** `isNew` is false if the state file has services on the node. */
+export function firewallRequirements(cluster: Cluster, node: Node, isNew: boolean): readonly Requirement[] {
+  return [...toolRequirements(node), ...hostRequirements(cluster, node, isNew), ...routeRequirements(cluster, node)];
+}
+
+function hostRequirements(cluster: Cluster, node: Node, isNew: boolean): readonly Requirement[] {
+  const isRemote = ({ sources }: OwnPort): boolean =>
+    sources.some(({ client, members }) => client !== undefined || members.some((member) => member.node !== node));
+  const ports = ownPortsOn(cluster, node).filter((port) => port.serves === "sessions" || isRemote(port));
+  if (ports.length === 0 || isLoopback(node.address?.text ?? node.name)) return [];
+  const words = ports.map(({ ports: { first, last }, protocol, serves }) => {
+    const range = first === last ? String(first) : `${first}-${last}`;
+    return `${range}/${protocol}${serves === "peers" ? "!" : ""}`;
+  });
+  const scope =
+    node.firewall === undefined ? "any host; `mesosc ports` lists who needs each port" : "only the declared sources";
+  const remedy = `run \`{detail}\` there as root, which admits ${scope}`;
+  const entries = ["firewalld", "ufw"].flatMap((name) => {
+    const message = `${name} blocks ports that other nodes or clients connect to`;
+    return [
+      [name, failure(portFiltered, false, message, remedy)] as const,
+      [`${name}!`, failure(portFiltered, isNew, message, remedy)] as const,
+    ];
+  });
+  const [claim, failures] = ["the host's firewall admits the cluster's ports", Object.fromEntries(entries)];
+  const address = node.address?.text ?? node.name;
+  return [
+    { test: "host_firewall", arguments: [address, ...words], claim, failures, service: undefined, span: node.span },
+  ];
 }
 
 function toolRequirements({ firewall }: Node): readonly Requirement[] {

@@ -9,6 +9,7 @@ import {
   storageVolatile,
   taskUserMissing,
   userMissing,
+  userShared,
 } from "../../compiler/host/codes.ts";
 import { hasTrait } from "../../compiler/model/abilities.ts";
 import { settingOf, settingsOf, type Member, type Setting } from "../../compiler/model/cluster.ts";
@@ -52,7 +53,20 @@ export function userRequirements(context: ServiceContext): ServiceRequirement[] 
       span: settingSpan(settingOf(framework, option), framework.role),
     };
   });
-  return user === "root" ? ofTasks : [own, ...ofTasks];
+  return [...(user === "root" ? [] : [own]), ...ofTasks, ...imageUserRequirements(context)];
+}
+
+/** The files of a container belong to the user ID of its image, whoever has that ID on the host. */
+function imageUserRequirements({
+  layout: { isImage, contentReadBy: id },
+  member,
+}: ServiceContext): ServiceRequirement[] {
+  if (isImage !== true || id === undefined) return [];
+  const message = `the data and any keys belong to the image's user ${id}, which is the login user {detail} on the host`;
+  const taken = failure(userShared, false, message, `give {detail} a different ID, or use \`packaging = tarball\``);
+  return [
+    { test: "login", arguments: [id], claim: `user ${id} can't log in`, failures: { taken }, span: member.role.span },
+  ];
 }
 
 function deployedTaskUser(state: ClusterRecord | undefined, framework: Member, option: string): unknown {

@@ -45,20 +45,26 @@ export function peerRequirements(context: ServiceContext): readonly ServiceRequi
       const failures = { unresolved: unresolved(host, false), loopback: loopback(host, false) };
       return { test: "name", arguments: [host], claim: `${host} resolves`, failures, span };
     }),
-    ...connections
-      .filter((peer) => !mayBeOpenedByRollout(peer, context))
-      .map(({ host, port, purpose }) => {
-        const remedy = `allow TCP connections to port ${port} in the firewalls, and check that ${host} is up`;
-        const message = `can't reach port ${port} (${purpose}) of ${host}: {detail}`;
-        return {
-          test: "connect",
-          arguments: [host, String(port), String(connectSeconds)],
-          claim: `port ${port} of ${host} is reachable`,
-          failures: { unreachable: failure(portFiltered, false, message, remedy) },
-          peer: host,
-          span,
-        };
-      }),
+    ...connections.map((peer) => {
+      const { host, port, purpose } = peer;
+      const remedy = `check that ${host} is up, and that its firewalls admit all ports in \`mesosc ports\``;
+      const unreachable = failure(
+        portFiltered,
+        false,
+        `can't reach port ${port} (${purpose}) of ${host}: {detail}`,
+        remedy,
+      );
+      // mesosc's own rules only drop packets, so a rejection always comes from a different firewall.
+      const mayBeDropped = mayBeOpenedByRollout(peer, context);
+      return {
+        test: "connect",
+        arguments: [host, String(port), String(mayBeDropped ? 1 : connectSeconds)],
+        claim: `port ${port} of ${host} is reachable`,
+        failures: mayBeDropped ? { unreachable } : { unreachable, silent: unreachable },
+        peer: host,
+        span,
+      };
+    }),
   ];
 }
 

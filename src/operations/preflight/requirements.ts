@@ -75,7 +75,7 @@ export function requirementsOf(
       return firstOfEach(own, ({ claim }) => claim).map((each) => ({ ...each, service: context.service.name }));
     }),
     ...addressRequirements(cluster, node, services),
-    ...firewallRequirements(cluster, node),
+    ...firewallRequirements(cluster, node, deployedNode === undefined),
     ...systemRequirements(node, services),
     ...nodeToolRequirements(cluster, node),
   ].map((each) => withUnknown(withInstallation(each, cluster)));

@@ -162,7 +162,7 @@ function isVerifiedUpgrade({ member, deployed }: ServiceContext): boolean {
 function commandRequirement(facts: DependencyFacts, context: ServiceContext): readonly ServiceRequirement[] {
   const { member, service } = context;
   if (facts.command === undefined) return [];
-  const { title } = facts;
+  const { title, onlyFor } = facts;
   const command = facts.command.map((word) =>
     word.replaceAll(/\{setting:([^{}]+)\}/g, (_, option: string) => effectiveText(member, option) ?? ""),
   );
@@ -170,14 +170,15 @@ function commandRequirement(facts: DependencyFacts, context: ServiceContext): re
   // The init system starts the services that this one needs, so they may be stopped until then.
   const failed = softwareFailure(
     softwareMissing,
-    service.needs === undefined,
+    service.needs === undefined && onlyFor === undefined,
     `${title} doesn't respond: {detail}`,
     `install and start ${title}`,
   );
   // The requirement for the service's command reports a missing executable.
+  const message = `${executable} is not installed${onlyFor === undefined ? "" : `, so ${onlyFor} fails`}`;
   const missing = executablesOf(context).includes(executable)
     ? {}
-    : { missing: softwareFailure(softwareMissing, true, `${executable} is not installed`, `install ${title}`) };
+    : { missing: softwareFailure(softwareMissing, onlyFor === undefined, message, `install ${title}`) };
   const option = listOf(facts.when).find((condition) => condition.option !== undefined)?.option;
   return [
     {

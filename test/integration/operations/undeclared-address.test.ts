@@ -49,7 +49,7 @@ client operators at 10.9.0.1 { uses = [one, two] }`,
     ["0.0.0.0/0", "ok"],
     ["10.0.0.201 10.0.0.0/25", "undeclared 10.0.0.200"],
   ])("preflight compares the route's source with %s", async (admitted, outcome) => {
-    const script = `outcome() { echo "$*"; }; has_command() { hash "$1"; }; . "$1"; test_source_address 10.0.0.200 ${admitted}`;
-    expect(await isolated(script, join(root, "targets/runtime/host/preflight/network.sh"))).toBe(`${outcome}\n`);
+    const script = `outcome() { echo "$*"; }; . "$1/lib/sockets.sh"; . "$1/preflight/network.sh"; ip() { false; }; test_source_address 10.0.0.200 ${admitted}`;
+    expect(await isolated(script, join(root, "targets/runtime/host"))).toBe(`${outcome}\n`);
   });
 });

@@ -13,12 +13,14 @@ export interface InstalledFacts {
   readonly java?: PlainPath;
 }
 
-/** Other software that the daemon doesn't start without. It has either a `command` or a `library`. */
+/** Other software that the daemon needs. It has either a `command` or a `library`. */
 export interface DependencyFacts extends Conditional {
   /** Its name in messages and in `rollout.needs`: `Docker`. */
   readonly title: SingleLine;
   /** A command that changes nothing, and succeeds if the software works. `{setting:NAME}` is an option or its default. */
   readonly command?: NonEmpty<SingleLine>;
+  /** What fails without the command, if the daemon still starts: `pulling an image`. */
+  readonly onlyFor?: SingleLine;
   /** The file name of a shared library on Java's library path. */
   readonly library?: SingleLine;
   /** Variables that contain the path of the library, in order of precedence. */

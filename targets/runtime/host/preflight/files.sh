@@ -6,6 +6,13 @@ test_user() {
   if limited id -u -- "$1" >/dev/null; then outcome ok; elif [ $? = 1 ]; then outcome missing; fi
 }
 
+# login ID: taken NAME
+test_login() {
+  local entry
+  entry=$(limited getent passwd "$1") || [ $? = 2 ] || return
+  if [[ -z $entry || $entry == */nologin || $entry == */false ]]; then outcome ok; else outcome taken "${entry%%:*}"; fi
+}
+
 # access PATH USER read|execute|enter: missing, denied, no-user
 test_access() {
   require_path "$1" && become_exactly "$2" || return

@@ -70,7 +70,7 @@ test_host_name() {
   if is_loopback "$found"; then outcome loopback "$HOSTNAME"; else outcome ok; fi
 }
 
-# connect HOST PORT SECONDS: refused, unresolved, unreachable REASON
+# connect HOST PORT SECONDS: refused, unresolved, silent REASON, unreachable REASON
 test_connect() {
   local output address
   # A slow name server must not look like a firewall.
@@ -79,7 +79,7 @@ test_connect() {
   output=$(timeout "$3" bash -c 'echo connecting && exec 3<>"/dev/tcp/$0/$1"' "$address" "$2" 2>&1)
   case $?:$output in
     0:*) outcome ok ;;
-    124:connecting*) outcome unreachable "no response within $3 s" ;;
+    124:connecting*) outcome silent "no response within $3 s" ;;
     *"Connection refused"*) outcome refused ;;
     *"No route to host"* | *"is unreachable"* | *"not permitted"* | *"Permission denied"*) outcome unreachable "${output##*: }" ;;
     *) outcome unknown "can't open a connection: ${output##*: }" ;;
@@ -87,13 +87,12 @@ test_connect() {
 }
 
 # source_address PEER ADDRESS_OR_NETWORK...: undeclared ADDRESS
-# Only for IPv4. Reads the routing table, and sends nothing.
+# Only for IPv4. The kernel selects the address when a UDP socket connects, which sends nothing.
 test_source_address() {
-  local route own network length pattern=' src ([0-9.]+)'
-  has_command ip || { outcome unknown "ip is not installed"; return; }
-  route=$(ip -4 route get "$1" 2>&1)
-  [[ $route =~ $pattern ]] || { outcome unknown "no route to $1"; return; }
-  own=${BASH_REMATCH[1]}
+  local socket own network length
+  own=$({ socket=$(readlink /proc/self/fd/3) && awk -v socket="$socket" '"socket:[" $10 "]" == socket { print $2 }' /proc/net/udp; } 3<>"/dev/udp/$1/9")
+  [ -n "$own" ] || { outcome unknown "no route to $1"; return; }
+  own=$(decode_address "${own%:*}")
   for network in "${@:2}"; do
     length=32
     [[ $network != */* ]] || length=${network#*/}

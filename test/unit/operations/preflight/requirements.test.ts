@@ -66,6 +66,16 @@ function deployedAs(source: string, change: Partial<ServiceRecord> = {}): Cluste
 
 describe("software", () => {
   test.each([
+    ['image_providers = [docker]  isolation = ["filesystem/linux", "docker/runtime"]', "curl"],
+    ['isolation = ["posix/cpu", "disk/du"]', "du"],
+  ])("an agent with `%s` gets a warning without %s", (settings, program) => {
+    const requirements = derive(mesos(`agents on a* { ${settings} }`), { node: "a1" });
+    const found = requirements.find((each) => each.test === "command" && each.arguments[2] === program);
+    expect(found?.failures["missing"]).toMatchObject({ severity: "warning", message: expect.stringMatching(/fails$/) });
+    expect(calls(derive(mesos("agents on a*"), { node: "a1" }), "command")).toEqual([]);
+  });
+
+  test.each([
     ["", "/usr/share/zookeeper/bin/zkServer.sh zookeeper execute"],
     ['packaging = tarball  prefix = "/srv/zk"', "/srv/zk/bin/zkServer.sh root execute"],
     ["packaging = kafka  version = 3.8.4", "/opt/kafka/bin/zookeeper-server-start.sh root execute"],
@@ -422,14 +432,28 @@ describe("behind a firewall", () => {
     expect(calls(derive(ensemble()), "source_address")).toEqual([]);
   });
 
-  test("only servers that are already admitted test their peers' ports", () => {
+  test("a timeout only counts for servers that are already admitted, but a rejection always does", () => {
     const record = recordOf(checked(three).cluster);
     const bundles = [{ name: "c-firewall", settings: {} }];
     const deployed = { ...record, nodes: record.nodes.map((node) => ({ ...node, bundles })) };
     const five = three.replaceAll("1..3", "1..5");
-    expect(calls(derive(five, { node: "zk4", deployed }), "connect")).toEqual([]);
-    expect(calls(derive(five, { node: "zk4" }), "connect")).toEqual([]);
-    expect(calls(derive(five, { node: "zk1", deployed }), "connect")).toContain("10.0.0.2 3888 5");
+    const severities = (options: Options) =>
+      ["silent", "unreachable"].map((outcome) => severityOf(derive(five, options), "connect 10.0.0.2 3888", outcome));
+    expect(severities({ node: "zk4", deployed })).toEqual([undefined, "warning"]);
+    expect(severities({ node: "zk4" })).toEqual([undefined, "warning"]);
+    expect(severities({ node: "zk1", deployed })).toEqual(["warning", "warning"]);
+  });
+
+  test("the host's own firewall has to admit the clients too, and only stops a new server", () => {
+    expect(calls(derive(ensemble()), "host_firewall")).toEqual(["10.0.0.1 2181/tcp 2888/tcp! 3888/tcp!"]);
+    expect(calls(derive(mesos("agents on a*"), { node: "a1" }), "host_firewall")).toEqual([
+      "10.0.1.1 5051/tcp 31000-32000/tcp 31000-32000/udp",
+    ]);
+    expect(severityOf(derive(ensemble()), "host_firewall", "firewalld!")).toBe("error");
+    expect(severityOf(derive(ensemble()), "host_firewall", "firewalld")).toBe("warning");
+    expect(severityOf(derive(ensemble(), { deployed: deployedAs(ensemble()) }), "host_firewall", "ufw!")).toBe(
+      "warning",
+    );
   });
 });
 
