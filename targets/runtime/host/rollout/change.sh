@@ -14,7 +14,7 @@
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed resync undrained
-#: reads before began data directories identity_file may_lack_flock owner probed program reached records rewritten service services stopped
+#: reads before began data directories identity_file load_image may_lack_flock owner probed program reached records rewritten service services stopped
 #: reads switched_off user work
 #: sets before began down_since former fresh outcome problem resumed retired service since stopped who work
 #: internal joined
@@ -33,6 +33,7 @@ change() {
   # Since the interruption, it may have acknowledged writes that only one other member has.
   [ "$joined" != kept ] || [ "${resync-}" = True ] || fresh=kept
   refuse
+  problem=$(pull_image 2>&1) || give_up
   problem=$(settle_switch 2>&1) || give_up $?
   former=$(as_deployed print_directories) now=$(data_directories)
   down_since=$SECONDS
@@ -109,6 +110,12 @@ refuse_resync() {
   echo "To resync it, stop $service on this host, and [[again]]. Otherwise, remove this host from [[variable resync]]."
   [ -e "$work/former.tar" ] || rm -rf "$work"
   exit 2
+}
+
+# Otherwise, Compose would pull it while the server is down.
+pull_image() {
+  [ -z "${load_image-}" ] || docker image inspect "$load_image" >/dev/null 2>&1 || docker pull --quiet "$load_image" 9>&- ||
+    { echo "The image $load_image can't be pulled. Pull or load it on this host."; return 1; }
 }
 
 # Backs up everything that the change may replace.

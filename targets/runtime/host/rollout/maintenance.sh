@@ -72,6 +72,7 @@ retire_agent() {
 reboot_host() {
   local service problem
   open_under_lock
+  problem=$(shutdown_inhibitors) && { explain "The host was not rebooted, because these programs inhibit a shutdown:" "$problem"; exit 2; }
   record_progress rebooting
   for service; do stop_and_wait; done
   problem=$(if has_systemd; then systemctl --no-block reboot; else shutdown -r now; fi 2>&1 9>&- </dev/null) && return
@@ -80,6 +81,12 @@ reboot_host() {
   for service; do start_now >/dev/null 2>&1; done
   explain "The host has refused to reboot:" "$problem"
   exit 4
+}
+
+# Earlier versions of systemd let root ignore them.
+shutdown_inhibitors() {
+  [[ $(systemctl --version 2>/dev/null) =~ ^systemd\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= 257)) &&
+    systemd-inhibit --list --no-legend --no-pager 2>/dev/null | grep -E '[ :]shutdown[ :].* block *$'
 }
 
 restart_service() {
@@ -138,8 +145,11 @@ start_service() {
 start_and_await() {
   local since refusal outcome="" reached down_since=$SECONDS
   since=$(log_position)
-  # An init system that is waiting to restart the service would ignore the start.
-  [ "$(process)" != restarting ] || stop_now
+  # The init system ignores a start while it waits to restart the service, or takes a SysV script's dead daemon for active.
+  case $(process) in
+    restarting) stop_now ;;
+    stopped) ! systemctl is-active --quiet "$service" 2>/dev/null || stop_now ;;
+  esac
   # During a boot, the init system may start it at the same time.
   is_running || refusal=$(start_or_explain) || is_running || outcome="It could not be started.${refusal:+ $refusal}"
   if [ -n "$outcome" ] || ! await "$1"; then
