@@ -13,7 +13,8 @@ import { shell, waitFor } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
 import { scriptCommand, startInLab } from "./harness/scripts.ts";
 import { command, endedTasks, runningTasks } from "./mesos/tasks.ts";
-import { assertPatchedOnce, operate, patch } from "./harness/operator.ts";
+import { mesosScenario } from "./mesos/scenario.ts";
+import { assertPatchedOnce, login, operate, patch } from "./harness/operator.ts";
 
 it.skipIf(lacks(...rollouts, "curl"))("a rolling reboot stops while replacements crash", async ({ onTestFinished }) => {
   onTestFinished(closeLabs);
@@ -91,3 +92,24 @@ agents on z[3..6] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1G
     await waitFor("new tasks", () => runningTasks(hosts).length === 4);
   },
 );
+
+mesosScenario("a reboot announces its effects, and spares the leading master", { isFinal: true }, async (cluster) => {
+  const { checkout, masters, agents, monitor } = cluster;
+  const operator = await operate(cluster, [...masters, ...agents]);
+  const review = async (args: string): Promise<string> => (await checkout.run(`mesosc ${args} ${login}`)).output;
+  const leadingMaster = async (): Promise<string | undefined> => {
+    const { leader } = await monitor.observe();
+    return masters.find(({ address }) => address === leader?.hostname)?.name;
+  };
+  for (const args of ["restart zookeeper", "restart --reboot", `stop ${await leadingMaster()}`])
+    expect(await review(args)).toMatch(/this interrupts .*marathon/);
+  expect(await review("restart agents --reboot")).toMatch(/would kill these running jobs: job on z[45]/);
+
+  const tasks = runningTasks(agents);
+  const leader = await leadingMaster();
+  assertSucceeded(await operator.mesosc("restart z1 z2 z3 --reboot --allow downtime"));
+  expect(operator.reboots).toHaveLength(3);
+  expect(endedTasks(tasks)).toEqual([]);
+  expect(masters.map(({ name }) => name)).toContain(leader);
+  expect(operator.reboots[0]?.name).not.toBe(leader);
+});

@@ -111,6 +111,7 @@ mesosScenario("agents with new attributes are replaced", {}, async (cluster) => 
 
   const replaced = await rollOut(cluster, change, unsafe);
   assertCompleted(replaced);
+  assert.match(refused.output + replaced.output, /would kill these running jobs: job on z[45][^]*has killed job/);
   assert.lengthOf(endedTasks(oldTasks), oldTasks.length, "tasks of the old agents are still running");
   assert.isFalse(
     (await agentIds()).some((id) => oldIds.includes(id)),

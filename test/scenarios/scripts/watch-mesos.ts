@@ -16,6 +16,7 @@ export interface Agent {
 }
 
 export interface Leader {
+  readonly hostname: string;
   readonly slaves: readonly Agent[];
   readonly frameworks: readonly { readonly name: string; readonly active: boolean }[];
 }

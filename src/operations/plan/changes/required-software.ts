@@ -10,6 +10,7 @@ import {
   javaRuntimeOf,
   supportedJava,
 } from "../../../compiler/model/java/java-runtime.ts";
+import { namedPackages } from "../../../compiler/model/software.ts";
 import { layoutOf } from "../../../compiler/model/layout-of.ts";
 import type { PrerequisiteFacts, JavaFacts } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -62,9 +63,15 @@ function newNeeds({ previous, target }: PlannedChange, member: Member): readonly
   return (target.rollout.needs ?? []).filter((need) => applies(need, member) && !inVersionRange(need, before));
 }
 
-/** Whether the member's image, or the package of another service on the node, provides the dependency. */
+/** Whether the member's `software` section mentions the package. Preflight verifies the result. */
+function isInSoftware(name: RegExp, member: Member): boolean {
+  return name.test([...namedPackages(member), String(member.software?.command ?? "")].join(" "));
+}
+
+/** Whether the member's image, its `software`, or the package of another service on the node provides the dependency. */
 function isInstalled({ comesWith, release }: PrerequisiteFacts, member: Member, all: readonly Member[]): boolean {
-  if (layoutOf(member)?.isImage === true) return true;
+  if (layoutOf(member)?.isImage === true || (comesWith === "mesos" && isInSoftware(/mesos(?!phere)/, member)))
+    return true;
   return all.some(
     ({ node, role, version: own }) =>
       node === member.node && role.target.program === comesWith && compareVersions(release, own) <= 0,
@@ -90,6 +97,7 @@ export function requiredJava(
 function javaToInstall({ kind, previous, target, changes }: PlannedChange, member: Member): string | undefined {
   const supported = supportedJava(target, member.version);
   if (kind === "removed" || supported === undefined || layoutOf(member)?.isImage === true) return undefined;
+  if (isInSoftware(/java|jdk|jre/i, member)) return undefined;
   const range = formatJavaRange(supported);
   const home = member.jvm.get("home")?.text;
   const hasNewHome = previous === undefined || changes.some(({ name }) => name === "JAVA_HOME");

@@ -23,6 +23,7 @@ import { statusJson } from "../../../operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/status/status.ts";
 import { statusMetrics, withCounters } from "../../../operations/status/monitoring/status-metrics.ts";
 import { printPendingHandovers } from "../../../compiler/record/predecessor.ts";
+import { printPendingRemovals } from "../../../operations/status/pending-removals.ts";
 import { printUnreached, unreachableHosts } from "../../../compiler/record/unreachable-hosts.ts";
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
@@ -166,6 +167,7 @@ function report(
   const deployed = deployedState(shell, output ?? join(dirname(file), defaultOutputDirectory), found.cluster.name);
   messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
   if (found.from === "programs") messages.write(printPendingHandovers(deployed, messages.palette));
+  messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
   if (output !== undefined) save(shell, output, file, found);
   return openProblems(found).every(isAdvisory) ? 0 : 1;
 }

@@ -8,7 +8,7 @@ from functools import partial
 from .base.errors import RolloutError, UnreachableError
 from .inputs.types_generated import StartMessageOperation
 from .maintenance import actions, maintenance_summary, maintenance_survey
-from .mesos import registration, skipped
+from .mesos import jobs, registration, skipped
 from .restore import restore_summary, restore_survey, restore_tasks, undo
 from .rollout import host_records, rollout_summary, rollout_survey
 from .run import preflight
@@ -35,6 +35,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "gather": gather.gather,
     "gather_late": gather.gather_late,
     "find_registered": skipped.find_registered,
+    "list_jobs": jobs.list_jobs,
     "preflight": preflight.check,
     "fetch_tarballs": software_tasks.fetch,
     "prepare": prepare.prepare,

@@ -166,6 +166,7 @@ describe("dependencies to install on a host", () => {
     const withChronos = (jvm: string): string => `${before}\nframework chronos on f* { jvm { ${jvm} } }\n`;
     expect(needsOf(before, withChronos("version = 17"))).toEqual(["install Java 8 on f[1..2] first"]);
     expect(needsOf(before, withChronos("version = 8"))).toEqual([]);
+    expect(needsOf(before, withChronos("version = 17 } software { packages = [temurin-8-jre]"))).toEqual([]);
   });
 
   test("Java, unless the old version also required it, or an image provides it", () => {

@@ -7,6 +7,9 @@ import { Ajv } from "ajv";
 import { expect, onTestFinished, test } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
 import schema from "../../../../src/operations/status/status.schema.generated.json" with { type: "json" };
+import { recordOf } from "../../../../src/compiler/record/record-of.ts";
+import { printPendingRemovals } from "../../../../src/operations/status/pending-removals.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { printUnreached } from "../../../../src/compiler/record/unreachable-hosts.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -390,6 +393,13 @@ test("warns about hosts that were unreachable when they were removed", () => {
   expect(printUnreached([machine], plain)).toBe(
     "warning: z2 at 10.0.0.2 was unreachable when it was removed on 2026-12-20, so its services may come back. Every rollout tries to reach it until you run `mesosc apply --set gone=10.0.0.2`\n",
   );
+});
+
+test("warns about a deployed service that the cluster file lacks", () => {
+  const source = "cluster c { os = debian12 }\nnode z[1..2] at 10.0.0.[1..2]\nensemble a on z1\n";
+  const [before, after] = [`${source}ensemble b on z2`, source].map((text) => analysisOf(text).checked!);
+  expect(printPendingRemovals(recordOf(before!), after!, plain)).toContain("lacks zookeeper on z2, which may still be");
+  expect(printPendingRemovals(recordOf(after!), before!, plain)).toBe("");
 });
 
 test("draws the running cluster", async () => {

@@ -108,6 +108,11 @@ class Plan(PlanFile):
     def masters(self) -> Group:
         return self.group(self.registrar)
 
+    def title(self, group: Group) -> str:
+        """Several roles can have services with the same name."""
+        is_shared = sum(each.service == group.service for each in self.groups) > 1
+        return f"{group.service} ({group.role})" if is_shared else group.service
+
     def node(self, host: str) -> str:
         """The name of a host in the steps."""
         return next((name for name, address in self.left.items() if address == host), host)

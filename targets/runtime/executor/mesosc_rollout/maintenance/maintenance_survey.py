@@ -251,7 +251,9 @@ class _Survey:
         if len(_hosts_of(steps)) < 2:
             return ""
         is_batched = all(self.run.plan.group(step.group).is_batched for step in steps)
-        return "; a canary, then batches" if is_batched else "; one at a time, leader last"
+        if is_batched:
+            return "; a canary, then batches"
+        return "; one at a time, leader last" if len(steps) == 1 else "; one at a time, with the fewest elections"
 
     def _downtimes(self, steps: Sequence[Step]) -> list[str]:
         reasons = []

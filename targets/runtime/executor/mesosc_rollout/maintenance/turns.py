@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import repeat
@@ -48,23 +48,26 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
     """Splits the next hosts off the steps of an entry, and returns the indexes of their own steps. Leaders change meanwhile."""
     steps = run.rollout.steps
     own = [each for each in steps[index:] if each.number == steps[index].number]
-    reports: dict[str, list[Report]] = {}
-    for step in own:
-        for host in step.hosts:
-            reports.setdefault(host, []).append(run.cluster.report(host, step.service))
-
-    def rank(host: str) -> tuple[int, int]:
-        health = min({False: 0, None: 1, True: 2}[each.is_serving] for each in reports[host])
-        return health, sum(each.is_leader for each in reports[host])
-
-    batch = {host for host in reports if restart_progress.has_rebooted(run, host)} or {
-        *sorted(reports, key=rank)[: next(sizes)]
+    hosts = list(dict.fromkeys(host for step in own for host in step.hosts))
+    batch = {host for host in hosts if restart_progress.has_rebooted(run, host)} or {
+        *sorted(hosts, key=partial(rank, run, own))[: next(sizes)]
     }
     now = [replace(each, hosts=tuple(host for host in each.hosts if host in batch)) for each in own]
     later = [replace(each, hosts=tuple(host for host in each.hosts if host not in batch)) for each in own]
     split = [each for each in (*now, *later) if each.hosts]
     run.survey.put(replace(run.rollout, steps=(*steps[:index], *split, *steps[index + len(own) :])))
     return range(index, index + sum(bool(each.hosts) for each in now))
+
+
+def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, bool]:
+    """Unhealthy hosts go first. A leader that isn't the last of its role causes a second election, on a later host."""
+    reports = [(step, run.cluster.report(host, step.service)) for step in steps if host in step.host_set]
+    health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in reports)
+    led = [step for step, each in reports if each.is_leader and len(step.hosts) > 1]
+    # A role with one host left puts no more limits on the order.
+    settled_roles = sum(len(step.hosts) == 2 for step, _ in reports) if led else 0
+    # After an election of the masters, all agents and frameworks have to register again.
+    return health, len(led), -settled_roles, any(step.group == run.plan.registrar for step in led)
 
 
 class _Turn:

@@ -145,7 +145,7 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
         if reports:
-            result.append("; ".join([f"{group.service}: {count} of {len(members) - len(new)} healthy", *notes]))
+            result.append("; ".join([f"{run.plan.title(group)}: {count} of {len(members) - len(new)} healthy", *notes]))
     return result
 
 

@@ -159,6 +159,8 @@ class Run:
         self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
         """The overwritten files that mesosc didn't write, by host and service."""
         self.interrupted: Table[bool] = Table(store, "interrupted")
+        self.is_unready: Table[bool] = Table(store, "unready")
+        """Preflight has failed after an installation. The summary lists the findings of all hosts at once."""
         self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""
         self.deployment: Table[Deployment] = Table(store, "deployment")

@@ -8,7 +8,7 @@ from ..base.errors import RolloutError
 from ..cluster.ownership import Ownership, ownership
 from ..facts.facts import Facts
 from ..facts.lock import Lock
-from ..mesos import skipped
+from ..mesos import jobs, skipped
 from ..run import preflight
 from ..run.run import Run
 from ..run.task import Call, Result, Task
@@ -65,7 +65,8 @@ def gather_calls(run: Run) -> list[Call]:
     left_out = [host for host in run.plan.nodes if host not in facts]
     stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
     departed = [str(host["name"]) for host in departed_hosts(run)]
-    return [*(Call("gather_late", host) for host in [*left_out, *stale, *departed]), *skipped.calls(run)]
+    late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
+    return [*late, *skipped.calls(run), *jobs.calls(run)]
 
 
 def find_ownership(run: Run) -> Ownership:

@@ -84,6 +84,8 @@ def failure_lines(run: Run) -> list[str]:
     failures = sorted(run.failures.all().values(), key=lambda each: each.time)
     # The hosts of a batch can fail for one reason.
     lines = [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+    if run.is_unready.get():
+        lines += Preflight(run, run.rollout).refusal()
     logged = run.logged_errors.get()
     if failures and logged and logged["lines"]:
         lines.append(f"The first errors of {logged['service']} on {logged['host']} since its restart:")

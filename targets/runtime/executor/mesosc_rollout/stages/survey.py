@@ -13,6 +13,7 @@ from ..decisions.after_restore import mark_late_members, require_finished_restor
 from ..decisions.bundles import BundleChange
 from ..inputs.plan import Step
 from ..inputs.state_file import State
+from ..mesos import jobs
 from ..run import history, state_sync
 from ..run.run import Rollout, Run
 from ..run.task import Result, Task
@@ -37,7 +38,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
         unrecorded=frozenset(
             host for host, each in run.cluster.facts.items() if not nodes <= each.hosts.get(owner, frozenset())
         ),
-        warnings=(*warnings, *history.standing(run).warnings),
+        warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings),
         bundles=tuple(bundles),
     )
 

@@ -17,6 +17,7 @@ from ..base.wording import listed
 from ..facts.facts import Facts
 from ..facts.roster import MesosTask, Roster
 from ..inputs.scripts import ANY_SERVICE
+from ..mesos import jobs
 from ..mesos.registration import list_agents, registrar_for
 from ..run.connection import Command
 from ..run.restart_progress import RESUME_SECONDS
@@ -106,6 +107,10 @@ def _with_affected_apps(task: Task, known: Sequence[App], ids: Mapping[str, str]
         run.controller.sleep(_stable_seconds(run, task.step))
         roster = _roster(task, task.step)
     affected = {host: [each for each in roster.tasks_on(ids[host]) if each in earlier] for host in ids}
+    for host, tasks in affected.items():
+        if killed_jobs := jobs.among(run, tasks):
+            run.warnings.put(f"The drain of {host} has killed {listed(killed_jobs)}. {jobs.NO_RERUN}", f"jobs {host}")
+        affected[host] = [each for each in tasks if not jobs.among(run, [each])]
     all_affected = {each for tasks in affected.values() for each in tasks}
     named = {each for each in {each.framework for each in all_affected} if _reuses_names(run, roster, each)}
     for key in sorted({(each.framework, each.name if each.framework in named else "") for each in all_affected}):
@@ -154,7 +159,8 @@ def _verify(task: Task, index: int, apps: Sequence[App], due: Sequence[App], res
 def _shortfall(run: Run, app: App, roster: Roster, stable: Collection[MesosTask]) -> _Shortfall:
     recent = [each for each in app.select(roster.tasks) if each.updated >= app.since]
     # Marathon's tasks are meant to keep running, so any exit is a crash.
-    crash_states = {"TASK_FAILED", "TASK_FINISHED"} if _is_marathon(run, app.framework) else {"TASK_FAILED"}
+    is_marathon = jobs.is_instance(run, app.framework, "marathon")
+    crash_states = {"TASK_FAILED", "TASK_FINISHED"} if is_marathon else {"TASK_FAILED"}
     finished = sum(each.state == "TASK_FINISHED" for each in recent if each.state not in crash_states)
     crashes = sum(each.state in crash_states for each in recent if each.started >= app.since)
     return _Shortfall(app, app.count - len(app.select(stable)) - finished, crashes)
@@ -168,15 +174,10 @@ def _has_canary(run: Run) -> Table[bool]:
     return Table(run.store, "relocated")
 
 
-def _is_marathon(run: Run, framework: str) -> bool:
-    names = [each.registers_as for each in run.plan.groups if each.service == "marathon"]
-    return framework.startswith("marathon") or framework in names
-
-
 def _reuses_names(run: Run, roster: Roster, framework: str) -> bool:
-    """Marathon and Chronos name a task after its app or job. Some frameworks give each task a new name."""
+    """Marathon names a task after its app. Some frameworks give each task a new name."""
     names = [each.name for each in roster.tasks if each.framework == framework]
-    return _is_marathon(run, framework) or framework.startswith("chronos") or len(set(names)) < len(names)
+    return jobs.is_instance(run, framework, "marathon") or len(set(names)) < len(names)
 
 
 def _roster(task: Task, index: int) -> Roster:

@@ -63,8 +63,9 @@ def add(task: Task) -> Result:
     _note_done(task, software.describe(findings))
     preflight.check_again(task, findings, is_in_step=False)
     verdicts = preflight.Preflight(run, run.rollout)
-    if verdicts.found("blocks", [host.name]) and (refusal := verdicts.refusal()):
-        raise RolloutError("\n".join(refusal))
+    if verdicts.found("blocks", [host.name]) and verdicts.refusal():
+        run.is_unready.put(True)
+        raise RolloutError("The installation has not provided everything.")
     return {"changed": True, "msg": [f"installed in {run.controller.now() - began:.1f} s"]}
 
 

@@ -1,0 +1,60 @@
+"""Names the jobs that a drain kills. Unlike a task of Marathon, a job of Chronos isn't replaced."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from ..base.store import Table
+from ..base.wording import listed
+from ..facts.roster import MesosTask, Roster
+from ..inputs.plan import Step
+from ..run.run import Run
+from ..run.task import Call, Result, Task
+
+NO_RERUN = "Chronos doesn't run a killed job again before its next schedule."
+
+
+def is_instance(run: Run, framework: str, daemon: str) -> bool:
+    """`framework` is a registered name."""
+    names = [each.registers_as for each in run.plan.groups if each.service.startswith(daemon)]
+    return framework.startswith(daemon) or framework in names
+
+
+def among(run: Run, tasks: Iterable[MesosTask]) -> list[str]:
+    return sorted(
+        {each.name.removeprefix("ChronosTask:") for each in tasks if is_instance(run, each.framework, "chronos")}
+    )
+
+
+def calls(run: Run) -> list[Call]:
+    """For a review, after the hosts have gathered their facts. Which steps remain isn't known yet."""
+    plan, masters = run.plan, run.plan.masters
+    may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
+    if not (run.is_check_mode and may_drain and any(each.service.startswith("chronos") for each in plan.groups)):
+        return []
+    reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
+    return [Call("list_jobs", host) for host, report in reports.items() if report and report.is_serving][:1]
+
+
+def list_jobs(task: Task) -> Result:
+    roster = task.host.roster("agents", "frameworks", "tasks")
+    _roster(task.run).put([roster] if isinstance(roster, Roster) and not roster.hidden_frameworks else [])
+    return {}
+
+
+def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
+    drained = {
+        host: run.cluster.report(host, step.service).identity for step in steps if step.drains for host in step.hosts
+    }
+    rosters = _roster(run).get()
+    if not drained or rosters is None:
+        return []
+    if not rosters:
+        return [f"The masters don't report which jobs are running on {listed(drained)}. {NO_RERUN}"]
+    jobs = [f"{job} on {host}" for host, agent in drained.items() for job in among(run, rosters[0].tasks_on(agent))]
+    return [f"The drain would kill these running jobs: {listed(jobs)}. {NO_RERUN}"] if jobs else []
+
+
+def _roster(run: Run) -> Table[list[Roster]]:
+    """Empty if the masters were asked in vain."""
+    return Table(run.store, "jobs")

@@ -1,0 +1,41 @@
+// The order of a rolling reboot, compared with all other orders, for every placement of three roles and their leaders.
+import { expect, test } from "vitest";
+import { lacks } from "../helpers/needs.ts";
+import { executorResult } from "./executor.ts";
+
+const script = `
+from itertools import combinations, product
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.inputs.plan import Step
+from mesosc_rollout.maintenance.turns import rank
+
+def chosen(left, roles):
+    steps = [Step("cycle", service=name, group=name, hosts=tuple(h for h in hosts if h in left)) for name, hosts, _ in roles]
+    leaders = {name: leader for name, _, leader in roles}
+    report = lambda host, service: Report("leading" if leaders[service] == host else "working")
+    run = Fake(cluster=Fake(report=report), plan=Fake(registrar="masters"))
+    return [min(left, key=lambda host: rank(run, steps, host))]
+
+def elections(left, roles, candidates):
+    """In the worst case, in which a host that hasn't rebooted yet wins each election."""
+    def after(host):
+        rest = left.replace(host, "")
+        successors = [([h for h in hosts if h in rest] or [""]) if leader == host else [leader] for _, hosts, leader in roles]
+        outcomes = ([(*role[:2], leader) for role, leader in zip(roles, each)] for each in product(*successors))
+        return sum(leader == host for *_, leader in roles) + max(elections(rest, each, candidates) for each in outcomes)
+    return min(map(after, candidates(left, roles))) if left else 0
+
+placements = [("".join(hosts), leader) for size in (1, 2, 3) for hosts in combinations("abc", size) for leader in hosts]
+clusters = [
+    [("zookeeper", "abc", zookeeper), ("masters", *masters), ("marathon", *marathon)]
+    for zookeeper, masters, marathon in product("abc", placements, placements)
+]
+result = {
+    "clusters": len(clusters),
+    "worse": [each for each in clusters if elections("abc", each, chosen) > elections("abc", each, lambda left, _: left)],
+    "first": chosen("abc", [("zookeeper", "abc", "c"), ("masters", "abc", "a"), ("marathon", "abc", "b")]),
+}`;
+
+test.skipIf(lacks("python3"))("no order of three hosts has fewer elections, and the leading master waits", async () => {
+  expect(await executorResult(script)).toEqual({ clusters: 432, worse: [], first: ["b"] });
+});
