@@ -138,6 +138,11 @@ export const parts: readonly Part[] = [
     ...scenarios("maintenance packages preflight production storage"),
   },
   {
+    name: "matrix",
+    contents: "one life cycle each on minimal Debian 11 and 13, with firewalld, and with Docker",
+    ...scenarios("matrix"),
+  },
+  {
     name: "adoption",
     contents: "imported clusters, and hosts that other versions of mesosc deploy",
     ...scenarios("imports previous-release teams"),

@@ -49,6 +49,7 @@ export const needs = {
     debian: "ansible-core",
     isMet: () => succeeds("/usr/bin/python3", "-c", "import ansible, jinja2, yaml"),
   },
+  debootstrap: { debian: "debootstrap dpkg-dev", isMet: () => hasPrograms("debootstrap", "dpkg-scanpackages") },
   docker: { debian: "docker.io" },
   emacs: { debian: "emacs-nox" },
   faketime: { debian: "faketime" },

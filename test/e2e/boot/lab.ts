@@ -26,7 +26,7 @@ export interface Lab {
 // A new `/run` hides the real one, so that `ip netns` and systemd-nspawn leave nothing on the test host.
 const prepare = `set -eu
 mount -t tmpfs -o mode=755 mesosc-boot /run
-mount -t tmpfs -o mode=755,size=2G mesosc-boot "$1"
+mount -t tmpfs -o mode=755,size=4G mesosc-boot "$1"
 # From Linux 6.1, nodes can have their own socket tables. Otherwise, each read of /proc/net/tcp scans the test host's.
 echo 1024 2>/dev/null >/proc/sys/net/ipv4/tcp_child_ehash_entries || true
 ip link set lo up

@@ -41,8 +41,13 @@ export function fillLayer(layer: string, { tree, files, node, machineId, hosts }
   // This directory makes the journal persistent.
   write("/var/log/journal/.keep", "");
   write("/etc/systemd/system.conf.d/java.conf", `[Manager]\nDefaultEnvironment="JAVA_TOOL_OPTIONS=${quickJava}"\n`);
+}
+
+/** The tests start sshd themselves. Without its own root directory, a node would also start the test host's services. */
+export function maskServices(layer: string, hasOwnRoot: boolean): void {
+  const units = hasOwnRoot ? ["ssh.service"] : testHostUnits();
   const masks = [
-    ...Array.from(testHostUnits(), (unit) => join("/etc/systemd/system", unit)),
+    ...Array.from(units, (unit) => join("/etc/systemd/system", unit)),
     ...unusedGenerators().map((name) => join("/etc/systemd/system-generators", name)),
   ];
   for (const mask of masks) {

@@ -9,7 +9,7 @@ import { scaledSeconds } from "../../helpers/timeouts.ts";
 import type { RunResult } from "../../helpers/installed.ts";
 import { eventually } from "./eventually.ts";
 import type { Lab } from "./lab.ts";
-import { fillLayer } from "./layer.ts";
+import { fillLayer, maskServices } from "./layer.ts";
 import { isRunning, runInBackground } from "./run-in-background.ts";
 import type { Trees } from "./trees.ts";
 
@@ -37,16 +37,22 @@ const secondsToStop = 40;
 
 // Only the processes of this node see the overlay, so it disappears with them.
 const bootRoot = `set -eu
-layers=$1 name=$2 id=$3 init=$4
-shift 4
+layers=$1 name=$2 id=$3 init=$4 lower=$5 docker=$6
+shift 6
 for group; do echo 0 >"$group/cgroup.procs"; done
 # Every node has only cgroup v2, regardless of the test host.
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1
-mount -t overlay mesosc-boot -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$layers/root"
+mount -t overlay mesosc-boot -o "lowerdir=$lower,upperdir=$layers/upper,workdir=$layers/work" "$layers/root"
+set --
+# Docker's own overlays can't be on an overlay.
+if [ -n "$docker" ]; then
+  mkdir -p "$layers/docker"
+  set -- --capability=all '--system-call-filter=@keyring bpf' "--bind=$layers/docker:/var/lib/docker"
+fi
 # nft needs the first capability for the node's own network namespace, and dmesg the second.
 exec systemd-nspawn --quiet --register=no --keep-unit --machine="$name" --uuid="$id" \
   --network-namespace-path="/run/netns/$name" --resolv-conf=off --timezone=off --link-journal=no \
-  --capability=CAP_NET_ADMIN,CAP_SYSLOG --console=pipe --directory="$layers/root" "$init"`;
+  --capability=CAP_NET_ADMIN,CAP_SYSLOG --console=pipe --directory="$layers/root" "$@" "$init"`;
 
 /** Creates nodes from compiled trees, each with its address on the bridge of the lab, without booting them. */
 export async function makeNodes<Name extends string>(
@@ -70,6 +76,7 @@ async function makeNode(
   for (const layer of ["upper", "work", "root"]) mkdirSync(join(lab.layers, name, layer), { recursive: true });
   const upper = join(lab.layers, name, "upper");
   fillLayer(upper, { tree: join(trees.folder, name), files: trees.files(name), node: name, machineId, hosts });
+  maskServices(upper, trees.root !== undefined);
   await makeNetwork(lab, name, address);
   const groups = makeGroup(lab.name, name);
   let machine: ChildProcess | undefined;
@@ -118,7 +125,8 @@ async function makeNode(
     async boot() {
       const [program = "", ...enter] = lab.enter;
       const script = ["unshare", "--mount", "sh", "-c", bootRoot, "boot", join(lab.folder, name), name, machineId];
-      const booting = spawn(program, [...enter, ...script, trees.init ?? "--boot", ...groups], {
+      const system = [trees.init ?? "--boot", trees.root ?? "/", trees.hasDocker === true ? "yes" : ""];
+      const booting = spawn(program, [...enter, ...script, ...system, ...groups], {
         stdio: ["ignore", "pipe", "pipe"],
       });
       machine = booting;

@@ -15,6 +15,10 @@ export interface Trees {
   readonly folder: string;
   /** The first process of the nodes, in place of systemd. It has to create /run/booted. */
   readonly init?: string;
+  /** The directory that the nodes' disks start as, in place of the test host's root. */
+  readonly root?: string | undefined;
+  /** Whether the nodes may run containers of their own. */
+  readonly hasDocker?: boolean | undefined;
   /** The files and links of a node, from the manifest. */
   files(node: string): readonly Owned[];
 }

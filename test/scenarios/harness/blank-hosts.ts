@@ -37,8 +37,11 @@ useradd --create-home --password '*' deploy
 echo 'deploy ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/deploy`;
 
 /** Adds the sudo user `deploy`, and replaces the hosts' repositories. */
-export async function serveRepository(environment: Environment, hosts: readonly Node[]): Promise<void> {
-  const repository = installed("debian-packages", download);
+export async function serveRepository(
+  environment: Environment,
+  hosts: readonly Node[],
+  repository = installed("debian-packages", download),
+): Promise<void> {
   assert(repository !== undefined, "the packages can't be downloaded");
   await serve(environment, controllerAddress, dirname(repository));
   await Promise.all(hosts.map((host) => shell(host, prepare, basename(repository))));

@@ -7,7 +7,7 @@ import { openLab, type Lab } from "../../e2e/boot/lab.ts";
 import { makeNodes, type Node } from "../../e2e/boot/node.ts";
 import { serveSsh } from "../../e2e/boot/ssh.ts";
 import { withSysvinit } from "../../e2e/boot/sysvinit.ts";
-import { blankTrees } from "../../e2e/boot/trees.ts";
+import { blankTrees, type Trees } from "../../e2e/boot/trees.ts";
 import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
 import { addresses, controllerAddress, type HostName } from "./cluster-files.ts";
 
@@ -29,7 +29,7 @@ const hostNames = Object.entries(addresses)
   .map(([name, address]) => `${address} ${name}.lab.test\n`)
   .join("");
 
-export interface Disks {
+export interface Disks extends Pick<Trees, "root" | "hasDocker"> {
   /** The directory that `snapshot` returned. It replaces the disks of all hosts, and the checkout. */
   readonly snapshot?: string | undefined;
   /** Adds files to the blank hosts, in a directory with a tree for each of them. */
@@ -42,10 +42,10 @@ export interface Disks {
 export async function openEnvironment(
   hostCount: number,
   log: string,
-  { snapshot, install, sysvinit }: Disks = {},
+  { snapshot, install, sysvinit, ...system }: Disks = {},
 ): Promise<Environment> {
   const lab = await openLab(controllerAddress);
-  const blank = blankTrees(lab, Object.keys(addresses));
+  const blank = { ...blankTrees(lab, Object.keys(addresses)), ...system };
   const trees = sysvinit === undefined ? blank : withSysvinit(blank, Object.keys(addresses), sysvinit);
   await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
   const hosts = await makeNodes(lab, trees, addresses);
