@@ -98,7 +98,7 @@ function page() {
       `| \`${name}\` | ${meaning} | ${examples.map((each) => `\`${each}\``).join(" ")} |`,
   );
   const diagrams = drawnRules.map(
-    (name) => `### ${name}\n\n![Syntax diagram of the ${name} rule](../pictures/grammar/${name}.svg)`,
+    (name) => `### ${name}\n\n![Syntax diagram: ${name}](../pictures/grammar/${name}.svg)`,
   );
   return `# Grammar
 

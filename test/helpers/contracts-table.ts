@@ -31,13 +31,17 @@ export function contractsTable(daemons: readonly DaemonTarget[]): string {
       (checkContracts[code] ?? []).map((row) => ({ ...row, option: `\`${row.option}\``, code })),
     ),
   ];
-  const lines = rows
-    .map(({ option, of, others, need, code }) => `| ${option} | ${of} | ${others} | ${need} | \`${code}\` |`)
-    .sort();
+  // Settings with the same requirement share a row.
+  const settings = new Map<string, Set<string>>();
+  for (const { option, of, others, need, code } of rows) {
+    const requirement = `${of} | ${others} | ${need} | \`${code}\``;
+    settings.set(requirement, (settings.get(requirement) ?? new Set<string>()).add(option));
+  }
+  const lines = [...settings].map(([requirement, options]) => `| ${[...options].sort().join("; ")} | ${requirement} |`);
   return [
     "| setting | role | affected role | requirement | code |",
     "| --- | --- | --- | --- | --- |",
-    ...new Set(lines),
+    ...lines.sort(),
   ].join("\n");
 }
 
@@ -126,7 +130,7 @@ function comparisonWords({ must }: Comparison): string {
 
 function versions({ title, role, contracts }: DaemonTarget): Row[] {
   return (contracts.releases ?? []).map(({ since, until, of, accepts }) => ({
-    option: `${title} ${rangeWords(since, until)}`,
+    option: `${title} ${rangeWords(since, until)}`.trim(),
     of: titles[role],
     others: titles[of],
     need: acceptedWords(accepts),
@@ -141,7 +145,7 @@ function acceptedWords({ since, until, absentIn = [] }: VersionRange): string {
 }
 
 function rangeWords(since: string | undefined, until: string | undefined): string {
-  if (until === undefined) return `since ${since ?? ""}`;
+  if (until === undefined) return since === undefined ? "" : `since ${since}`;
   if (since === undefined) return `up to ${until}`;
   return since === until ? since : `${since} to ${until}`;
 }

@@ -1,23 +1,45 @@
 // Generates the tables of docs/reference/transitions.md and docs/reference/upgrade-notes.md.
 import type { TransitionRule } from "../../src/compiler/catalog/option.ts";
-import { formatJavaRange } from "../../src/compiler/model/java/java-runtime.ts";
 import { citationsIn } from "../../src/compiler/targets/citation.ts";
 import type { DaemonTarget } from "../../src/compiler/targets/target.ts";
+
+interface Row {
+  readonly daemon: string;
+  /** The change or the version. */
+  readonly subject: string;
+  readonly action: string;
+  readonly sources: readonly string[];
+}
+
+/** A section for each daemon, in which subjects with the same action share a row. */
+function tablesOf(columns: string, rows: readonly Row[]): string {
+  const sections = [...new Set(rows.map(({ daemon }) => daemon))].map((name) => {
+    const own = rows.filter(({ daemon }) => daemon === name);
+    const lines = [...new Set(own.map(({ action }) => action))].map((action) => {
+      const same = own.filter((row) => row.action === action);
+      const subjects = [...new Set(same.map(({ subject }) => subject))].join("; ");
+      return `| ${subjects} | ${action} | ${links([...new Set(same.flatMap(({ sources }) => sources))])} |`;
+    });
+    return [`## ${name}`, "", `| ${columns} | source |`, "| --- | --- | --- |", ...lines].join("\n");
+  });
+  return sections.join("\n\n");
+}
 
 /** Daemons that share a library have the same rows, which are listed once. */
 export function transitionsTable(daemons: readonly DaemonTarget[]): string {
   const rows = daemons.flatMap(({ title, options, variables }) => [
-    ...[...options.values()].flatMap(({ detours = [] }) => detours.map((rule) => row(title, rule))),
+    ...[...options.values()].flatMap(({ detours = [] }) => detours.map((rule) => rowOf(title, rule))),
     ...variables.flatMap(({ known }) =>
-      [...known.values()].flatMap(({ detours = [] }) => detours.map((rule) => row("Mesos and frameworks", rule))),
+      [...known.values()].flatMap(({ detours = [] }) => detours.map((rule) => rowOf("Mesos and frameworks", rule))),
     ),
   ]);
-  return ["| daemon | change | strategy | source |", "| --- | --- | --- | --- |", ...[...new Set(rows)].sort()].join(
-    "\n",
+  const sorted = rows.toSorted(
+    (a, b) => a.daemon.localeCompare(b.daemon, "en") || a.subject.localeCompare(b.subject, "en"),
   );
+  return tablesOf("change | strategy", sorted);
 }
 
-function row(daemon: string, { title, rounds = [], first, apart, stops, sources }: TransitionRule): string {
+function rowOf(daemon: string, { title, rounds = [], first, apart, stops, sources }: TransitionRule): Row {
   const phases = rounds.map(({ settings, keeps = [], result, until }) => {
     const own = Object.entries(settings).map(([name, value]) => `\`${name.replace(/^environment /, "")} = ${value}\``);
     const kept = keeps.length === 0 ? [] : [`the previous ${keeps.map((name) => `\`${name}\``).join(", ")}`];
@@ -37,27 +59,21 @@ function row(daemon: string, { title, rounds = [], first, apart, stops, sources 
       ? []
       : [first.replaceAll("{before}", "the current version").replaceAll("{after}", "the new version")]),
   ];
-  return `| ${[daemon, title, strategy.join("; then "), links(sources)].join(" | ")} |`;
+  return { daemon, subject: title, action: strategy.join("; then "), sources };
 }
 
-/** The manual actions that each version requires. */
+/** The manual actions that each version requires, apart from Java, which has its own table. */
 export function upgradesTable(daemons: readonly DaemonTarget[]): string {
-  const rows = daemons.flatMap(({ title, rollout, java }) => [
-    ...java.flatMap((facts) => {
-      const { since, sources } = facts;
-      return since === undefined
-        ? []
-        : `| ${[title, since, `use ${formatJavaRange(facts)}`, links(sources)].join(" | ")} |`;
-    }),
+  const rows = daemons.flatMap(({ title: daemon, rollout }) => [
     ...(rollout.needs ?? []).map(({ program, release, comesWith, since = "", sources }) => {
       const where = comesWith === undefined ? "" : " on hosts without masters and agents";
-      return `| ${[title, since, `install ${program} ${release} or newer first${where}`, links(sources)].join(" | ")} |`;
+      return { daemon, subject: since, action: `install ${program} ${release} or newer first${where}`, sources };
     }),
     ...(rollout.outside ?? []).flatMap(({ since, text, sources = [] }) =>
-      since === undefined ? [] : [`| ${[title, since, text, links(sources)].join(" | ")} |`],
+      since === undefined ? [] : [{ daemon, subject: since, action: text, sources }],
     ),
   ]);
-  return ["| daemon | since | action | source |", "| --- | --- | --- | --- |", ...rows].join("\n");
+  return tablesOf("since | action", rows);
 }
 
 function links(sources: readonly string[]): string {
