@@ -1,5 +1,6 @@
 // Builds the package into dist/: the command line with V8's code cache, the library for Node.js and for browsers, and the schemas.
-// docs/reference/performance.md lists what each optimization saves.
+// In `check`, compiling YAML to JSON and V8's code cache each save about 270 ms, and minification, the separate bundle and lazy imports
+// 10 to 20 ms each. Precompiled templates save 90 ms in `compile`.
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";

@@ -1,4 +1,4 @@
-// The rsync and tar commands in docs/rollout.md copy exactly the compiled files to a host.
+// The rsync and tar commands in docs/reference/manual-deployment.md copy exactly the compiled files to a host.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { follow, shellIn, type Shell } from "../../../helpers/manual.ts";
@@ -51,14 +51,19 @@ function project(): { readonly local: Shell; readonly withHost: Shell } {
 describe.skipIf(lacks("rsync", "namespaces"))("the files of a node", () => {
   test("are copied with tar", async () => {
     const { local, withHost } = project();
-    await follow("docs/rollout.md#deploy-manually: mesosc compile cluster.mesos -o out/ --format tar", local);
-    expect(await follow("docs/rollout.md#deploy-manually: ssh", withHost)).toBe(copied);
+    await follow(
+      "docs/reference/manual-deployment.md#manual-deployment: mesosc compile cluster.mesos -o out/ --format tar",
+      local,
+    );
+    expect(await follow("docs/reference/manual-deployment.md#manual-deployment: ssh", withHost)).toBe(copied);
   });
 
   test("are copied with rsync", async () => {
     const { local, withHost } = project();
-    await follow("docs/rollout.md#deploy-manually: mesosc compile cluster.mesos -o out/", local);
+    await follow("docs/reference/manual-deployment.md#manual-deployment: mesosc compile cluster.mesos -o out/", local);
     const values = { "root@m1:/": '"$root/"' };
-    expect(await follow("docs/rollout.md#deploy-manually: (cd", withHost, { values })).toBe(copied);
+    expect(await follow("docs/reference/manual-deployment.md#manual-deployment: (cd", withHost, { values })).toBe(
+      copied,
+    );
   });
 });
