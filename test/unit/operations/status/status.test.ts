@@ -397,9 +397,10 @@ test("warns about hosts that were unreachable when they were removed", () => {
 
 test("warns about a deployed service that the cluster file lacks", () => {
   const source = "cluster c { os = debian12 }\nnode z[1..2] at 10.0.0.[1..2]\nensemble a on z1\n";
-  const [before, after] = [`${source}ensemble b on z2`, source].map((text) => analysisOf(text).checked!);
-  expect(printPendingRemovals(recordOf(before!), after!, plain)).toContain("lacks zookeeper on z2, which may still be");
-  expect(printPendingRemovals(recordOf(after!), before!, plain)).toBe("");
+  const [before, after] = [`${source}ensemble b on z2`, source].map((text) => analysisOf(text).checked);
+  if (before === undefined || after === undefined) throw new Error("the cluster files have errors");
+  expect(printPendingRemovals(recordOf(before), after, plain)).toContain("lacks zookeeper on z2, which may still be");
+  expect(printPendingRemovals(recordOf(after), before, plain)).toBe("");
 });
 
 test("draws the running cluster", async () => {
