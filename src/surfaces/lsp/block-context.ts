@@ -27,6 +27,9 @@ export type Surroundings = ReturnType<typeof surroundingsOf>;
 
 export interface BlockContext extends Surroundings {
   readonly declaration: DeclarationSyntax;
+  /** The syntax at the position, outermost first. */
+  readonly path: readonly Syntax[];
+  readonly leaf: Syntax;
 }
 
 /** The declaration around a position, and the innermost syntax of each kind in it. */

@@ -122,10 +122,8 @@ function stringAt(token: Token, offset: number): StringCursor | undefined {
   const isClosed = [String, MultilineString, OtherQuoted].some((type) => isOf(token, type));
   const start = token.startOffset + quotes;
   if (offset < start || offset > endOf(token) - (isClosed ? quotes : 0)) return undefined;
-  const [text, rest] = [
-    token.image.slice(quotes, offset - token.startOffset),
-    token.image.slice(offset - token.startOffset),
-  ];
+  const text = token.image.slice(quotes, offset - token.startOffset);
+  const rest = token.image.slice(offset - token.startOffset);
   return { text, rest: isClosed ? rest.slice(0, -quotes) : "", start };
 }
 
@@ -163,10 +161,8 @@ function expectedIn(parent: Syntax | undefined, item: Syntax | undefined, before
     case "call":
       return isOpen ? "value" : "nothing";
     case "framework":
-      if (item !== undefined && parent.target === item) return "framework";
-      return isOpen ? "nothing" : "clause";
     case "client":
-      if (item !== undefined && parent.target === item) return "product";
+      if (item !== undefined && parent.target === item) return parent.kind === "client" ? "product" : "framework";
       return isOpen ? "nothing" : "clause";
     case "block":
       return "nothing";

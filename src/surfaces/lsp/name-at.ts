@@ -1,4 +1,5 @@
 // Resolves names: where they are declared, and where they are used.
+import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
@@ -124,6 +125,13 @@ function prefixLength({ source, start }: Span): number {
 export function namesIn(pattern: string): readonly string[] {
   const expansion = expandPattern(pattern);
   return "names" in expansion ? expansion.names : [];
+}
+
+/** Tests whether a term of a selector, which can be a pattern and a glob, selects a name. */
+export function termMatcher(term: string): (name: string) => boolean {
+  const names = new Set(namesIn(term));
+  const globs = isGlob(term) ? [...names].map(compileGlob) : [];
+  return (name) => names.has(name) || globs.some((glob) => glob(name));
 }
 
 export function findDeclared({ files }: Analysis, name: Span): DeclarationSyntax | undefined {

@@ -1,7 +1,9 @@
 // Builds the outline of a file for symbol lists.
 import { SymbolKind, type DocumentSymbol } from "vscode-languageserver";
+import { subjectOf } from "../../compiler/link/amend/heads.ts";
 import type { BlockItemSyntax, DeclarationSyntax } from "../../compiler/syntax/syntax.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
+import { itemsIn } from "./amended-items.ts";
 import { keywordAt } from "./block-context.ts";
 import { rangeOf } from "./positions.ts";
 
@@ -20,8 +22,7 @@ const kinds: Readonly<Record<Exclude<DeclarationSyntax["kind"], "unknown-declara
 
 export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undefined {
   if (declaration.kind === "unknown-declaration") return undefined;
-  const name = titleSpan(declaration);
-  const block = "block" in declaration ? declaration.block : undefined;
+  const name = (declaration.kind === "include" ? declaration.path : subjectOf(declaration))?.span;
   const keyword = `${declaration.modifier?.text ?? ""} ${declaration.kind}`.trimStart();
   return {
     name: name === undefined ? keyword : `${keyword} ${spanText(name).replace(/^"|"$/g, "")}`,
@@ -29,24 +30,8 @@ export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undef
     kind: kinds[declaration.kind],
     range: rangeOf(declaration.span),
     selectionRange: rangeOf(name ?? keywordAt(declaration) ?? declaration.span),
-    children: (block?.items ?? []).map(itemSymbol),
+    children: itemsIn(declaration).map(itemSymbol),
   };
-}
-
-function titleSpan(declaration: Exclude<DeclarationSyntax, { kind: "unknown-declaration" }>): Span | undefined {
-  switch (declaration.kind) {
-    case "include":
-      return declaration.path?.span;
-    case "node":
-      return declaration.pattern?.span;
-    case "masters":
-      return undefined;
-    case "framework":
-    case "client":
-      return (declaration.name ?? declaration.target)?.span;
-    default:
-      return declaration.name?.span;
-  }
 }
 
 function detailOf(declaration: DeclarationSyntax): string {
@@ -73,7 +58,7 @@ function itemSymbol(item: BlockItemSyntax): DocumentSymbol {
     kind: item.kind === "setting" ? SymbolKind.Property : SymbolKind.Module,
     range: rangeOf(item.span),
     selectionRange: rangeOf(name ?? item.span),
-    children: ("block" in item ? (item.block?.items ?? []) : []).map(itemSymbol),
+    children: itemsIn(item).map(itemSymbol),
   };
 }
 

@@ -1,7 +1,7 @@
 // Rewrites a selector term after nodes are renamed, so that it still selects the same nodes.
-import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
+import { isGlob } from "../../compiler/link/names/glob.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
-import { namesIn } from "./name-at.ts";
+import { namesIn, termMatcher } from "./name-at.ts";
 import { commonPattern } from "../../compiler/syntax/recovery.ts";
 
 export interface NewNames {
@@ -18,9 +18,9 @@ export function renameTerm(term: string, names: NewNames): string | undefined {
   const expansion = expandPattern(term);
   if ("problem" in expansion) return undefined;
   if (isGlob(term)) {
-    const selected = names.all.filter(matching(term)).map(renamed);
+    const selected = names.all.filter(termMatcher(term)).map(renamed);
     const others = names.all.map(renamed);
-    return candidatesOf(term, names).find((candidate) => sameItems(others.filter(matching(candidate)), selected));
+    return candidatesOf(term, names).find((candidate) => sameItems(others.filter(termMatcher(candidate)), selected));
   }
   const wanted = expansion.names.map(renamed);
   const candidates = [...candidatesOf(term, names), ...(wanted.length === 1 ? wanted : [commonPattern(wanted)])];
@@ -49,9 +49,4 @@ function sameItems(left: readonly string[], right: readonly string[]): boolean {
 function stemOf(pattern: string): string {
   const bracket = pattern.indexOf("[");
   return bracket < 0 ? pattern : pattern.slice(0, bracket);
-}
-
-function matching(glob: string): (name: string) => boolean {
-  const globs = namesIn(glob).map(compileGlob);
-  return (name) => globs.some((one) => one(name));
 }

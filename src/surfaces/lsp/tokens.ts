@@ -2,7 +2,7 @@
 import { Clause, endOf, isOf, tokenize } from "../../../grammar/tokens.ts";
 import type { FileSyntax, Syntax } from "../../compiler/syntax/syntax.ts";
 import { namedChildren, visit } from "../../compiler/syntax/walk.ts";
-import { partOf, type Span } from "../../compiler/text/source.ts";
+import { partOf, spanText, type Span } from "../../compiler/text/source.ts";
 import { nameIn } from "../../compiler/link/names/findings.ts";
 import { keywordAt } from "./block-context.ts";
 
@@ -111,10 +111,6 @@ function piecesOf(span: Span, parts: readonly Syntax[]): readonly Span[] {
 
 /** Editors don't support multi-line tokens. */
 function byLine({ span, ...rest }: SemanticToken): readonly SemanticToken[] {
-  const text = span.source.text.slice(span.start, span.end);
-  if (!/[\n\r]/.test(text)) return [{ span, ...rest }];
-  return [...text.matchAll(/[^\n\r]+/g)].map(({ index, 0: line }) => ({
-    span: { source: span.source, start: span.start + index, end: span.start + index + line.length },
-    ...rest,
-  }));
+  const lines = [...spanText(span).matchAll(/[^\n\r]+/g)];
+  return lines.map(({ index, 0: line }) => ({ span: partOf(span, index, index + line.length), ...rest }));
 }

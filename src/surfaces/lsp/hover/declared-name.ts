@@ -1,22 +1,16 @@
 // Hovers for names of nodes, groups, roles, clients and lets, and for `${…}`.
 import type { Cluster, Node } from "../../../compiler/model/cluster.ts";
-import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
-import type { DeclarationSyntax, LetSyntax, Syntax, WordSyntax } from "../../../compiler/syntax/syntax.ts";
+import type { DeclarationSyntax, LetSyntax, WordSyntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { clientOf, roleOf, type BlockContext } from "../block-context.ts";
 import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "./cluster-cards.ts";
-import { declaredNodes, findDeclared, namesIn, referencesAt, selectedNodes } from "../name-at.ts";
+import { declaredNodes, findDeclared, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 
-export function hoverName(
-  position: FilePosition,
-  leaf: Syntax,
-  path: readonly Syntax[],
-  context: BlockContext,
-): HoverText | undefined {
-  const { declaration } = context;
+export function hoverName(position: FilePosition, context: BlockContext): HoverText | undefined {
+  const { declaration, path, leaf } = context;
   const { analysis, offset, source } = position;
   const { cluster } = analysis;
   if (leaf.kind === "word" && path.at(-2)?.kind === "selector") return hoverTerm(position, leaf);
@@ -61,9 +55,8 @@ function declarationCard(declaration: DeclarationSyntax, analysis: Analysis): st
 }
 
 function nodesNamed(text: string, { nodes }: Cluster): readonly Node[] {
-  const names = new Set(namesIn(text));
-  const globs = isGlob(text) ? [...names].map(compileGlob) : [];
-  return nodes.filter(({ name }) => names.has(name) || globs.some((glob) => glob(name)));
+  const selects = termMatcher(text);
+  return nodes.filter(({ name }) => selects(name));
 }
 
 /** The declaration, and the value from the editor's settings if there is one. */

@@ -5,7 +5,6 @@ import { formatVersions, versionIntervals } from "../../../compiler/catalog/avai
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { sectionDocs } from "../../../compiler/link/values/language-settings.ts";
-import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { formatPosition } from "../../../compiler/generate/describe-origin.ts";
 import type { Member, Setting } from "../../../compiler/model/cluster.ts";
@@ -18,8 +17,8 @@ import type { FilePosition } from "../session.ts";
 import { keysIn, resourceCard } from "../suggest/keys.ts";
 import { languageValues } from "../suggest/values.ts";
 
-export function hoverKey(position: FilePosition, leaf: Syntax, context: BlockContext): HoverText | undefined {
-  const { declaration, section, setting } = context;
+export function hoverKey(position: FilePosition, context: BlockContext): HoverText | undefined {
+  const { declaration, section, setting, leaf } = context;
   if (leaf === section?.key) {
     const area = areaOf(section);
     return area === undefined ? undefined : { text: `**\`${area}\`**\n\n${sectionDocs[area]}`, span: leaf.span };
@@ -40,14 +39,11 @@ function settingsIn(member: Member, area: string | undefined): ReadonlyMap<strin
 }
 
 /** The key after `drop` in a block. Values are not shown, because they may be passwords. */
-export function hoverRemoval(
-  position: FilePosition,
-  path: readonly Syntax[],
-  context: BlockContext,
-): HoverText | undefined {
+export function hoverRemoval(position: FilePosition, context: BlockContext): HoverText | undefined {
+  const { declaration, path, leaf } = context;
   const removal = path.at(-2);
-  if (removal?.kind !== "removal" || removal.key === undefined || removal.key !== path.at(-1)) return undefined;
-  const dropped = counterparts(changedBy(position.analysis, context.declaration), path).at(-1);
+  if (removal?.kind !== "removal" || removal.key !== leaf) return undefined;
+  const dropped = counterparts(changedBy(position.analysis, declaration), path).at(-1);
   if (dropped === undefined) return undefined;
   const { text, span } = removal.key;
   const card = keyCard(position, text, context);
@@ -72,13 +68,9 @@ function keyCard(position: FilePosition, key: string, context: BlockContext): st
   return facts && optionCard(facts, target, version);
 }
 
-export function hoverField(
-  { analysis, offset }: FilePosition,
-  path: readonly Syntax[],
-  { declaration, narrowing, setting, section, entry }: BlockContext,
-): HoverText | undefined {
-  const leaf = path.at(-1);
-  if (entry === undefined || setting === undefined || section !== undefined || leaf === undefined) return undefined;
+export function hoverField({ analysis, offset }: FilePosition, context: BlockContext): HoverText | undefined {
+  const { declaration, narrowing, setting, section, entry, path, leaf } = context;
+  if (entry === undefined || setting === undefined || section !== undefined) return undefined;
   const active = daemonOf(analysis, declaration, narrowing);
   if (active === undefined) return undefined;
   const { target, version } = active;
@@ -104,11 +96,8 @@ export function hoverField(
   return { text, span: offset <= entry.key.span.end ? entry.key.span : leaf.span };
 }
 
-export function hoverValue(
-  position: FilePosition,
-  leaf: Syntax,
-  { declaration, setting, section, narrowing }: BlockContext,
-): HoverText | undefined {
+export function hoverValue(position: FilePosition, context: BlockContext): HoverText | undefined {
+  const { declaration, setting, section, narrowing, leaf } = context;
   if (setting?.value === undefined) return undefined;
   const { analysis } = position;
   if (areaOf(section) === "versions" && leaf.kind === "word") {

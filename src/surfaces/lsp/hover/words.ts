@@ -11,13 +11,10 @@ export function keywordCard({ form, summary }: Pick<WordDoc, "form" | "summary">
   return `\`${form}\`\n\n${summary}`;
 }
 
-export function hoverWord(
-  position: FilePosition,
-  path: readonly Syntax[],
-  context: BlockContext,
-): HoverText | undefined {
-  const [parent, leaf] = [path.at(-2), path.at(-1)];
-  if (leaf?.kind !== "word") return leaf !== undefined && "parts" in leaf ? undefined : hoverClause(position, path);
+export function hoverWord(position: FilePosition, context: BlockContext): HoverText | undefined {
+  const { path, leaf } = context;
+  const parent = path.at(-2);
+  if (leaf.kind !== "word") return "parts" in leaf ? undefined : hoverClause(position, path);
   const isFunction = parent?.kind === "call" && parent.callee === leaf;
   const isUnsetValue = leaf === context.setting?.value && isUnset(leaf) && canUnset(position, context);
   const doc = isFunction || isUnsetValue ? wordDoc(leaf.text) : undefined;

@@ -56,9 +56,9 @@ function commentRuns({ comments, span: { source } }: FileSyntax): readonly Span[
   const runs: Span[] = [];
   for (const { span } of comments) {
     const run = runs.at(-1);
-    if (run !== undefined && /^\r?\n?[ \t]*$/.test(source.text.slice(run.end, span.start))) {
-      runs[runs.length - 1] = { source, start: run.start, end: span.end };
-    } else runs.push(span);
+    if (run !== undefined && /^\r?\n?[ \t]*$/.test(source.text.slice(run.end, span.start)))
+      runs[runs.length - 1] = cover(run, span);
+    else runs.push(span);
   }
   return runs;
 }

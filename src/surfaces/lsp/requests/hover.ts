@@ -35,15 +35,15 @@ function hoverAt(position: FilePosition): HoverText | undefined {
   const leaf = path.at(-1);
   const { declaration, ...around } = surroundingsOf(path);
   if (leaf === undefined || declaration === undefined) return undefined;
-  const context = { declaration, ...around };
+  const context = { declaration, path, leaf, ...around };
   return (
     hoverKeyword(position, declaration) ??
-    hoverWord(position, path, context) ??
-    hoverName(position, leaf, path, context) ??
-    hoverKey(position, leaf, context) ??
-    hoverRemoval(position, path, context) ??
-    hoverField(position, path, context) ??
-    hoverValue(position, leaf, context)
+    hoverWord(position, context) ??
+    hoverName(position, context) ??
+    hoverKey(position, context) ??
+    hoverRemoval(position, context) ??
+    hoverField(position, context) ??
+    hoverValue(position, context)
   );
 }
 
@@ -68,10 +68,9 @@ function hoverKeyword(position: FilePosition, declaration: DeclarationSyntax): H
   }
   const keyword = keywordAt(declaration);
   if (keyword === undefined || position.offset < keyword.start || position.offset > keyword.end) return undefined;
-  const card = declaration.kind === "unknown-declaration" ? undefined : declarationDocs[declaration.kind];
-  if (card === undefined) return undefined;
+  if (declaration.kind === "unknown-declaration") return undefined;
   const role = roleOf(position.analysis, declaration);
-  const about = keywordCard(card);
+  const about = keywordCard(declarationDocs[declaration.kind]);
   const text = role === undefined ? about : `${roleCard(role)}\n\n---\n\n${about}`;
   return { text, span: keyword };
 }

@@ -4,19 +4,18 @@ import type { Node } from "../../../compiler/model/cluster.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { Suggestion, Suggestions } from "../completion-items.ts";
-import { declaredNodes, selectedNodes } from "../name-at.ts";
+import { declaredNodes, namesIn, selectedNodes } from "../name-at.ts";
 import { firstLine } from "../outline.ts";
 import type { FilePosition } from "../session.ts";
 import { applyAmendments } from "../../../compiler/link/amend/amendments.ts";
 import { visit } from "../../../compiler/syntax/walk.ts";
-import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 
 /** In larger clusters only patterns are suggested, not single nodes. */
 const maxNodes = 200;
 
 /** Suggests groups, node patterns and nodes for a selector, without groups that would create a cycle. */
 export function suggestTerms({ analysis }: FilePosition, declaration: DeclarationSyntax | undefined): Suggestions {
-  const cycle = cycleOf(analysis, declaration, "group");
+  const cycle = declaration?.kind === "group" ? dependentsOf(declaration, analysis) : new Set();
   const { cluster } = analysis;
   const nodes = cluster?.nodes ?? [];
   const patterns = declarationsOf(analysis).flatMap((declaration): Suggestions => {
@@ -50,7 +49,7 @@ export function suggestKinds({ analysis }: FilePosition): Suggestions {
 
 /** The lets that a declaration can refer to without creating a cycle. */
 export function letsOf(analysis: Analysis, declaration: DeclarationSyntax | undefined): Suggestions {
-  const cycle = cycleOf(analysis, declaration, "let");
+  const cycle = declaration?.kind === "let" ? dependentsOf(declaration, analysis) : new Set();
   return declarationsOf(analysis).flatMap((each): Suggestions => {
     if (each.kind !== "let" || each.name === undefined || cycle.has(each.name.text)) return [];
     const label = each.name.text;
@@ -62,15 +61,6 @@ function letValue({ definitions }: Analysis, name: string, written: ValueSyntax 
   const given = definitions.get(name);
   if (given !== undefined) return `${firstLine(given.span)} (from mesosc.definitions)`;
   return written === undefined ? "" : firstLine(written.span);
-}
-
-function cycleOf(
-  analysis: Analysis,
-  declaration: DeclarationSyntax | undefined,
-  kind: "let" | "group",
-): ReadonlySet<string> {
-  if (declaration?.kind !== kind) return new Set();
-  return dependentsOf(declaration, declarationsOf(analysis));
 }
 
 /** Suggests values for `zk` and `master`. The only ensemble is marked as the default if `path` is the default path. */
@@ -100,12 +90,9 @@ export function nodeKeys({ cluster }: Analysis): ReadonlyMap<string, string> {
 }
 
 /** The declaration's own name, and those of all variables (or groups) that refer to it directly or indirectly. */
-function dependentsOf(
-  declaration: LetSyntax | GroupSyntax,
-  declarations: readonly DeclarationSyntax[],
-): ReadonlySet<string> {
+function dependentsOf(declaration: LetSyntax | GroupSyntax, analysis: Analysis): ReadonlySet<string> {
   const dependents = new Set(declaration.name === undefined ? [] : [declaration.name.text]);
-  const others = declarations.flatMap((other) =>
+  const others = declarationsOf(analysis).flatMap((other) =>
     other.kind === declaration.kind && other !== declaration && other.name !== undefined
       ? [{ name: other.name.text, named: referencedNames(other) }]
       : [],
@@ -122,10 +109,7 @@ function referencedNames(declaration: DeclarationSyntax): readonly string[] {
   visit(declaration, (syntax, ancestors) => {
     if (syntax.kind === "let-reference") named.push(syntax.name);
     else if (syntax.kind === "interpolation") named.push(syntax.path);
-    else if (syntax.kind === "word" && ancestors.at(-1)?.kind === "selector") {
-      const expansion = expandPattern(syntax.text);
-      if ("names" in expansion) named.push(...expansion.names);
-    }
+    else if (syntax.kind === "word" && ancestors.at(-1)?.kind === "selector") named.push(...namesIn(syntax.text));
   });
   return named;
 }

@@ -101,7 +101,7 @@ function isEmpty({ start, end }: Span): boolean {
 }
 
 /** Inserts only the label, because the rest is already there. */
-function labelOnly(suggestion: Suggestion): Suggestion {
+export function labelOnly(suggestion: Suggestion): Suggestion {
   return { ...suggestion, snippet: literal(suggestion.label) };
 }
 

@@ -3,14 +3,15 @@ import { optionIn, type Option } from "../../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import {
   clientOptions,
+  isBuiltInSection,
   languageNames,
   languageOption,
   languageSetting,
+  resourceDocs,
+  sectionDocs,
   sectionOptions,
   sectionsIn,
   sectionsOf,
-  resourceDocs,
-  sectionDocs,
 } from "../../../compiler/link/values/language-settings.ts";
 import type { SectionArea } from "../../../compiler/link/values/blocks.ts";
 import { isLaunchName, launchOf } from "../../../compiler/model/launch.ts";
@@ -125,6 +126,13 @@ function keysOfSection(
   { analysis }: FilePosition,
   { declaration, narrowing }: Surroundings,
 ): Suggestions {
+  if (isBuiltInSection(area)) {
+    const member = daemonOf(analysis, declaration, narrowing)?.member;
+    const launch = member && (launchOf(member) ?? {});
+    return [...sectionOptions[area].values()]
+      .filter(({ name }) => launch === undefined || !isLaunchName(name) || name in launch)
+      .map((option) => ({ ...suggestOption(option), documentation: settingCard(option) }));
+  }
   switch (area) {
     case "environment": {
       const active = daemonOf(analysis, declaration, narrowing);
@@ -139,19 +147,6 @@ function keysOfSection(
       return [...daemons].map(([daemon, { defaultRelease }]) =>
         suggestKey(daemon, `default ${defaultRelease}`, daemonCard(analysis, daemon)),
       );
-    }
-    case "kerberos":
-    case "service":
-    case "backup":
-    case "software":
-    case "certificates":
-    case "ssh":
-    case "jvm": {
-      const member = daemonOf(analysis, declaration, narrowing)?.member;
-      const launch = member && (launchOf(member) ?? {});
-      return [...sectionOptions[area].values()]
-        .filter(({ name }) => launch === undefined || !isLaunchName(name) || name in launch)
-        .map((option) => ({ ...suggestOption(option), documentation: settingCard(option) }));
     }
     case "resources":
       return Object.entries(resourceDocs).map(([label, detail]) => suggestKey(label, detail, resourceCard(label)));

@@ -6,6 +6,7 @@ import type { Cursor, StringCursor } from "../cursor.ts";
 import type { FilePosition } from "../session.ts";
 import { pathOf } from "../documents.ts";
 import { letsOf, nodeKeys } from "./declared-names.ts";
+import { labelOnly } from "./fit.ts";
 import { suggestMapKeys } from "./nested-values.ts";
 import { optionAt, separatorAt, suggestWords } from "./values.ts";
 
@@ -55,10 +56,7 @@ export function suggestInString(
   }
   const whole = span(start, /^[^]*/);
   if (cursor.expected === "map-key") {
-    const keys = suggestMapKeys(position, cursor, optionAt(position, cursor)).map((key) => ({
-      ...key,
-      snippet: literal(key.label),
-    }));
+    const keys = suggestMapKeys(position, cursor, optionAt(position, cursor)).map(labelOnly);
     return { suggestions: keys, span: whole };
   }
   const isBegun = /(?<!\\)(?:\\\\)*\$$/.test(text);
