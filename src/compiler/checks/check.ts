@@ -29,6 +29,9 @@ export interface Finding extends Words {
   readonly otherFix?: Fix | undefined;
 }
 
+/** A finding whose location the caller adds. */
+export type Problem = Omit<Finding, "span">;
+
 /** Each check has its own file, named after its code. */
 interface Rule extends Omit<Code, "message" | "label" | "help"> {
   /**
@@ -76,10 +79,8 @@ export function declareCertificateCheck({
   checkFiles,
   ...rule
 }: Rule & { readonly checkFiles: Find<[Role, PemReader]> }): Check {
-  const check = makeCheck(rule, ({ roles }, _, pem) =>
-    pem === undefined ? [] : inEachRole(roles, (role) => checkFiles(role, pem)),
-  );
-  return { ...check, readsCertificates: true };
+  const run: Find<[Cluster, PemReader]> = ({ roles }, pem) => inEachRole(roles, (role) => checkFiles(role, pem));
+  return declareIssuedCheck({ ...rule, run });
 }
 
 /** Declares a check that compares certificates with the whole cluster. */

@@ -1,7 +1,7 @@
 // The lines of source under a diagnostic, with carets and labels.
 import { maskValues } from "../../support/json.ts";
 import { memoize } from "../../support/memoize.ts";
-import { lineStart, position } from "../text/line-column.ts";
+import { lineAt, lineStart, position } from "../text/line-column.ts";
 import type { Source, Span } from "../text/source.ts";
 import { drawLine, type Range, type DrawnLine } from "./drawn-line.ts";
 import { visible } from "./visible.ts";
@@ -67,12 +67,9 @@ function lineOffset(line: Line, offset: number): number {
 
 /** The range of a line, without its line ending or byte order mark. */
 function lineNumbered(source: Source, number: number): Line {
-  const { text } = source;
-  const start = lineStart(source, number);
-  let end = lineStart(source, number + 1);
-  if (end > start && text[end - 1] === "\n") end--;
-  if (end > start && text[end - 1] === "\r") end--;
-  return { number, start: start === 0 && text.startsWith("\ufeff") ? 1 : start, end };
+  const first = lineStart(source, number);
+  const start = first === 0 && source.text.startsWith("\ufeff") ? 1 : first;
+  return { number, start, end: start + lineAt(source, number).length };
 }
 
 /** Sorts the lines. Where only one line would be omitted, shows it, because a gap takes the same space. */
@@ -130,9 +127,7 @@ function underline(marks: readonly Mark[], width: number, paints: MarkColors): s
 
 function labelRows(marks: readonly Mark[], paints: MarkColors): string[] {
   const rows = marks.length > 0 ? [stems(marks, paints)] : [];
-  for (let index = marks.length - 1; index >= 0; index--) {
-    const mark = marks[index];
-    if (mark === undefined) break;
+  for (const [index, mark] of [...marks.entries()].reverse()) {
     const others = marks.slice(0, index).filter((other) => other.start < mark.start);
     const before = stems(others, paints);
     const indent = " ".repeat(mark.start - (others.at(-1)?.start ?? -1) - 1);

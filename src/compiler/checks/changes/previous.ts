@@ -46,25 +46,13 @@ export function movedState(member: Member, before: ServiceRecord) {
   const { stateDirectories, statePaths, rollout } = member.role.target;
   for (const option of [...stateDirectories, ...statePaths]) {
     // Some state, such as ZooKeeper's transaction log, has its own directory only if the option is set.
-    const instead = rollout.data?.[option]?.unset;
-    const names = instead === undefined ? [option] : [option, instead];
-    if (names.some((name) => member.invalidOptions.has(name))) continue;
-    const from = firstValue(names, (name) => previousValue(before, member, name));
-    const to = firstValue(names, (name) => optionValue(member, name));
+    const instead = rollout.data?.[option]?.unset ?? option;
+    if (member.invalidOptions.has(option) || member.invalidOptions.has(instead)) continue;
+    const from = previousValue(before, member, option) ?? previousValue(before, member, instead);
+    const to = optionValue(member, option) ?? optionValue(member, instead);
     if (from === undefined || from === to || isUnknownText(from) || isUnknownText(to)) continue;
     const location = locationOf(from);
     if (to === undefined || location !== locationOf(to)) return { option, from: location };
-  }
-  return undefined;
-}
-
-function firstValue(
-  names: readonly string[],
-  valueOf: (name: string) => RecordValue | undefined,
-): RecordValue | undefined {
-  for (const name of names) {
-    const value = valueOf(name);
-    if (value !== undefined) return value;
   }
   return undefined;
 }

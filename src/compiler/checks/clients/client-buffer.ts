@@ -1,5 +1,4 @@
 // client-buffer: a client whose `jute.maxbuffer` differs from its ensemble's.
-import type { Member } from "../../model/cluster.ts";
 import { effectiveValue, numericValue } from "../../model/member-settings.ts";
 import { bufferProperty } from "../../model/service-settings.ts";
 import { declareCheck, type Finding } from "../check.ts";
@@ -30,7 +29,7 @@ function* differentBuffer({ client, zk: { maxBuffer }, ensemble, product }: Sess
   }
   // ZooKeeper's default is one byte less than 1MB.
   const limit = ensemble.members
-    .flatMap((member) => limitOf(member) ?? [])
+    .flatMap((member) => bufferProperty(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer")) ?? [])
     .find((bytes) => Math.abs(bytes - value) > 1);
   if (limit === undefined) return;
   const words =
@@ -46,8 +45,4 @@ function* differentBuffer({ client, zk: { maxBuffer }, ensemble, product }: Sess
           help: `set \`jute.maxbuffer = ${value}\` in the ensemble, or remove \`max_buffer\``,
         };
   yield { span, ...words, related: relatedSetting(ensemble, ["jute.maxbuffer"], "the servers' limit") };
-}
-
-function limitOf(member: Member): number | undefined {
-  return bufferProperty(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer"));
 }

@@ -3,7 +3,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { endpointOf } from "../../model/clients/client-access.ts";
 import { tlsVersionsOf } from "../../model/clients/client-tls.ts";
 import type { Ensemble, Member } from "../../model/cluster.ts";
-import { declareCheck, type Finding } from "../check.ts";
+import { declareCheck, type Problem } from "../check.ts";
 import { eitherOf, inEachSession, relatedSetting, upgradeAdvice, type Session } from "./client-sessions.ts";
 
 export default declareCheck({
@@ -26,8 +26,6 @@ client kafka at 10.31.0.0/24 { tls = true }
     return finding === undefined ? [] : [{ span: session.zk.tls?.span ?? session.client.span, ...finding }];
   }),
 });
-
-type Problem = Omit<Finding, "span">;
 
 /** The voters without a TLS port, or without a plaintext port. */
 function withoutPort({ servers }: Ensemble, tls: boolean): readonly Member[] {

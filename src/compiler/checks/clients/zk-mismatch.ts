@@ -125,10 +125,7 @@ function fixFor(setting: Setting, instead: string | undefined): Fix | undefined 
 /** The URL that most members use. */
 function mostCommon(uses: readonly ZkUse[]): ZkUse | undefined {
   const withPath = uses.filter(({ path }) => path !== undefined);
-  return withPath.reduce<ZkUse | undefined>(
-    (most, use) => (most === undefined || use.members.length > most.members.length ? use : most),
-    undefined,
-  );
+  return withPath.sort((left, right) => right.members.length - left.members.length)[0];
 }
 
 function required<T extends object>(server: T): T & { readonly required: true } {

@@ -8,7 +8,7 @@ import { writtenProperties, type WrittenProperty } from "../../model/java/system
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
-import { declareCheck, type Finding } from "../check.ts";
+import { declareCheck, type Problem } from "../check.ts";
 
 export default declareCheck({
   code: "jvm-mismatch",
@@ -45,8 +45,6 @@ ensemble main on z[1..3] { jvm { options = ["-Djava.net.preferIPv4Stack=true"] }
 });
 
 /** The message follows the name of the property. */
-type Problem = Omit<Finding, "span">;
-
 function findProblem(written: WrittenProperty, member: Member, cluster: Cluster): Problem | undefined {
   const { property, value } = written;
   if (property === "java.net.preferIPv4Stack") return value.toLowerCase() === "true" ? needsIPv6(member) : undefined;

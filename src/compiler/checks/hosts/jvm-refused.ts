@@ -21,7 +21,7 @@ import { daemonTitle } from "../../model/role-title.ts";
 import { jvmArguments } from "../../model/service-settings.ts";
 import { isKnown, matches } from "../../../support/secret.ts";
 import { itemSpan, settingSpan } from "../../model/spans.ts";
-import { declareRoleCheck, type Finding } from "../check.ts";
+import { declareRoleCheck, type Finding, type Problem } from "../check.ts";
 
 export default declareRoleCheck({
   code: "jvm-refused",
@@ -57,7 +57,6 @@ ensemble main on m[1..3] { jvm { heap = 512MB  options = ["-Xms1g"] } }
   },
 });
 
-type Problem = Omit<Finding, "span">;
 type Assignments = ReadonlyMap<string, JvmAssignment>;
 
 /** Problems among the options from all sources, including the start script. */

@@ -2,7 +2,7 @@
 import { pluralize } from "../../diagnostics/wording.ts";
 import { type Member, settingOf } from "../../model/cluster.ts";
 import { hasTrait } from "../../model/abilities.ts";
-import { type Finding, declareRoleCheck } from "../check.ts";
+import { declareRoleCheck, type Problem } from "../check.ts";
 import { wordsOf, writtenSettings } from "../../model/member-settings.ts";
 
 export default declareRoleCheck({
@@ -33,7 +33,7 @@ agents on a* {
   },
 });
 
-function mismatchIn(member: Member): Omit<Finding, "span"> | undefined {
+function mismatchIn(member: Member): Problem | undefined {
   const isUnknown = ["resources", "nvidia_gpu_devices"].some((key) => member.invalidOptions.has(key));
   if (isUnknown || !hasTrait(member, "counts-gpus")) return undefined;
   if (!wordsOf(settingOf(member, "isolation")?.value).includes("gpu/nvidia")) return undefined;

@@ -7,7 +7,7 @@ import { layoutOf } from "../../model/layout-of.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { isKnown, matches } from "../../../support/secret.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
-import { type Finding, declareRoleCheck } from "../check.ts";
+import { declareRoleCheck, type Problem } from "../check.ts";
 
 /** Read-only variables, which make the start script exit, and variables that bash overwrites. */
 const bashVariables = new Set(
@@ -44,7 +44,7 @@ masters on m[1..3] { environment { MESOS_QUORUM = 2 } }
 
 const useBlock = "set options in the role's block, not in `environment`";
 
-function problemWith({ name, text }: EnvironmentVariable, member: Member): Omit<Finding, "span"> | undefined {
+function problemWith({ name, text }: EnvironmentVariable, member: Member): Problem | undefined {
   const { target } = member.role;
   const daemon = daemonTitle(member);
   if (bashVariables.has(name)) {

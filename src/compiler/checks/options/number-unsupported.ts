@@ -10,7 +10,7 @@ import { daemonTitle } from "../../model/role-title.ts";
 import { writtenKey } from "../../model/spans.ts";
 import { serverTiming } from "../../model/timing.ts";
 import { type MemberSetting, variablesWith } from "./cautions.ts";
-import { type Finding, declareRoleCheck } from "../check.ts";
+import { declareRoleCheck, type Problem } from "../check.ts";
 
 export default declareRoleCheck({
   code: "number-unsupported",
@@ -30,8 +30,6 @@ framework marathon on m[1..2] { task_launch_timeout = 0 }
     }
   },
 });
-
-type Problem = Omit<Finding, "span">;
 
 /** The explicit settings and variables that have a range. */
 function* numbersOf(role: Role): Generator<MemberSetting> {

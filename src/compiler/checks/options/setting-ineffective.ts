@@ -12,7 +12,7 @@ import type { Member, Role } from "../../model/cluster.ts";
 import { defaultLaunch, launchNames, launchOf, launchPackaging, launchSetting } from "../../model/launch.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { cautionsOf } from "./cautions.ts";
-import { unreadProperties } from "./unread-properties.ts";
+import { noEffect, unreadProperties } from "./unread-properties.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { wordsOf } from "../../model/member-settings.ts";
@@ -34,16 +34,9 @@ framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
                                              ^^^^^^^^^^^^^^^^^^^^^ no effect`,
   good: [':25"', ':25"  mail_from = "chronos@example.com"'],
   *checkRole(role) {
-    for (const { setting, member, caution, span } of firstOfEach(
-      cautionsOf(role, "ineffective"),
-      (each) => each.setting,
-    )) {
-      yield {
-        span,
-        message: `${writtenKey(setting)} has no effect on ${memberTitle(member)}: ${caution.why}`,
-        label: "no effect",
-      };
-    }
+    const cautions = firstOfEach(cautionsOf(role, "ineffective"), ({ setting }) => setting);
+    for (const { setting, member, caution, span } of cautions)
+      yield noEffect(span, writtenKey(setting), member, caution.why);
     yield* ignoredProperties(role);
     for (const member of membersWithJvmOptions(role)) {
       yield* overriddenJvmOptions(member);
@@ -105,15 +98,10 @@ function* overriddenJvmOptions(member: Member): Generator<Finding> {
     if (option.span === undefined || winner === undefined) continue;
     if (winner.name === option.name && winner.value === option.value) continue;
     // The value of a system property may be confidential.
-    const [name, other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
+    const [name = "", other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
     const cause = winner.source === option.source ? `a later ${other}` : `${other} from ${winner.source}`;
     const subject = option.source === "`options`" ? name : `${name} from ${option.source}`;
-    yield {
-      span: option.span,
-      message: `${subject} has no effect on ${memberTitle(member)}: ${cause} takes precedence`,
-      label: "no effect",
-      help: adviceFor(winner),
-    };
+    yield { ...noEffect(option.span, subject, member, `${cause} takes precedence`), help: adviceFor(winner) };
   }
 }
 
@@ -143,10 +131,6 @@ function* ignoredServiceSettings(member: Member): Generator<Finding> {
     const isRoot = serviceUser(member, layout) === "root";
     if ((asRoot === true && !isRoot) || (setting === "user" && isRoot)) continue;
     if (below !== undefined && Number(member.service.get(setting)?.text) >= below) continue;
-    yield {
-      span: origin.span,
-      message: `${setting} has no effect on ${memberTitle(member)}: ${why}`,
-      label: "no effect",
-    };
+    yield noEffect(origin.span, setting, member, why);
   }
 }

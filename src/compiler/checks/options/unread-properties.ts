@@ -11,16 +11,18 @@ import {
 } from "../../model/java/system-properties.ts";
 import { daemonTitle, memberTitle } from "../../model/role-title.ts";
 import { isPassed } from "../../model/secret-settings.ts";
+import type { Span } from "../../text/source.ts";
 import type { Finding } from "../check.ts";
 
 export function* unreadProperties(member: Member): Generator<Finding> {
   for (const written of writtenProperties(member)) {
-    const { name, span } = written;
     const cause = causeOf(written, member);
-    if (cause === undefined) continue;
-    const message = `${name} has no effect on ${memberTitle(member)}: ${cause.reason}`;
-    yield { span, message, label: "no effect", help: cause.help };
+    if (cause !== undefined) yield { ...noEffect(written.span, written.name, member, cause.reason), help: cause.help };
   }
+}
+
+export function noEffect(span: Span, subject: string, member: Member, reason: string): Finding {
+  return { span, message: `${subject} has no effect on ${memberTitle(member)}: ${reason}`, label: "no effect" };
 }
 
 interface Cause {

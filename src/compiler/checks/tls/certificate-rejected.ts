@@ -1,6 +1,7 @@
 // certificate-rejected: a certificate that peers reject, or that expires soon.
 import { formatList } from "../../diagnostics/wording.ts";
-import { settingOf, type Member, type Node } from "../../model/cluster.ts";
+import { settingOf, type Member } from "../../model/cluster.ts";
+import { nodeHost } from "../../model/network/destinations.ts";
 import { nodeNames } from "../../model/role-title.ts";
 import type { Certificate } from "../../../support/pem.ts";
 import {
@@ -61,8 +62,8 @@ function* variableProblems({ member, certificate }: VariableFiles, now: number):
   if (own === undefined) return;
   const common = { file: "certificate", of: "the certificate for", severity: "warning" } as const;
   for (const problem of validityProblems(own, now, common.of)) yield { ...problem, ...common };
-  if (isFor(own, member.node)) return;
-  const owner = member.role.members.find((other) => isFor(own, other.node));
+  if (isFor(own, member)) return;
+  const owner = member.role.members.find((other) => isFor(own, other));
   if (owner === undefined) return;
   const help = 'give each node its own certificate with `file("${node.name}.crt")`';
   yield { ...common, message: `belongs to ${owner.node.name}`, help, isOutdated: true };
@@ -83,9 +84,8 @@ export function formatDate(time: string): string {
 
 function* addressProblems(own: Certificate, { facts, member }: CertificateFile): Generator<Problem> {
   const { node, role } = member;
-  const isVerified = verifiesAddress(facts, member);
-  if (!isVerified) return;
-  if (isFor(own, node)) {
+  if (!verifiesAddress(facts, member)) return;
+  if (isFor(own, member)) {
     const needsIp = facts.verifiedByIp !== undefined && applies(facts.verifiedByIp, member) && role.members.length > 1;
     if (!needsIp || own.subjectAltName?.includes("IP Address:") === true) return;
     const message = "has no IP address, which the other servers verify in FIPS mode";
@@ -93,10 +93,10 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
     yield { of: "the certificate for", message, help, severity: "warning" };
     return;
   }
-  const owner = role.members.find((other) => isFor(own, other.node));
+  const owner = role.members.find((other) => isFor(own, other));
   const { subject, subjectAltName = subject } = own;
   const names = subjectAltName.split(/,\s|\n/).map((name) => name.replace(/^[\w ]+[:=]/, ""));
-  const address = addressOf(node);
+  const address = nodeHost(member);
   const isByName = node.address?.kind === "name" || node.address === undefined;
   // ZooKeeper also accepts a match after a forward or reverse DNS lookup.
   const mayResolve =
@@ -111,12 +111,9 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
   };
 }
 
-function addressOf({ address, name }: Node): string {
-  return address?.text ?? name;
-}
-
-function isFor(certificate: Certificate, node: Node): boolean {
-  const address = addressOf(node);
+function isFor(certificate: Certificate, member: Member): boolean {
+  const { node } = member;
+  const address = nodeHost(member);
   const isIp = node.address !== undefined && node.address.kind !== "name";
   return (isIp && certificate.checkIP(address) !== undefined) || certificate.checkHost(address) !== undefined;
 }

@@ -9,7 +9,7 @@ import { effectiveAssignments, jvmCommandLine } from "../../model/java/jvm-comma
 import { effectiveText, writtenSettings } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { passedText } from "../../model/secret-settings.ts";
-import { declareRoleCheck, type Finding } from "../check.ts";
+import { declareRoleCheck, type Problem } from "../check.ts";
 import { keysWith } from "../../model/option-relations.ts";
 import { applies } from "../../model/conditions.ts";
 
@@ -42,8 +42,6 @@ ensemble main on m[1..3] {
     }
   },
 });
-
-type Problem = Omit<Finding, "span">;
 
 function findProblems(setting: Setting, member: Member): readonly Problem[] {
   const error = syntaxErrorIn(passedText(setting));

@@ -1,4 +1,5 @@
 // Prints diagnostics as SARIF 2.1.0, the format that code hosts import.
+import { groupBy } from "../../../support/group-by.ts";
 import type { Span } from "../../text/source.ts";
 import { version } from "../../../support/version.ts";
 import { exampleText, examplesOf } from "../examples.ts";
@@ -68,12 +69,9 @@ function withoutLinks(text: string): string {
 }
 
 function fixOf({ title, edits, safe }: NonNullable<Diagnostic["fix"]>): object {
-  const files = [...new Set(edits.map(({ span }) => span.source.uri))];
-  const artifactChanges = files.map((file) => ({
+  const artifactChanges = [...groupBy(edits, ({ span }) => span.source.uri)].map(([file, own]) => ({
     artifactLocation: { uri: uriOf(file) },
-    replacements: edits
-      .filter(({ span }) => span.source.uri === file)
-      .map(({ span, text }) => ({ deletedRegion: regionOf(span), insertedContent: { text } })),
+    replacements: own.map(({ span, text }) => ({ deletedRegion: regionOf(span), insertedContent: { text } })),
   }));
   return { description: { text: title }, artifactChanges, ...(safe === true && { properties: { safe } }) };
 }
