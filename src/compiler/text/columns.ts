@@ -33,3 +33,9 @@ export function wrapWords(text: string, fits: (line: string) => boolean): readon
 export function wrapText(paragraph: string, width = 80): string {
   return wrapWords(paragraph, (line) => line.length <= width).join("\n");
 }
+
+/** Separates the groups of lines with blank lines, and omits the empty groups. */
+export function paragraphs(all: readonly (readonly string[])[]): string {
+  const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
+  return texts.join("\n");
+}

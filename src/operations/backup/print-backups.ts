@@ -3,7 +3,7 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import { alignColumns } from "../../compiler/text/columns.ts";
+import { alignColumns, paragraphs } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formatAgo, formatSize } from "./amounts.ts";
 import type { BackupJson } from "./backup-json.ts";
@@ -13,10 +13,8 @@ export function printBackups({ services }: BackupsJson, palette: Palette): strin
   const tables = [...groupBy(services, ({ role }) => role).values()].map((alike) => table(alike, palette));
   const rows = services.flatMap((each) => summaryRows(each, palette));
   const isEmpty = services.some(({ schedule }) => schedule) && services.every(({ backups }) => backups?.length === 0);
-  return [...tables, alignColumns(rows), isEmpty ? ["To take a backup now, run `mesosc backups --take`."] : []]
-    .filter((lines) => lines.length > 0)
-    .map((lines) => `${lines.join("\n")}\n`)
-    .join("\n");
+  const advice = isEmpty ? ["To take a backup now, run `mesosc backups --take`."] : [];
+  return paragraphs([...tables, alignColumns(rows), advice]);
 }
 
 /** The newest backup is last, so it stays on the screen. */

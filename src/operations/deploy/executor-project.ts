@@ -109,7 +109,7 @@ export function executorProject(
 /** `render` compiles each template object once. */
 const templateOf = memoizeText((name) => memoizeText((text) => ({ name, text })));
 
-function outputFile(path: string, content: string): Output {
+export function outputFile(path: string, content: string): Output {
   return { kind: "file", path, mode: 0o644, content, secret: false };
 }
 

@@ -2,7 +2,8 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import { paragraphs, section, textTable } from "../plan/output/print-plan.ts";
+import { paragraphs } from "../../compiler/text/columns.ts";
+import { section, textTable } from "../plan/output/print-plan.ts";
 import type { PlanEvent } from "./apply-json.ts";
 import type { ReviewStep } from "./protocol.ts";
 

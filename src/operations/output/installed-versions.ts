@@ -55,7 +55,8 @@ export function saveInstalled(output: OutputLocation, installed: InstalledVersio
 
 /** Returns a warning, or "" if all versions are known. `plan` is the command line that compares with this record. */
 export function printUnknownVersions(record: ClusterRecord, { daemons }: Targets, plan: string): string {
-  const services = withUnknownVersion(record).filter(({ program }) => daemons.has(program));
+  const all = record.nodes.flatMap((node) => node.services);
+  const services = all.filter(({ release, program }) => release === undefined && daemons.has(program));
   if (services.length === 0) return "";
   const names = new Set(services.map(({ name }) => visible(name)));
   const flags = new Set(services.map(({ program }) => `--installed ${daemons.get(program)?.program ?? ""}=VERSION`));
@@ -63,8 +64,4 @@ export function printUnknownVersions(record: ClusterRecord, { daemons }: Targets
     `warning: the installed versions of ${formatList([...names])} are unknown, so the plan doesn't upgrade them\n` +
     `  to record the versions, run: ${visible(plan)} ${[...flags].join(" ")}\n`
   );
-}
-
-function withUnknownVersion({ nodes }: ClusterRecord): readonly ServiceRecord[] {
-  return nodes.flatMap(({ services }) => services.filter(({ release }) => release === undefined));
 }

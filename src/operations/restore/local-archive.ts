@@ -6,17 +6,15 @@ import { errnoOf } from "../../compiler/emit/system.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { metadataMember } from "../backup/metadata.ts";
+import type { Connection } from "./copies.ts";
 import { isPlainArchive, plainArchive } from "./plain-archive.ts";
 import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
-import { unknownName, UsageError, type Shell } from "../shell.ts";
-import type { SshSettings } from "../ssh/settings.ts";
-import { destinationOf, rootHelp, runOverSsh } from "../ssh/run-scripts.ts";
+import { unknownName, UsageError } from "../shell.ts";
+import { rootHelp, runOverSsh, scriptOn } from "../ssh/run-scripts.ts";
 import { lastLine } from "../ssh/failure.ts";
 
-interface Context {
+interface Context extends Connection {
   readonly cluster: Cluster;
-  readonly ssh: SshSettings;
-  readonly shell: Shell;
 }
 
 /** `operand` is a path or `NODE:PATH`. Calls `use` with an absolute path, and then deletes any copies. */
@@ -69,13 +67,8 @@ async function download(name: string, from: string, to: string, { cluster, ssh, 
     throw new UsageError(`${name}:${visible(from)}: the path must be absolute`, help);
   }
   writeFileSync(to, "");
-  const script = {
-    name,
-    destination: destinationOf(node),
-    interpreter: "sh",
-    script: `cat ${quoteShell(from)}`,
-    receive: (bytes: Buffer) => writeFileSync(to, bytes, { flag: "a" }),
-  } as const;
+  const receive = (bytes: Buffer): void => writeFileSync(to, bytes, { flag: "a" });
+  const script = { ...scriptOn(node, "sh", `cat ${quoteShell(from)}`), receive };
   const [result] = await runOverSsh([script], ssh, shell, "Fetching the archive");
   const failure = `cannot fetch the archive from ${name}`;
   if (result?.kind !== "output") throw new UsageError(`${failure}: ${result?.reason}`, result?.help);

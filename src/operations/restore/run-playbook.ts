@@ -12,7 +12,7 @@ import { inventoryVariables } from "../rollout/variables.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { acceptedPassword, canAnswerSudo } from "../ssh/sudo.ts";
-import { destinationOf, runOverSsh } from "../ssh/run-scripts.ts";
+import { runOverSsh, scriptOn } from "../ssh/run-scripts.ts";
 
 /** Returns the command that runs a playbook, and connects as mesosc does. Throws `UsageError` without Ansible. */
 export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefined, shell: Shell): readonly string[] {
@@ -42,12 +42,7 @@ export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefine
 /** Adds the sudo password to Ansible's environment. Verifies it first, because Ansible would try it on every host. */
 export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings, shell: Shell): Promise<Shell> {
   if (!canAnswerSudo(ssh, shell)) return shell;
-  const scripts = nodes.map((node) => ({
-    name: node.name,
-    destination: destinationOf(node),
-    interpreter: "sh" as const,
-    script: "true",
-  }));
+  const scripts = nodes.map((node) => scriptOn(node, "sh", "true"));
   await runOverSsh(scripts, ssh, shell, "Checking sudo");
   const password = await acceptedPassword(ssh);
   return password === undefined

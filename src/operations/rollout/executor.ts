@@ -5,6 +5,7 @@ import { delimiter, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { sshAdapter } from "../../compiler/workspace/builtin-targets.ts";
+import { tryTo } from "../../support/try-to.ts";
 import type {
   ActionEvent,
   EndEvent,
@@ -22,14 +23,7 @@ import { UsageError, type Shell } from "../shell.ts";
 
 export function findProgram(name: string, { environment, folder }: Shell): string | undefined {
   const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, name));
-  return paths.find((path) => {
-    try {
-      accessSync(path, constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
+  return paths.find((path) => tryTo(() => accessSync(path, constants.X_OK) ?? true));
 }
 
 const oldestMinor = 9;

@@ -38,6 +38,10 @@ export interface RemoteFailure extends Failure {
 
 export type RemoteResult = RemoteOutput | RemoteFailure;
 
+export function scriptOn(node: Node, interpreter: RemoteScript["interpreter"], script: Text): RemoteScript {
+  return { name: node.name, destination: destinationOf(node), interpreter, script };
+}
+
 /** Connects to the same address as the playbook's inventory. */
 export function destinationOf({ name, address }: Node): string {
   return address?.text ?? name;

@@ -10,6 +10,7 @@ import type { Targets } from "../../compiler/targets/target.ts";
 import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import { printDiagnostics } from "../../operations/output/print-diagnostics.ts";
 import type { Disk } from "../../support/disk.ts";
+import { memoizeText } from "../../support/memoize.ts";
 import { inputFile } from "./input-files.ts";
 import { unknownName, UsageError, type Shell } from "../../operations/shell.ts";
 import { definitionsOf, repeated, type Flags } from "./flags.ts";
@@ -61,12 +62,7 @@ export async function analyzeFile(shell: Shell, file: string, flags: Flags, more
 
 /** Reads each file once, so that an edit during a command doesn't affect its later analyses. */
 export function unchangingDisk(): Disk {
-  const texts = new Map<string, string>();
-  const cached = (method: "text" | "textOfAny") => (path: string) => {
-    const text = texts.get(`${method} ${path}`) ?? realDisk[method](path);
-    texts.set(`${method} ${path}`, text);
-    return text;
-  };
+  const cached = (method: "text" | "textOfAny") => memoizeText((path) => realDisk[method](path));
   return { ...realDisk, text: cached("text"), textOfAny: cached("textOfAny") };
 }
 

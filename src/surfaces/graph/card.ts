@@ -1,5 +1,7 @@
 // The parts that the cards of roles and clients have in common.
 import type { Role } from "../../compiler/model/cluster.ts";
+import { badges, badgesWidth } from "./marks.ts";
+import type { Card, DrawCard } from "./picture.ts";
 import { column, element, fonts, textLine, type Drawing } from "./svg.ts";
 import { textWidth, wrapText } from "./text-width.ts";
 
@@ -17,6 +19,15 @@ export function cardAround(lines: readonly Drawing[], width: number, role: Role 
       element("rect", { class: isOutside ? "card outside" : "card", x, y, width, height, rx: 6 }) +
       (role === undefined ? "" : element("path", { class: role.kind, d: bar(x, y) })) +
       content.draw(x + cardPadding, y + cardPadding - 2),
+  };
+}
+
+/** A card with its label, and with the badges of its findings on the top edge. */
+export function markedCard(box: Drawing, width: number, about: Card, card: DrawCard): Drawing {
+  const { findings = [] } = about;
+  return {
+    height: box.height,
+    draw: (x, y) => card(about, box.draw(x, y), badges(findings, x + width - badgesWidth(findings) - 6, y)),
   };
 }
 

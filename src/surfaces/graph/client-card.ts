@@ -4,8 +4,7 @@ import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
 import { clientAccess } from "../../compiler/model/clients/client-access.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
-import { cardAround, cardPadding, paragraph, titleLine } from "./card.ts";
-import { badges, badgesWidth } from "./marks.ts";
+import { cardAround, cardPadding, markedCard, paragraph, titleLine } from "./card.ts";
 import type { ClientView, DrawCard } from "./picture.ts";
 import { serviceName } from "./short-names.ts";
 import { labeled, type Drawing } from "./svg.ts";
@@ -21,16 +20,8 @@ export function clientCard(view: ClientView, cluster: Cluster, width: number, ca
     ...sessionFacts(client, cluster),
   ];
   const lines = [titleLine(title, client.version?.value ?? "", inner), ...facts.map((text) => paragraph(text, inner))];
-  const box = cardAround(lines, width, undefined);
-  return {
-    height: box.height,
-    draw: (x, y) =>
-      card(
-        { label: [title, ...facts].join("\n"), findings, span: client.span },
-        box.draw(x, y),
-        badges(findings, x + width - badgesWidth(findings) - 6, y),
-      ),
-  };
+  const about = { label: [title, ...facts].join("\n"), findings, span: client.span };
+  return markedCard(cardAround(lines, width, undefined), width, about, card);
 }
 
 /** `Solr`, `Kafka events`, `billing`. */

@@ -5,10 +5,10 @@ import { backupGroups, formatInterval } from "../../compiler/model/backup.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { destinationsOf } from "../../compiler/model/network/destinations.ts";
 import { portsOf } from "./arrows.ts";
-import { cardAround, cardPadding, paragraph, titleLine } from "./card.ts";
+import { cardAround, cardPadding, markedCard, paragraph, titleLine } from "./card.ts";
 import { securityFacts } from "./security.ts";
 import type { DrawCard, RoleView } from "./picture.ts";
-import { badges, badgesWidth, verdictLine } from "./marks.ts";
+import { verdictLine } from "./marks.ts";
 import { nodeNames, serviceName } from "./short-names.ts";
 import { textLine, type Drawing } from "./svg.ts";
 
@@ -16,29 +16,22 @@ export function roleCard(view: RoleView, cluster: Cluster, width: number, card: 
   const { role, tolerance, verdicts, connectsTo, findings } = view;
   const inner = width - 2 * cardPadding;
   const facts = [...factsOf(role, verdicts.length === 0), ...callbackFacts(role), ...securityFacts(role, cluster)];
+  const quorum = tolerance?.quorum === undefined ? [] : [`quorum ${tolerance.quorum} of ${tolerance.nodes.length}`];
   const lines = [
     titleLine(serviceName(role), role.members[0]?.release ?? "", inner),
-    ...(tolerance?.quorum === undefined ? [] : [quorumLine(tolerance.nodes.length, tolerance.quorum)]),
+    ...quorum.map((text): Drawing => ({ height: 16, draw: (x, y) => textLine(text, "text", x, y + 12) })),
     ...facts.map((text) => paragraph(text, inner)),
     ...verdicts.map((verdict) => verdictLine(verdict, inner)),
   ];
   const label = [
     serviceName(role),
     ...facts,
-    ...(tolerance?.quorum === undefined ? [] : [quorumText(tolerance.nodes.length, tolerance.quorum)]),
+    ...quorum,
     ...verdicts.map(({ text }) => text),
     ...(connectsTo.length === 0 ? [] : [`connects to ${formatList(connectsTo.map(serviceName))}`]),
   ].join("\n");
-  const box = cardAround(lines, width, role);
-  return {
-    height: box.height,
-    draw: (x, y) =>
-      card(
-        { label, nodes: role.members.map(({ node }) => node), findings, span: role.span },
-        box.draw(x, y),
-        badges(findings, x + width - badgesWidth(findings) - 6, y),
-      ),
-  };
+  const about = { label, nodes: role.members.map(({ node }) => node), findings, span: role.span };
+  return markedCard(cardAround(lines, width, role), width, about, card);
 }
 
 /** The role's observers and backups, and its nodes unless a verdict already names them. */
@@ -68,12 +61,4 @@ function backupFacts({ members }: Role): readonly string[] {
   return backupGroups(members, ({ everySeconds }) => formatInterval(everySeconds)).map(({ key, nodes }) =>
     nodes.length === members.length ? `backup every ${key}` : `backup every ${key}: ${nodeNames(nodes)}`,
   );
-}
-
-function quorumLine(voters: number, quorum: number): Drawing {
-  return { height: 16, draw: (x, y) => textLine(quorumText(voters, quorum), "text", x, y + 12) };
-}
-
-function quorumText(voters: number, quorum: number): string {
-  return `quorum ${quorum} of ${voters}`;
 }

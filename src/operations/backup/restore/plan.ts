@@ -61,7 +61,8 @@ export function planRestore(
   const groups = serviceGroups(cluster);
   const servers = groups.filter(({ role }) => role === ensemble).flatMap(serversOf);
   const steps = restoreSteps(ensemble);
-  const [first, last] = [steps.findIndex(hasDowntime) + 1, steps.findLastIndex(hasDowntime) + 1];
+  const downtimes = steps.map(({ hasDowntime }) => hasDowntime);
+  const [first, last] = [downtimes.indexOf(true) + 1, downtimes.lastIndexOf(true) + 1];
   return {
     ensemble: ensemble.name,
     backup,
@@ -105,10 +106,6 @@ function restoreSteps({ members }: Ensemble): readonly RestoreStep[] {
     },
     { action: "finish", nodes, text: "check that the ensemble is healthy, and record the restore", hasDowntime: false },
   ];
-}
-
-function hasDowntime(step: RestoreStep): boolean {
-  return step.hasDowntime;
 }
 
 function serversOf({ service, members }: ServiceGroup): readonly RestoredServer[] {

@@ -1,7 +1,7 @@
 // Prints the copies of an ensemble's data as text: the servers, a numbered list, and the advice.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { alignColumns } from "../../../compiler/text/columns.ts";
+import { alignColumns, paragraphs } from "../../../compiler/text/columns.ts";
 import { formatAgo } from "../amounts.ts";
 import type { CopiesJson, CopyJson } from "./copies-json.ts";
 
@@ -40,12 +40,11 @@ export function printCopies(json: CopiesJson, palette: Palette): string {
   const isPartial = health === "down" && hosts.some(({ state }) => state === "unreachable");
   const verdict = isPartial ? "is down on the hosts that can be read" : healths[health];
   const title = `Ensemble ${ensemble} in cluster ${cluster} ${unfinished ? "has an interrupted restore" : verdict}:`;
-  const paragraphs = [
+  return paragraphs([
     [palette.strong(title), ...alignColumns(servers).map((line) => `  ${line}`)],
     ...(copies.length === 0 ? [] : [[`  ${heading}`, ...list]]),
     advice.map((line, index) => (index === 0 ? palette.strong(visible(line)) : visible(line))),
-  ];
-  return paragraphs.map((each) => `${each.join("\n")}\n`).join("\n");
+  ]);
 }
 
 /** The source of an interrupted restore is from before that restore too, but is not outdated. */

@@ -2,7 +2,7 @@
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { alignColumns } from "../../../compiler/text/columns.ts";
+import { alignColumns, paragraphs } from "../../../compiler/text/columns.ts";
 import { formatAgo, formatSize } from "../amounts.ts";
 import type { RestoreJson } from "./restore-json.ts";
 
@@ -37,14 +37,10 @@ export function printRestore(restore: RestoreJson, palette: Palette, { precedesR
     ...(declared.length === 0 ? [] : ["Afterwards, for each declared client:", ...indented(declared)]),
     restore.otherClients,
   ];
-  const paragraphs = [
+  return paragraphs([
     [palette.strong(`Restore ensemble ${ensemble} in cluster ${cluster}:`), ...indented(alignColumns(facts))],
     ...(precedesReview ? [warnings, serviceLines] : [stepLines, [...warnings, restore.downtime], clientLines]),
-  ];
-  return paragraphs
-    .filter((lines) => lines.length > 0)
-    .map((lines) => `${lines.join("\n")}\n`)
-    .join("\n");
+  ]);
 }
 
 function loadingOf({ loadable, loadProblem }: RestoreJson["backup"]): string {

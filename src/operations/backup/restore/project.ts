@@ -1,6 +1,6 @@
 // Adds the playbook of a restore to the Ansible project of a cluster, whose inventory, scripts and state file it shares.
 import type { AnsibleParts } from "../../../compiler/emit/ansible.ts";
-import type { Output } from "../../../compiler/emit/output.ts";
+import { outputFile } from "../../deploy/executor-project.ts";
 import type { RestorePlan } from "./plan.ts";
 
 /** The playbook's name in the output directory. The next compile removes it. */
@@ -27,15 +27,9 @@ export function confirmation({ sha256 }: RestoreArchive): string {
 
 /** `project` is the result of `executorProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
 export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: RestoreArchive): AnsibleParts {
-  return { ...project, playbook: [...project.playbook, ...restoreFiles(plan, archive)] };
-}
-
-function restoreFiles(plan: RestorePlan, archive: RestoreArchive): readonly Output[] {
-  const files = {
-    [restorePlaybook]: playbookText(plan),
-    "restore.json": `${JSON.stringify({ ...plan, archive } satisfies RestoreFile, undefined, 1)}\n`,
-  };
-  return Object.entries(files).map(([path, content]) => ({ kind: "file", path, mode: 0o644, content, secret: false }));
+  const facts = `${JSON.stringify({ ...plan, archive } satisfies RestoreFile, undefined, 1)}\n`;
+  const files = [outputFile(restorePlaybook, playbookText(plan)), outputFile("restore.json", facts)];
+  return { ...project, playbook: [...project.playbook, ...files] };
 }
 
 /** As in targets/runtime/executor/mesosc_rollout/restore/undo.py. */
@@ -52,20 +46,10 @@ const undoSteps = [
 function playbookText({ ensemble, steps }: RestorePlan): string {
   const nodes = "lookup('mesosc', 'nodes')";
   const stepPlays = steps.map(({ text }, index) =>
-    play(
-      `Step ${String(index + 1)} of ${String(steps.length)}: ${text}`,
-      `query('mesosc', 'restore_hosts', ${String(index)})`,
-      task("Take the step", 'do: restore, step: "{{ mesosc_step }}"'),
-      `, mesosc_step: ${String(index)}`,
-    ),
+    stepPlay(`Step ${index + 1} of ${steps.length}: ${text}`, "restore", "restore_hosts", index),
   );
   const undoPlays = undoSteps.map((text, index) =>
-    play(
-      `If no server has started: ${text}`,
-      `query('mesosc', 'undo_hosts', ${String(index)})`,
-      task("Take the step", 'do: undo, step: "{{ mesosc_step }}"'),
-      `, mesosc_step: ${String(index)}`,
-    ),
+    stepPlay(`If no server has started: ${text}`, "undo", "undo_hosts", index),
   );
   return [
     `# Restores ensemble ${ensemble} from the archive in restore.json. \`mesosc restore\` writes and runs this playbook.\n`,
@@ -99,6 +83,11 @@ function playbookText({ ensemble, steps }: RestorePlan): string {
     ),
     play("Release the lock", nodes, imported("finish")),
   ].join("\n");
+}
+
+function stepPlay(name: string, action: string, hosts: string, index: number): string {
+  const tasks = task("Take the step", `do: ${action}, step: "{{ mesosc_step }}"`);
+  return play(name, `query('mesosc', '${hosts}', ${index})`, tasks, `, mesosc_step: ${index}`);
 }
 
 function play(name: string, hosts: string, tasks: string, variables = ""): string {

@@ -3,6 +3,7 @@ import { describe } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { codeCell, codeSpan, prose } from "../../../compiler/diagnostics/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
+import { paragraphs } from "../../../compiler/text/columns.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { abandonedDataText } from "../changes/abandoned-data.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";
@@ -142,11 +143,6 @@ function markdownTable(rows: readonly Row[]): Lines {
 /** Empty if there is no content. */
 export function section(heading: Lines, content: Lines): Lines {
   return content.length === 0 ? [] : [...heading, ...content];
-}
-
-export function paragraphs(all: readonly Lines[]): string {
-  const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
-  return texts.join("\n");
 }
 
 const unknownFilesNote =

@@ -24,9 +24,9 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import {
-  destinationOf,
   rootHelp,
   runOverSsh,
+  scriptOn,
   type RemoteResult,
   type RemoteScript,
 } from "../../../operations/ssh/run-scripts.ts";
@@ -58,7 +58,9 @@ export const backups: CliCommand = {
     const results = await runOverSsh(installations.map(listScript), ssh, shell, "Listing backups");
     const services = installations.flatMap((each, index) => (results[index] ? listed(each, results[index], ssh) : []));
 
-    const json = backupsJson(cluster.name, withoutSharedArchives(services, unselected(cluster, installations)));
+    const unselected = new Set(cluster.nodes.map(({ name }) => name));
+    for (const { member } of installations) unselected.delete(member.node.name);
+    const json = backupsJson(cluster.name, withoutSharedArchives(services, unselected));
     const isJson = single(flags, "format") === "json";
     shell.results.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printBackups(json, shell.results.palette));
     for (const [help, alike] of groupBy(services, (each) => each.help)) {
@@ -104,12 +106,6 @@ function servicesWithBackups(cluster: CheckedCluster, nodes: ReadonlySet<string>
   );
 }
 
-function unselected({ nodes }: CheckedCluster, listed: readonly Installation[]): ReadonlySet<string> {
-  const names = new Set(nodes.map(({ name }) => name));
-  for (const { member } of listed) names.delete(member.node.name);
-  return names;
-}
-
 /**
  * Prefers the host's own script, which has the deployed settings. A reinstalled host can have archives but no script, so it
  * runs the generated one, unless that contains a secret.
@@ -124,7 +120,7 @@ export MESOSC_BACKUP_NODES=all
 [ ! -e ${path} ] || exec bash ${path} list
 set -- list
 ${fallback}`;
-  return { name: member.node.name, destination: destinationOf(member.node), interpreter: "bash", script };
+  return scriptOn(member.node, "bash", script);
 }
 
 const withoutRoot = "only root can read the archives";

@@ -11,7 +11,6 @@ import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts
 import { unusedAllows } from "../../../operations/preflight/allows.ts";
 import { preflightJson } from "../../../operations/preflight/preflight-json.ts";
 import { printResults } from "../../../operations/preflight/print-results.ts";
-import type { Requirement } from "../../../operations/preflight/requirement.ts";
 import { requirementsOf } from "../../../operations/preflight/requirements.ts";
 import { resultsOf, type HostRun } from "../../../operations/preflight/results.ts";
 import { preflightScript, standaloneScript } from "../../../operations/preflight/script.ts";
@@ -25,7 +24,7 @@ import { selectedNodes } from "../node-selection.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
-import { destinationOf, runOverSsh, type RemoteResult } from "../../../operations/ssh/run-scripts.ts";
+import { runOverSsh, scriptOn, type RemoteResult } from "../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../operations/ssh/failure.ts";
 
 export const preflight: CliCommand = {
@@ -100,20 +99,12 @@ function nodesToCheck(cluster: CheckedCluster, analysis: Analysis, flags: Flags)
   return nodes;
 }
 
-interface Host {
-  readonly node: Node;
-  readonly requirements: readonly Requirement[];
-}
+type Host = Omit<HostRun, "result">;
 
 async function runOnHosts(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<readonly HostRun[]> {
   // A test that hangs must not cost the results of the others.
   const code = `preflight_seconds=${Math.ceil(settings.deadline / 2)}\n${hostScript("preflight")}`;
-  const scripts = hosts.map(({ node, requirements }) => ({
-    name: node.name,
-    destination: destinationOf(node),
-    interpreter: "bash" as const,
-    script: preflightScript(requirements, code),
-  }));
+  const scripts = hosts.map(({ node, requirements }) => scriptOn(node, "bash", preflightScript(requirements, code)));
   const results = await runOverSsh(scripts, settings, shell, "Checking hosts");
   return hosts.flatMap((host, index) => (results[index] ? { ...host, result: resultOf(results[index]) } : []));
 }

@@ -35,7 +35,7 @@ import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { analyzeFile, diskWithoutPem } from "../../analyze-files.ts";
 import { single, type Flags } from "../../flags.ts";
 import { sshSettings } from "../../ssh-flags.ts";
-import { destinationOf, rootHelp, runOverSsh, type RemoteResult } from "../../../../operations/ssh/run-scripts.ts";
+import { rootHelp, runOverSsh, scriptOn, type RemoteResult } from "../../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../../operations/ssh/failure.ts";
 import { locationOf } from "../../../../operations/output/deployed-state.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
@@ -82,12 +82,7 @@ async function readHosts({ shell, flags, cluster }: RecoveryRequest) {
   const requests = cluster.nodes
     .map((node) => requestFor(cluster, node, cache))
     .filter(({ files }) => files.length > 0);
-  const scripts = requests.map((each) => ({
-    name: each.node.name,
-    destination: destinationOf(each.node),
-    interpreter: "bash" as const,
-    script: scriptFor(each),
-  }));
+  const scripts = requests.map((each) => scriptOn(each.node, "bash", scriptFor(each)));
   const results = await runOverSsh(scripts, sshSettings(flags, shell, cluster), shell, "Reading hosts");
   const hosts: (HostSecrets & { readonly name: string })[] = [];
   const failed: { readonly name: string; readonly reason: string }[] = [];

@@ -11,7 +11,8 @@ import type { Client } from "../../../../compiler/model/clients/client.ts";
 import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import type { ClientFacts } from "../../../../compiler/targets/target.ts";
 import type { Source } from "../../../../compiler/text/source.ts";
-import { monitor, printPrometheusConfig, rejectPrometheusFlags } from "./prometheus-config.ts";
+import { alertRules } from "../../../../operations/status/monitoring/alert-rules.ts";
+import { scrapeConfig } from "../../../../operations/status/monitoring/scrape-config.ts";
 import { analyzeFile } from "../../analyze-files.ts";
 import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
 import { clientNamed, withClients } from "../../load-targets.ts";
@@ -21,6 +22,9 @@ import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
+
+/** Not a ZooKeeper client: Prometheus scrapes the metrics of all services. */
+const monitor = "prometheus";
 
 export const clientConfig: CliCommand = {
   name: "client-config",
@@ -69,7 +73,7 @@ export const clientConfig: CliCommand = {
     const declared = clientName === monitor ? undefined : declaredClient(clientName, cluster, ensembleOperand);
     if (clientName === monitor || (declared !== undefined && onlyScrapes(declared)))
       return printPrometheusConfig(shell, cluster, ensembleOperand, flags);
-    rejectPrometheusFlags(flags);
+    if (flags["alerts"] === true) throw new UsageError("--alerts applies only to Prometheus", `use --for ${monitor}`);
     if (declared !== undefined && declared.zk === undefined && ensembleOperand === undefined)
       throw new UsageError(
         `client ${declared.name} has no ZooKeeper settings, because it doesn't set \`zk\``,
@@ -82,6 +86,19 @@ export const clientConfig: CliCommand = {
     return 0;
   },
 };
+
+function printPrometheusConfig(
+  shell: Shell,
+  cluster: CheckedCluster,
+  ensembleOperand: string | undefined,
+  flags: Flags,
+): ExitCode {
+  if (ensembleOperand !== undefined)
+    throw new UsageError(`--for ${monitor} applies to the whole cluster`, "remove the ensemble argument");
+  if (flags["part"] !== undefined) throw new UsageError("--part applies only to ZooKeeper clients", "remove --part");
+  shell.results.write(flags["alerts"] === true ? alertRules(cluster) : scrapeConfig(cluster));
+  return 0;
+}
 
 /** Searches the text, because a syntax error can hide a declaration. */
 function mayDeclare(sources: readonly Source[], name: string): boolean {

@@ -38,18 +38,17 @@ export function clientNotes(
   if (declared === undefined && maxBuffer !== undefined)
     notes.push(`Java clients need \`-Djute.maxbuffer=${maxBuffer}\` to match the servers of ${ensemble.name}`);
   const name = declared?.name ?? product.name;
-  const issued = access.hasIssuedCertificates
-    ? issuedNotes(name, clientFiles(name, product), declared, cluster, folder)
-    : undefined;
+  const files = clientFiles(name, product);
+  const issued = access.hasIssuedCertificates ? issuedNotes(name, files, declared, cluster, folder) : undefined;
   const text = settings + notes.join("\n");
-  const { keyStore, jaasFile, keytab } = clientFiles(name, product);
+  const { keyStore, jaasFile, keytab } = files;
   if (product.interactive === true && [keyStore, jaasFile, keytab].some((file) => text.includes(file)))
     notes.push(`run \`mkdir -p -m 700 ${privateFolder}\`, keep these files there, out of Git, and connect from there`);
   notes.push(...fileNotes(name, product, text, issued));
   if (declared !== undefined && needsExistingPath(product, path)) {
     const place = product.interactive === true ? "" : " on one of its hosts";
     notes.push(`before ${name} first connects, create ${path}${place}:`);
-    notes.push(`  ${createCommand(path, access, clientFiles(name, product))}`);
+    notes.push(`  ${createCommand(path, access, files)}`);
   }
   for (const { option, value, why } of unmetSettings(product, original))
     notes.push(`set \`${option} = ${valueLiteral(value)}\` in ensemble ${original.name}: ${why}`);

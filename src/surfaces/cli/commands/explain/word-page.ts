@@ -16,7 +16,7 @@ import {
 } from "../../../../compiler/link/values/language-settings.ts";
 import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
-import { alignColumns, wrapText } from "../../../../compiler/text/columns.ts";
+import { alignColumns, paragraphs, wrapText } from "../../../../compiler/text/columns.ts";
 
 export interface WordDocs {
   readonly word: string;
@@ -153,21 +153,14 @@ export function wordPage(docs: WordDocs, palette: Palette): string {
   if (docs.type !== undefined) rows.push(["type", docs.type]);
   if (docs.default !== undefined) rows.push(["default", docs.default]);
   rows.push(...values.map((line, index) => [index === 0 ? "values" : "", line]));
-  const parts = [
-    `${palette.strong(word)}: ${kind === "declaration" ? "declaration" : `mesosc ${kind}`}`,
-    ...(form === undefined ? [] : [`    ${form}`]),
-    wrapText(summary),
-    ...(rows.length === 0
-      ? []
-      : [
-          alignColumns(rows)
-            .map((line) => `    ${line}`)
-            .join("\n"),
-        ]),
-    ...(places === undefined ? [] : [`Allowed in: ${places.join(", ")}`]),
-    ...(docs.guide === undefined ? [] : [docs.guide]),
-  ];
-  return `${parts.join("\n\n")}\n`;
+  return paragraphs([
+    [`${palette.strong(word)}: ${kind === "declaration" ? "declaration" : `mesosc ${kind}`}`],
+    form === undefined ? [] : [`    ${form}`],
+    [wrapText(summary)],
+    alignColumns(rows).map((line) => `    ${line}`),
+    places === undefined ? [] : [`Allowed in: ${places.join(", ")}`],
+    docs.guide === undefined ? [] : [docs.guide],
+  ]);
 }
 
 function isKeyOf<Key extends string>(word: string, docs: Readonly<Record<Key, unknown>>): word is Key {

@@ -11,7 +11,7 @@ import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { RecordValue } from "../../../../compiler/record/record.ts";
 import { isUnknownText, printRecordValue } from "../../../../compiler/record/value.ts";
 import { Secret } from "../../../../support/secret.ts";
-import { alignColumns } from "../../../../compiler/text/columns.ts";
+import { alignColumns, paragraphs } from "../../../../compiler/text/columns.ts";
 
 export interface WrittenFiles {
   /** The cluster file. */
@@ -22,7 +22,7 @@ export interface WrittenFiles {
 
 /** `written` is undefined if the cluster file went to standard output. */
 export function printImport(imported: Imported, written: WrittenFiles | undefined, palette: Palette): string {
-  const paragraphs = [
+  return paragraphs([
     [printRead(imported), ...(written === undefined ? printNotWritten(imported) : printWritten(imported, written))],
     imported.unconfirmed === undefined
       ? []
@@ -32,9 +32,7 @@ export function printImport(imported: Imported, written: WrittenFiles | undefine
     printOtherMembers(imported),
     [...printErrors(imported), ...printSuggestions(imported)],
     printQuestions(imported, palette),
-  ];
-  const texts = paragraphs.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
-  return texts.join("\n");
+  ]);
 }
 
 function printRead({ cluster: { nodes, roles, absent } }: Imported): string {

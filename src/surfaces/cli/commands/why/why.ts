@@ -62,17 +62,18 @@ function answer(
 /** Prints all lines, or only the given one. Lines without an origin come from the template. */
 function printOrigins(file: FileOrigins, only: number | undefined): string {
   const gutter = " ".repeat(String(file.lines.length).length);
-  const arrow = `${gutter}= `;
+  const notesFor = (origins: FileOrigins["whole"]): string[] =>
+    [...new Set(origins.map(describeOrigin))].map((origin) => `${gutter}= ${visible(origin)}`);
   const lines = file.lines
     .filter((each, index) => (only === undefined ? !continuesSecret(each, file.lines[index - 1]) : each.line === only))
     .flatMap(({ line, text, origins }) => {
       const shown = visible(text);
       const head =
         file.kind === "link" ? `${gutter}│ links to ${shown}` : `${String(line).padStart(gutter.length)}│ ${shown}`;
-      return [head.trimEnd(), ...unique(origins.map(describeOrigin)).map((origin) => arrow + visible(origin))];
+      return [head.trimEnd(), ...notesFor(origins)];
     });
-  const whole = only === undefined ? unique(file.whole.map(describeOrigin)) : [];
-  if (whole.length > 0) lines.push("", "Applies to the whole file:", ...whole.map((origin) => arrow + visible(origin)));
+  const whole = only === undefined ? notesFor(file.whole) : [];
+  if (whole.length > 0) lines.push("", "Applies to the whole file:", ...whole);
   return `${lines.join("\n")}\n`;
 }
 
@@ -82,8 +83,4 @@ type Line = FileOrigins["lines"][number];
 function continuesSecret(line: Line, previous: Line | undefined): boolean {
   const describe = ({ origins }: Line): string => origins.map(describeOrigin).join("\n");
   return line.text === "(secret)" && previous?.text === line.text && describe(previous) === describe(line);
-}
-
-function unique(texts: readonly string[]): string[] {
-  return [...new Set(texts)];
 }
