@@ -12,7 +12,7 @@ import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import { mirror, serveRepository, serveTarballs } from "./harness/blank-hosts.ts";
 import { controllerAddress, network } from "./harness/cluster-files.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
-import { pids, shell } from "./harness/hosts.ts";
+import { pids, shell, within } from "./harness/hosts.ts";
 import { login, operate, type Operator } from "./harness/operator.ts";
 import { createLog } from "./harness/report.ts";
 import { minimalDebian, type System } from "./harness/roots.ts";
@@ -158,4 +158,13 @@ lifeCycle("Debian 13 with Docker", async (name) => {
   await Promise.all(servers.map((host) => shell(host, buildImage, version)));
   await completeLifeCycle(run);
   expect(await inspect(run, "status --ssh")).toContain(version);
+
+  await shell(run.hosts.z1, "echo tickTime=x >>/etc/zookeeper/conf/zoo.cfg; systemctl restart zookeeper");
+  let output = "";
+  await within(60, async () =>
+    ({ output } = await checkout.run(`mesosc status --ssh ${login}`)).output.includes(" error "),
+  );
+  expect(output).toMatch(/ error +(?!.*zookeeper-1).*(Invalid|NumberFormat)/);
+  const log = await shell(run.hosts.z1, /journalctl .*/.exec(output)?.[0] ?? "false");
+  expect(log).toContain("NumberFormatException");
 });
