@@ -96,7 +96,8 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     // Without this, the kernel would close the agent's connections.
     await environment.lab.run("ip", "-n", z5.name, "link", "set", "eth0", "down");
     await z5.cut();
-    const result = await rollOut({ masters: "max_completed_frameworks = 40" });
+    // The masters would drop the agent during the default wait for a login.
+    const result = await rollOut({ masters: "max_completed_frameworks = 40" }, "--ssh-option ConnectTimeout=5");
     await environment.lab.run("ip", "-n", z5.name, "link", "set", "eth0", "up");
     await environment.boot(z5);
     assertSucceeded(result);

@@ -134,7 +134,7 @@ scenario("a CA rotation is interrupted in each phase, and servers join", { hosts
   const before = await pids(servers);
   for (const reason of [
     ...(driver === playbook ? ["depend on the deployed state"] : []),
-    "can't find the deployed CA certificates",
+    "can't find the deployed keys",
   ])
     assert.include((await colleague.rollOut(withTls, `${updated} --set replace_secrets=true`)).output, reason);
   await assertUntouched(servers, before);
