@@ -10,11 +10,11 @@ import {
   type Words,
 } from "../diagnostics/code.ts";
 import { messageOf } from "../diagnostics/describe.ts";
-import type { Cluster, Role } from "../model/cluster.ts";
+import type { Cluster, Ensemble, Member, Role } from "../model/cluster.ts";
 import type { PemReader } from "../../support/pem.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import type { Span } from "../text/source.ts";
-import { firstOfEach } from "../../support/group-by.ts";
+import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { spanKey } from "../model/spans.ts";
 import { ifKnown, whileKnown } from "../../support/secret.ts";
 import { memoizeByText } from "../../support/memoize.ts";
@@ -63,6 +63,16 @@ export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Clus
 /** Declares a check that inspects one role at a time. */
 export function declareRoleCheck({ checkRole, ...rule }: Rule & { readonly checkRole: Find<[Role]> }): Check {
   return makeCheck(rule, ({ roles }) => inEachRole(roles, checkRole));
+}
+
+/** Declares a check that inspects one ensemble at a time. */
+export function declareEnsembleCheck({
+  checkEnsemble,
+  ...rule
+}: Rule & { readonly checkEnsemble: Find<[Ensemble, Cluster]> }): Check {
+  return makeCheck(rule, function* (cluster) {
+    for (const ensemble of cluster.ensembles) yield* checkEnsemble(ensemble, cluster);
+  });
 }
 
 /** Declares a check that compares the cluster with the deployed state or the previous compile. */
@@ -114,6 +124,15 @@ function makeCheck(rule: Rule, find: Find<[Cluster, ClusterRecord?, PemReader?]>
     },
   };
   return check;
+}
+
+/** One mistake affects many nodes, but is reported once. Returns the first item of each key, with the nodes of all. */
+export function mergeNodes<Item extends { readonly member: Member }>(
+  items: Iterable<Item>,
+  keyOf: (item: Item) => unknown,
+): readonly (Item & { readonly nodes: readonly string[] })[] {
+  const groups = [...groupBy(items, keyOf).values()];
+  return groups.map((group) => ({ ...group[0], nodes: group.map(({ member }) => member.node.name) }));
 }
 
 /** The check's findings among `diagnostics` that name the node. */

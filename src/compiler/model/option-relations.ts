@@ -4,6 +4,7 @@ import type { Option, OptionFacts } from "../catalog/option.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import type { Member, Role, Setting } from "./cluster.ts";
 import { applies } from "./conditions.ts";
+import { writtenSettings, type SettingGroup } from "./member-settings.ts";
 import { wordOf } from "./option-values.ts";
 import { isPassed } from "./secret-settings.ts";
 import type { DaemonTarget } from "../targets/target.ts";
@@ -21,6 +22,11 @@ export function keysWith(role: Role, fact: keyof OptionFacts): readonly string[]
   const keys: string[] = [];
   for (const { name, declared } of factsSetIn(role)) if (declared.has(fact)) keys.push(name);
   return keys;
+}
+
+/** The explicit settings of a role whose options declare `fact`. */
+export function settingsWith(role: Role, fact: keyof OptionFacts): readonly SettingGroup[] {
+  return keysWith(role, fact).flatMap((key) => writtenSettings(role.members, key));
 }
 
 /** Options have many different shapes, which makes it slow to look for a missing property. */

@@ -7,14 +7,13 @@ import { type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { optionsWith } from "../../model/option-relations.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { serviceUser } from "../../model/service-settings.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { optionValue } from "../../record/record-of.ts";
 import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
 import { defaultOf, isSecret, printRecordValue } from "../../record/value.ts";
-import { groupBy } from "../../../support/group-by.ts";
-import { declareChangeCheck, type Finding, findingsOn } from "../check.ts";
+import { declareChangeCheck, findingsOn, mergeNodes, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
 
 export interface InvalidatedState {
@@ -79,9 +78,8 @@ function* conflictsIn(
   changes: readonly ValueChange[],
 ): Generator<Conflict> {
   const harmful = changes.filter((change) => applies(fact, change.member) && isHarmful(change, fact, option));
-  for (const group of groupBy(harmful, ({ before, after }) => JSON.stringify([before, after])).values()) {
-    const [first] = group;
-    const nodes = nodeNames(group.map(({ member }) => member));
+  for (const first of mergeNodes(harmful, ({ before, after }) => JSON.stringify([before, after]))) {
+    const { nodes } = first;
     const removed = formatList(removedItems(first, fact, option));
     const change = fact.change === "removal" ? `removes ${removed} from` : "changes";
     const action = `manual step: ${fact.action.replace("{removed}", () => removed)}`;

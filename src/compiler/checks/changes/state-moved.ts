@@ -2,9 +2,8 @@
 import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Role, settingOf } from "../../model/cluster.ts";
-import { nodeNames, roleWithVerb, roleTitle } from "../../model/role-title.ts";
-import { type Finding, declareChangeCheck, findingsOn } from "../check.ts";
-import { groupBy } from "../../../support/group-by.ts";
+import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import { declareChangeCheck, findingsOn, mergeNodes, type Finding } from "../check.ts";
 import { previousService, movedState } from "./previous.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
 
@@ -38,9 +37,8 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
         if (moved === undefined) return [];
         return [{ member, span: settingSpan(settingOf(member, moved.option), role), ...moved }];
       });
-      for (const group of groupBy(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from}`).values()) {
-        const [{ option, from, span }] = group;
-        const nodes = nodeNames(group.map(({ member }) => member));
+      const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from}`);
+      for (const { option, from, span, nodes } of merged) {
         const movable = isMovable(role, option);
         const words = movable ? movedWording : lostWording;
         yield {

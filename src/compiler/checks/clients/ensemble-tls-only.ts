@@ -1,11 +1,11 @@
 // ensemble-tls-only: an ensemble without a plaintext client port, which Mesos cannot use.
 import { formatList } from "../../diagnostics/wording.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-tls-only",
   severity: "error",
   title: "ensemble without a plaintext client port",
@@ -23,19 +23,17 @@ ensemble main on m[1..3] {
   ssl.trustStore.location = "/etc/zookeeper/ca.pem"
 }`,
   good: ["= 0", "= 2181"],
-  *run(cluster) {
-    for (const ensemble of cluster.ensembles) {
-      const plain = writtenSettings(ensemble.members, "clientPort").find(({ setting }) => setting.text === "0");
-      if (plain === undefined) continue;
-      const clients = cluster.roles.filter((role) => role !== ensemble && usesEnsemble(role, ensemble, cluster));
-      const [first] = clients.map(roleTitle);
-      if (first === undefined) continue;
-      yield {
-        span: plain.span,
-        message: `ensemble ${ensemble.name} accepts clients only over TLS, which ${formatList(clients.map(roleTitle))} cannot use`,
-        label: `${roleWithVerb(first, "require")} a plaintext port`,
-        help: "remove `clientPort = 0`, or use a second ensemble for the TLS clients",
-      };
-    }
+  *checkEnsemble(ensemble, cluster) {
+    const plain = writtenSettings(ensemble.members, "clientPort").find(({ setting }) => setting.text === "0");
+    if (plain === undefined) return;
+    const clients = cluster.roles.filter((role) => role !== ensemble && usesEnsemble(role, ensemble, cluster));
+    const [first] = clients.map(roleTitle);
+    if (first === undefined) return;
+    yield {
+      span: plain.span,
+      message: `ensemble ${ensemble.name} accepts clients only over TLS, which ${formatList(clients.map(roleTitle))} cannot use`,
+      label: `${roleWithVerb(first, "require")} a plaintext port`,
+      help: "remove `clientPort = 0`, or use a second ensemble for the TLS clients",
+    };
   },
 });

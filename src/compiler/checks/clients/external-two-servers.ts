@@ -1,7 +1,7 @@
 // external-two-servers: an external ensemble of which only two servers are listed.
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "external-two-servers",
   severity: "warning",
   title: "external ensemble with two servers",
@@ -10,15 +10,13 @@ export default declareCheck({
 ensemble main { servers = ["zk1:2181", "zk2:2181"] }
                                        ^^^^^^^^^^`,
   good: ['"zk2:2181"', '"zk2:2181", "zk3:2181"'],
-  *run({ ensembles }) {
-    for (const { external, aliasOf, servers, name } of ensembles) {
-      const [, second, third] = servers;
-      if (!external || aliasOf !== undefined || second === undefined || third !== undefined) continue;
-      yield {
-        span: second.span,
-        message: `ensemble ${name} lists only two servers`,
-        help: "list all its servers; if there are only two, add a third",
-      };
-    }
+  *checkEnsemble({ external, aliasOf, servers, name }) {
+    const [, second, third] = servers;
+    if (!external || aliasOf !== undefined || second === undefined || third !== undefined) return;
+    yield {
+      span: second.span,
+      message: `ensemble ${name} lists only two servers`,
+      help: "list all its servers; if there are only two, add a third",
+    };
   },
 });

@@ -3,11 +3,10 @@ import { formatCondition } from "../../catalog/condition.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, membersOn, settingOf } from "../../model/cluster.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { meets } from "../../model/conditions.ts";
-import { declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes } from "../check.ts";
 import { addSetting } from "../fixes.ts";
-import { groupBy } from "../../../support/group-by.ts";
 import { settingSpan } from "../../model/spans.ts";
 
 export default declareCheck({
@@ -37,13 +36,11 @@ agents preprod on a* {
     const additional = cluster.roles.filter(({ instance }) => instance !== undefined);
     const shared = new Set(additional.flatMap(({ members }) => members.map(({ node }) => node)));
     const found = [...shared].flatMap((node) => interferencesIn(membersOn(cluster, node)));
-    const groups = groupBy(
+    const merged = mergeNodes(
       found,
       ({ member, other, facts }) => `${member.role.name} ${other.role.name} ${formatCondition(facts.when)}`,
     );
-    for (const group of groups.values()) {
-      const [{ member, other, facts }] = group;
-      const nodes = nodeNames(group.map((each) => each.member));
+    for (const { member, other, facts, nodes } of merged) {
       const instead = facts.unless && formatCondition(facts.unless);
       const removes = `${facts.removes} of ${roleTitle(other.role)}`;
       yield {

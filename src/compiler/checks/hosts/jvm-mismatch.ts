@@ -1,14 +1,13 @@
 // jvm-mismatch: a Java system property that contradicts a setting or an address in the cluster file.
 // Observed with ZooKeeper 3.8.0 on Java 17: with `preferIPv4Stack`, servers at ::1 form no quorum.
-import { groupBy } from "../../../support/group-by.ts";
 import { isIPv6 } from "../../catalog/ip-address.ts";
 import type { Cluster, Member, Setting } from "../../model/cluster.ts";
 import { membersWithJvmOptions } from "../../model/java/jvm-command-line.ts";
 import { writtenProperties, type WrittenProperty } from "../../model/java/system-properties.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
-import { declareCheck, type Problem } from "../check.ts";
+import { declareCheck, mergeNodes, type Problem } from "../check.ts";
 
 export default declareCheck({
   code: "jvm-mismatch",
@@ -34,9 +33,8 @@ ensemble main on z[1..3] { jvm { options = ["-Djava.net.preferIPv4Stack=true"] }
           return problem === undefined ? [] : [{ member, property, problem }];
         }),
       );
-      for (const group of groupBy(found, ({ property }) => `${spanKey(property.span)} ${property.name}`).values()) {
-        const [{ property, problem }] = group;
-        const nodes = nodeNames(group.map(({ member }) => member));
+      const merged = mergeNodes(found, ({ property }) => `${spanKey(property.span)} ${property.name}`);
+      for (const { property, problem, nodes } of merged) {
         const message = `${property.name} of ${roleTitle(role)} on ${formatList(nodes)} ${problem.message}`;
         yield { ...problem, span: property.span, nodes, message };
       }

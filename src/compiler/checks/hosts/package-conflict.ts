@@ -2,9 +2,9 @@
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, membersOn, multiServiceNodes } from "../../model/cluster.ts";
 import { layoutOf } from "../../model/layout-of.ts";
-import { nodeNames, roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
-import { declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes } from "../check.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { spanKey } from "../../model/spans.ts";
 
@@ -25,12 +25,10 @@ agents on m[1..3] { packaging = apache }
       return [...groupBy(packaged, ({ role }) => role.target.program).values()].flatMap(([first, ...others]) => {
         const second = others.find((other) => packageOf(first) !== packageOf(other));
         if (second === undefined) return [];
-        return [{ first, second, span: deploymentSpan(second) ?? deploymentSpan(first) ?? second.role.span }];
+        return [{ member: first, second, span: deploymentSpan(second) ?? deploymentSpan(first) ?? second.role.span }];
       });
     });
-    for (const group of groupBy(conflicts, ({ span }) => spanKey(span)).values()) {
-      const [{ first, second, span }] = group;
-      const nodes = nodeNames(group.map((conflict) => conflict.first));
+    for (const { member: first, second, span, nodes } of mergeNodes(conflicts, ({ span }) => spanKey(span))) {
       const [one, other] = [roleTitle(first.role), roleTitle(second.role)];
       yield {
         span,

@@ -1,11 +1,10 @@
 // account-missing: tasks that run as a user that doesn't exist on the agents.
 import { formatList } from "../../diagnostics/wording.ts";
-import { groupBy } from "../../../support/group-by.ts";
 import { membersOf, settingOf } from "../../model/cluster.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { requiredTaskUsers, packageUser } from "../../model/task-users.ts";
-import { declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes } from "../check.ts";
 
 export default declareCheck({
   code: "account-missing",
@@ -23,11 +22,11 @@ framework marathon on m[1..2] { mesos_user = marathon }
   *run(cluster) {
     const packaged = new Set(membersOf(cluster.roles).map(packageUser));
     const needed = cluster.agents.flatMap(({ members }) =>
-      members.flatMap((agent) => requiredTaskUsers(agent, cluster).map((user) => ({ agent, user }))),
+      members.flatMap((member) => requiredTaskUsers(member, cluster).map((user) => ({ member, user }))),
     );
-    for (const [{ name, member, option }, group] of groupBy(needed, ({ user }) => user)) {
+    for (const { user, nodes } of mergeNodes(needed, ({ user }) => user)) {
+      const { name, member, option } = user;
       if (!packaged.has(name)) continue;
-      const nodes = nodeNames(group.map(({ agent }) => agent));
       yield {
         span: settingSpan(settingOf(member, option), member.role),
         nodes,

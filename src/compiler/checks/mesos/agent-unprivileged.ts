@@ -1,12 +1,11 @@
 // agent-unprivileged: an agent that doesn't run as root, but has to start tasks as another user.
 // apache/mesos: src/slave/paths.cpp (createSandboxDirectory), src/slave/containerizer/mesos/launch.cpp (setuid)
-import { groupBy } from "../../../support/group-by.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { membersOf, settingOf } from "../../model/cluster.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
 import { usersToSwitchTo } from "../../model/task-users.ts";
-import { declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes } from "../check.ts";
 
 export default declareCheck({
   code: "agent-unprivileged",
@@ -22,18 +21,16 @@ agents on a[1..2] { user = svc }
 framework chronos on m[1..2]`,
   good: ["= svc", "= svc  switch_user = false"],
   *run(cluster) {
-    const denied = membersOf(cluster.agents).flatMap((agent) => {
-      const { user: own = "root", userOrigin, role } = agent;
+    const denied = membersOf(cluster.agents).flatMap((member) => {
+      const { user: own = "root", userOrigin, role } = member;
       if (own === "root") return [];
       const span = userOrigin?.kind === "written" ? userOrigin.span : role.span;
-      return usersToSwitchTo(agent, cluster).flatMap((user) => (user.name === own ? [] : [{ agent, own, span, user }]));
+      return usersToSwitchTo(member, cluster).flatMap((user) => (user.name === own ? [] : { member, own, span, user }));
     });
-    const groups = groupBy(denied, ({ span, own, user }) => `${spanKey(span)} ${own} ${user.member.role.name}`);
-    for (const group of groups.values()) {
-      const [{ own, span, user }] = group;
+    const merged = mergeNodes(denied, ({ span, own, user }) => `${spanKey(span)} ${own} ${user.member.role.name}`);
+    for (const { own, span, user, nodes } of merged) {
       const { name, member, option } = user;
       const framework = roleTitle(member.role);
-      const nodes = nodeNames(group.map(({ agent }) => agent));
       yield {
         span,
         nodes,

@@ -3,10 +3,9 @@ import { compareVersions } from "../../catalog/version.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Cluster, Framework, Member } from "../../model/cluster.ts";
 import { libraryOf } from "../../model/libraries.ts";
-import { groupBy } from "../../../support/group-by.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { libraryConflict, versionConflicts, type VersionConflict } from "./version-conflicts.ts";
-import { type Finding, declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes, type Finding } from "../check.ts";
 
 export default declareCheck({
   code: "framework-incompatible",
@@ -41,14 +40,13 @@ function* checkMesos(framework: Framework, cluster: Cluster): Generator<Finding>
     const isReported = withMasters.some((conflict) => conflict.member.version === member.version);
     return provider === undefined || isReported ? [] : (libraryConflict(member, provider) ?? []);
   });
-  for (const group of groupBy(withLibraries, ({ member, other }) => `${member.version} ${other.version}`).values()) {
-    const [conflict] = group;
+  for (const conflict of mergeNodes(withLibraries, ({ member, other }) => `${member.version} ${other.version}`)) {
     const { role, version } = conflict.other;
     if (role === masters) {
       yield describeConflict(conflict, `the masters run ${version}`);
       continue;
     }
-    const nodes = nodeNames(group.map(({ member }) => member));
+    const { nodes } = conflict;
     const found = `loads libmesos ${version} from the package of ${roleTitle(role)} on ${formatList(nodes)}`;
     yield { ...describeConflict(conflict, found), nodes };
   }

@@ -6,8 +6,8 @@ import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { type Member, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { declareRoleCheck } from "../check.ts";
-import { wordsOf, writtenSettings } from "../../model/member-settings.ts";
-import { isIneffective, keysWith } from "../../model/option-relations.ts";
+import { wordsOf } from "../../model/member-settings.ts";
+import { isIneffective, settingsWith } from "../../model/option-relations.ts";
 import { wordSpan, writtenKey } from "../../model/spans.ts";
 
 export default declareRoleCheck({
@@ -22,26 +22,24 @@ agents on a* { isolation = [cgroups/cpu, cgroups/memory] }
                                          ^^^^^^^^^^^^^^ did you mean \`cgroups/mem\`?`,
   good: ["cgroups/memory", "cgroups/mem"],
   *checkRole(role) {
-    for (const key of keysWith(role, "modules")) {
-      for (const { setting, members } of writtenSettings(role.members, key)) {
-        const [member] = members;
-        if (isIneffective(setting, member)) continue;
-        const { values: known = [], facts } = setting.option;
-        for (const name of wordsOf(setting.value)) {
-          const elsewhere = describeAvailability(facts.words ?? [], name);
-          if (known.includes(name) || (elsewhere === undefined && mayProvide(member, name))) continue;
-          const near = elsewhere === undefined ? nearest(name, known) : undefined;
-          const isUnlike = elsewhere === undefined && near === undefined && known.length > 0;
-          yield {
-            span: wordSpan(setting, role, name),
-            // A version that is newer than the data may have added the name.
-            severity: elsewhere === undefined && members.every(isNewerThanData) ? "warning" : "error",
-            message: `unknown name \`${name}\` in \`${writtenKey(setting)}\`: ${daemonTitle(member)} does not include it, and no module provides it`,
-            label: elsewhere ?? didYouMean(near, "not found"),
-            help: isUnlike ? `built in: ${formatList(known)}; load others with \`modules\`` : undefined,
-            nearest: near,
-          };
-        }
+    for (const { setting, members } of settingsWith(role, "modules")) {
+      const [member] = members;
+      if (isIneffective(setting, member)) continue;
+      const { values: known = [], facts } = setting.option;
+      for (const name of wordsOf(setting.value)) {
+        const elsewhere = describeAvailability(facts.words ?? [], name);
+        if (known.includes(name) || (elsewhere === undefined && mayProvide(member, name))) continue;
+        const near = elsewhere === undefined ? nearest(name, known) : undefined;
+        const isUnlike = elsewhere === undefined && near === undefined && known.length > 0;
+        yield {
+          span: wordSpan(setting, role, name),
+          // A version that is newer than the data may have added the name.
+          severity: elsewhere === undefined && members.every(isNewerThanData) ? "warning" : "error",
+          message: `unknown name \`${name}\` in \`${writtenKey(setting)}\`: ${daemonTitle(member)} does not include it, and no module provides it`,
+          label: elsewhere ?? didYouMean(near, "not found"),
+          help: isUnlike ? `built in: ${formatList(known)}; load others with \`modules\`` : undefined,
+          nearest: near,
+        };
       }
     }
   },

@@ -2,9 +2,8 @@
 import type { NumberRange } from "../../catalog/types/ranges.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, membersOn, settingOf } from "../../model/cluster.ts";
-import { nodeNames, roleTitle } from "../../model/role-title.ts";
-import { declareCheck } from "../check.ts";
-import { groupBy } from "../../../support/group-by.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { declareCheck, mergeNodes } from "../check.ts";
 import { defaultOffer, isDetected, offeredPorts } from "../../model/network/offered-ports.ts";
 import { settingSpan } from "../../model/spans.ts";
 
@@ -28,12 +27,11 @@ agents preprod on a* {
   *run(cluster) {
     for (const role of cluster.agents.filter(({ instance }) => instance !== undefined)) {
       const pairs = role.members.flatMap((member) => pairOf(member, membersOn(cluster, member.node)) ?? []);
-      for (const group of groupBy(pairs, ({ first, shared }) => `${first.role.name} ${shared.join()}`).values()) {
-        const [{ first, second, shared }] = group;
-        const nodes = nodeNames(group.map((pair) => pair.second));
+      const merged = mergeNodes(pairs, ({ first, shared }) => `${first.role.name} ${shared.join()}`);
+      for (const { first, member, shared, nodes } of merged) {
         const other = roleTitle(first.role);
         yield {
-          span: settingSpan(settingOf(second, "resources"), role),
+          span: settingSpan(settingOf(member, "resources"), role),
           nodes,
           message: `${other} and ${roleTitle(role)} offer the same ${formatList(shared)} of ${formatList(nodes)}`,
           label: `same resources as ${other}`,
@@ -44,11 +42,11 @@ agents preprod on a* {
   },
 });
 
-/** The first agent before `second` on its node that offers the same resources. */
-function pairOf(second: Member, members: readonly Member[]) {
+/** The first agent before `member` on its node that offers the same resources. */
+function pairOf(member: Member, members: readonly Member[]) {
   return members
-    .slice(0, members.indexOf(second))
-    .map((first) => ({ first, second, shared: first.role.kind === "agents" ? sharedBy(first, second) : [] }))
+    .slice(0, members.indexOf(member))
+    .map((first) => ({ first, member, shared: first.role.kind === "agents" ? sharedBy(first, member) : [] }))
     .find(({ shared }) => shared.length > 0);
 }
 

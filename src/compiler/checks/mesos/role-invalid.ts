@@ -2,8 +2,7 @@
 import { fieldOf, type Json, type Value } from "../../catalog/value.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import type { Member } from "../../model/cluster.ts";
-import { writtenSettings } from "../../model/member-settings.ts";
-import { keysWith } from "../../model/option-relations.ts";
+import { settingsWith } from "../../model/option-relations.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { wordSpan, writtenKey } from "../../model/spans.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
@@ -23,8 +22,7 @@ framework marathon on m[1..2] { mesos_role = "web apps" }
   *run({ roles, masters }) {
     const versions = firstOfEach(masters?.members ?? [], ({ version }) => version);
     for (const role of roles) {
-      const settings = keysWith(role, "namesRoles").flatMap((key) => writtenSettings(role.members, key));
-      for (const { setting } of settings) {
+      for (const { setting } of settingsWith(role, "namesRoles")) {
         const isAcl = setting.option.type === "json";
         for (const name of roleNames(setting.value, setting.option.type === "string")) {
           const rule = brokenRule(name, versions);

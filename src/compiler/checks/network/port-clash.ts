@@ -4,7 +4,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { type Cluster, type Node, type Role, membersOn } from "../../model/cluster.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
-import { type Finding, declareCheck } from "../check.ts";
+import { declareCheck, mergeNodes, type Finding } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import { blockSetting } from "../../model/member-settings.ts";
@@ -64,13 +64,11 @@ function* clashesWithSystem({ members, target }: Role): Generator<Finding> {
     (member.node.platform.ports ?? []).flatMap((system) => {
       const { port, address } = system;
       const own = portsOf(member).find((each) => each.port === port && (each.address ?? address) === address);
-      return own === undefined ? [] : [{ system, own }];
+      return own === undefined ? [] : [{ member, system, own }];
     }),
   );
-  for (const group of groupBy(clashes, ({ system, own }) => `${system.by} ${spanKey(own.span)}`).values()) {
-    const [{ system, own }] = group;
+  for (const { system, own, nodes } of mergeNodes(clashes, ({ system, own }) => `${system.by} ${spanKey(own.span)}`)) {
     const { role, node } = own.member;
-    const nodes = nodeNames(group.map((each) => each.own.member));
     const { address } = target.ports.find(({ setting }) => setting === own.key) ?? {};
     const other = address === undefined ? "" : `, or add \`${address} = "\${node.address}"\` to ${roleTitle(role)}`;
     yield {

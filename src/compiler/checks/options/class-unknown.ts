@@ -5,8 +5,7 @@ import { inVersionRange, type Version } from "../../catalog/version.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
-import { writtenSettings } from "../../model/member-settings.ts";
-import { isIneffective, keysWith } from "../../model/option-relations.ts";
+import { isIneffective, settingsWith } from "../../model/option-relations.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { writtenKey } from "../../model/spans.ts";
 import { declareRoleCheck } from "../check.ts";
@@ -26,25 +25,23 @@ ensemble main on m[1..3] {
 }`,
   good: ["CnxFactory", "CnxnFactory"],
   *checkRole(role) {
-    for (const key of keysWith(role, "classes")) {
-      for (const { setting, members, span } of writtenSettings(role.members, key)) {
-        const { classes } = setting.option.facts;
-        if (classes === undefined || setting.secret !== undefined) continue;
-        for (const member of firstOfEach(members, ({ release }) => release)) {
-          const missing = missingClass(setting.text, classes, member.version);
-          if (missing === undefined || isIneffective(setting, member)) continue;
-          const { meant, availability, builtIn } = missing;
-          // A version that is newer than the data may have added the class.
-          if (member.release !== member.version && (meant ?? availability) === undefined) continue;
-          const choices = meant === undefined && builtIn.length > 0 ? `; built in: ${formatList(builtIn)}` : "";
-          yield {
-            span,
-            message: `${daemonTitle(member)} has no class \`${setting.text}\` for \`${writtenKey(setting)}\``,
-            label: availability ?? didYouMean(meant, "unknown class"),
-            help: `without the class, ${classes.otherwise}${choices}`,
-            fix: meant === undefined ? undefined : changeSetting(setting, meant),
-          };
-        }
+    for (const { setting, members, span } of settingsWith(role, "classes")) {
+      const { classes } = setting.option.facts;
+      if (classes === undefined || setting.secret !== undefined) continue;
+      for (const member of firstOfEach(members, ({ release }) => release)) {
+        const missing = missingClass(setting.text, classes, member.version);
+        if (missing === undefined || isIneffective(setting, member)) continue;
+        const { meant, availability, builtIn } = missing;
+        // A version that is newer than the data may have added the class.
+        if (member.release !== member.version && (meant ?? availability) === undefined) continue;
+        const choices = meant === undefined && builtIn.length > 0 ? `; built in: ${formatList(builtIn)}` : "";
+        yield {
+          span,
+          message: `${daemonTitle(member)} has no class \`${setting.text}\` for \`${writtenKey(setting)}\``,
+          label: availability ?? didYouMean(meant, "unknown class"),
+          help: `without the class, ${classes.otherwise}${choices}`,
+          fix: meant === undefined ? undefined : changeSetting(setting, meant),
+        };
       }
     }
   },

@@ -1,9 +1,8 @@
 // feature-unavailable: a feature such as `metrics = true` that the daemon's version or packaging lacks.
-import { groupBy } from "../../../support/group-by.ts";
 import { featureLimit } from "../../model/conditions.ts";
-import { daemonTitle, nodeNames } from "../../model/role-title.ts";
+import { daemonTitle } from "../../model/role-title.ts";
 import { spanKey } from "../../model/spans.ts";
-import { declareRoleCheck } from "../check.ts";
+import { declareRoleCheck, mergeNodes } from "../check.ts";
 
 export default declareRoleCheck({
   code: "feature-unavailable",
@@ -26,9 +25,7 @@ ensemble main on m[1..3] { metrics = true }
         return { member, span, message, help: limit.help };
       }),
     );
-    for (const group of groupBy(unavailable, ({ span, message }) => `${spanKey(span)} ${message}`).values()) {
-      const [{ span, message, help }] = group;
-      yield { span, message, help, nodes: nodeNames(group.map(({ member }) => member)) };
-    }
+    const merged = mergeNodes(unavailable, ({ span, message }) => `${spanKey(span)} ${message}`);
+    for (const { span, message, help, nodes } of merged) yield { span, message, help, nodes };
   },
 });

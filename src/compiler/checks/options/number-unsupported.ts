@@ -4,8 +4,8 @@ import { describeRange, isMeaningful, isNumeric, specialValues } from "../../cat
 import { readText } from "../../catalog/types.ts";
 import type { Member, Role, Setting } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
-import { numericValue, writtenSettings } from "../../model/member-settings.ts";
-import { keysWith } from "../../model/option-relations.ts";
+import { numericValue } from "../../model/member-settings.ts";
+import { settingsWith } from "../../model/option-relations.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { writtenKey } from "../../model/spans.ts";
 import { serverTiming } from "../../model/timing.ts";
@@ -33,10 +33,7 @@ framework marathon on m[1..2] { task_launch_timeout = 0 }
 
 /** The explicit settings and variables that have a range. */
 function* numbersOf(role: Role): Generator<MemberSetting> {
-  for (const key of keysWith(role, "storedAs")) {
-    for (const { setting, members, span } of writtenSettings(role.members, key))
-      yield { setting, member: members[0], span };
-  }
+  for (const { setting, members, span } of settingsWith(role, "storedAs")) yield { setting, member: members[0], span };
   if (role.members.every(({ environment }) => environment.length === 0)) return;
   // Invalid values of variables are already errors.
   yield* variablesWith(role, "storedAs").filter(({ setting }) => readText(setting.text, setting.option) !== undefined);

@@ -3,10 +3,10 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { featureOf, settingOf, type Member } from "../../model/cluster.ts";
 import { featureLimit } from "../../model/conditions.ts";
 import { plaintextUses } from "../../model/tls/plaintext-port.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { exampleIssuedFiles } from "./example-certificate.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "plaintext-port",
   severity: "information",
   title: "plaintext port next to the TLS port",
@@ -19,23 +19,21 @@ ensemble main on m[1..3] { tls = true }
                            ^^^ not for all clients`,
   good: ["tls = true", "tls = true  clientPort = 2181"],
   context: { otherFiles: exampleIssuedFiles },
-  *run(cluster) {
-    for (const ensemble of cluster.ensembles) {
-      const member = ensemble.members.find(keepsPort);
-      const span = member && featureOf(member, "tls")?.span;
-      if (member === undefined || span === undefined) continue;
-      const uses = plaintextUses(ensemble, cluster);
-      if (uses.length === 0) continue;
-      const port = settingOf(member, "clientPort")?.text ?? "";
-      const firewall = member.node.firewall === undefined ? "restrict the port with `firewall = nftables`; " : "";
-      yield {
-        span,
-        message: `ensemble ${ensemble.name} keeps plaintext port ${port} for ${formatList(uses.map(({ title }) => title))}`,
-        label: "not for all clients",
-        help: `${firewall}to confirm that it stays open, set \`clientPort = ${port}\``,
-        related: uses.slice(0, 3).map((use) => ({ span: use.span, message: use.why })),
-      };
-    }
+  *checkEnsemble(ensemble, cluster) {
+    const member = ensemble.members.find(keepsPort);
+    const span = member && featureOf(member, "tls")?.span;
+    if (member === undefined || span === undefined) return;
+    const uses = plaintextUses(ensemble, cluster);
+    if (uses.length === 0) return;
+    const port = settingOf(member, "clientPort")?.text ?? "";
+    const firewall = member.node.firewall === undefined ? "restrict the port with `firewall = nftables`; " : "";
+    yield {
+      span,
+      message: `ensemble ${ensemble.name} keeps plaintext port ${port} for ${formatList(uses.map(({ title }) => title))}`,
+      label: "not for all clients",
+      help: `${firewall}to confirm that it stays open, set \`clientPort = ${port}\``,
+      related: uses.slice(0, 3).map((use) => ({ span: use.span, message: use.why })),
+    };
   },
 });
 

@@ -1,11 +1,11 @@
 // ensemble-even: an even number of voters, which tolerates no more failures than one fewer.
 // Observed on four hosts with ZooKeeper 3.8.0: the ensemble survives one failure but not two, even with an observer.
 import { formatList } from "../../diagnostics/wording.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { hasWeights, nameOf, votersOf, evenCountAdvice } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-even",
   severity: "error",
   title: "even number of ensemble voters",
@@ -17,15 +17,13 @@ node m[1..4] at 10.0.0.[1..4]
 ensemble main on m[1..4]
                  ^^^^^^^ 4 voters tolerate only 1 failure, like 3`,
   good: ["on m[1..4]", "on m[1..3] { observers = m4 }"],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const voters = votersOf(ensemble).length;
-      if (voters === 0 || voters % 2 === 1 || hasWeights(ensemble)) continue;
-      yield {
-        span: selectorSpan(ensemble),
-        message: `ensemble ${ensemble.name} has an even number of voters: ${formatList(votersOf(ensemble).map(nameOf))}`,
-        ...evenCountAdvice(voters, "voters", "remove one, make one an observer with `observers = NODE`"),
-      };
-    }
+  *checkEnsemble(ensemble) {
+    const voters = votersOf(ensemble).length;
+    if (voters === 0 || voters % 2 === 1 || hasWeights(ensemble)) return;
+    yield {
+      span: selectorSpan(ensemble),
+      message: `ensemble ${ensemble.name} has an even number of voters: ${formatList(votersOf(ensemble).map(nameOf))}`,
+      ...evenCountAdvice(voters, "voters", "remove one, make one an observer with `observers = NODE`"),
+    };
   },
 });

@@ -4,9 +4,9 @@ import { settingsOf, type Setting } from "../../model/cluster.ts";
 import { groupVotes, nameOf, votersOf } from "../../model/voters.ts";
 import { isIneffective } from "../../model/option-relations.ts";
 import { settingSpan } from "../../model/spans.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-groups",
   severity: "warning",
   title: "groups without fault tolerance",
@@ -17,32 +17,30 @@ To survive the loss of any datacenter, use three datacenters with one group each
 ensemble main on m[1..3] { group.1 = "1:2:3"  weight.1 = 2 }
                                                          ^ no quorum without m1`,
   good: ["  weight.1 = 2", ""],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const [member] = ensemble.members;
-      const voters = votersOf(ensemble);
-      // Two servers tolerate no failures, with or without groups.
-      if (member === undefined || voters.length < 3) continue;
-      const settings = settingsOf(member).filter(
-        (setting) => /^(?:group|weight)\./.test(setting.option.name) && !isIneffective(setting, member),
-      );
-      if (settings.some(({ secret }) => secret !== undefined)) continue;
-      const { groups, needed } = groupVotes(settings.map(({ option, text }) => [option.name, text] as const));
-      // `group-wrong` reports voters that are in no group.
-      if (voters.some(({ id }) => !groups.flat().includes(String(id)))) continue;
-      const names = voters.filter(({ id }) => needed.includes(String(id))).map(nameOf);
-      if (names.length === 0 && groups.length !== 2) continue;
-      const isWeight = ({ option }: Setting): boolean => needed.some((id) => option.name === `weight.${id}`);
-      yield {
-        span: settingSpan(settings.find(isWeight) ?? settings[0], ensemble),
-        nodes: names,
-        message:
-          names.length === 0
-            ? `ensemble ${ensemble.name} requires a majority in both of its groups`
-            : `ensemble ${ensemble.name} has a majority only while ${formatList(names)} ${names.length === 1 ? "is" : "are"} up`,
-        label: names.length === 1 ? `no quorum without ${formatList(names)}` : "no quorum if one of them fails",
-        help: "remove the groups, so that any majority of the servers is a quorum",
-      };
-    }
+  *checkEnsemble(ensemble) {
+    const [member] = ensemble.members;
+    const voters = votersOf(ensemble);
+    // Two servers tolerate no failures, with or without groups.
+    if (member === undefined || voters.length < 3) return;
+    const settings = settingsOf(member).filter(
+      (setting) => /^(?:group|weight)\./.test(setting.option.name) && !isIneffective(setting, member),
+    );
+    if (settings.some(({ secret }) => secret !== undefined)) return;
+    const { groups, needed } = groupVotes(settings.map(({ option, text }) => [option.name, text] as const));
+    // `group-wrong` reports voters that are in no group.
+    if (voters.some(({ id }) => !groups.flat().includes(String(id)))) return;
+    const names = voters.filter(({ id }) => needed.includes(String(id))).map(nameOf);
+    if (names.length === 0 && groups.length !== 2) return;
+    const isWeight = ({ option }: Setting): boolean => needed.some((id) => option.name === `weight.${id}`);
+    yield {
+      span: settingSpan(settings.find(isWeight) ?? settings[0], ensemble),
+      nodes: names,
+      message:
+        names.length === 0
+          ? `ensemble ${ensemble.name} requires a majority in both of its groups`
+          : `ensemble ${ensemble.name} has a majority only while ${formatList(names)} ${names.length === 1 ? "is" : "are"} up`,
+      label: names.length === 1 ? `no quorum without ${formatList(names)}` : "no quorum if one of them fails",
+      help: "remove the groups, so that any majority of the servers is a quorum",
+    };
   },
 });

@@ -3,9 +3,9 @@ import { isIPv6 } from "../../catalog/ip-address.ts";
 import type { Member } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { hasTrait, suggestVersion } from "../../model/abilities.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-ipv6",
   severity: "error",
   title: "ensemble version without IPv6 support",
@@ -17,19 +17,17 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on z[1..3]
                  ^^^^^^^ no IPv6 support in 3.4.6`,
   good: ["3.4.6", "3.4.14"],
-  *run({ ensembles }) {
-    for (const { name, servers, members } of ensembles) {
-      const address = servers.find(({ host }) => isIPv6(host))?.host;
-      const splits = (member: Member): boolean => hasTrait(member, "splits-addresses-at-colons");
-      const reader = members.find(splits);
-      if (address === undefined || reader === undefined) continue;
-      const version = suggestVersion(reader, (member) => !splits(member));
-      yield {
-        span: reader.span,
-        message: `ensemble ${name} has a member at ${address}, but ${daemonTitle(reader)} does not support IPv6 addresses`,
-        label: `no IPv6 support in ${reader.version}`,
-        help: `${version === undefined ? "" : `use version ${version}, or `}use DNS names: \`at "z[1..3].example.com"\``,
-      };
-    }
+  *checkEnsemble({ name, servers, members }) {
+    const address = servers.find(({ host }) => isIPv6(host))?.host;
+    const splits = (member: Member): boolean => hasTrait(member, "splits-addresses-at-colons");
+    const reader = members.find(splits);
+    if (address === undefined || reader === undefined) return;
+    const version = suggestVersion(reader, (member) => !splits(member));
+    yield {
+      span: reader.span,
+      message: `ensemble ${name} has a member at ${address}, but ${daemonTitle(reader)} does not support IPv6 addresses`,
+      label: `no IPv6 support in ${reader.version}`,
+      help: `${version === undefined ? "" : `use version ${version}, or `}use DNS names: \`at "z[1..3].example.com"\``,
+    };
   },
 });

@@ -2,11 +2,11 @@
 // Observed on three hosts with ZooKeeper 3.8.0: with one voter and two observers, all exit with "Observers w/o quorum".
 import { pluralize } from "../../diagnostics/wording.ts";
 import { type Member, settingOf } from "../../model/cluster.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { votersOf } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-observers",
   severity: "error",
   allowable: false,
@@ -17,19 +17,17 @@ node m[1..5] at 10.0.0.[1..5]
 ensemble main on m1 { observers = m[2..5] }
                  ^^ ZooKeeper does not start`,
   good: ["m1 { observers = m[2..5]", "m[1..3] { observers = m[4..5]"],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const voters = votersOf(ensemble).length;
-      const observers = ensemble.servers.length - voters;
-      const alone = voters === 1 && ensemble.members.every(isStandalone);
-      if (ensemble.members.length === 0 || observers === 0 || (voters !== 0 && !alone)) continue;
-      yield {
-        span: selectorSpan(ensemble),
-        message: `ensemble ${ensemble.name} has ${pluralize(observers, "observer")} but ${voters === 0 ? "no voters" : "only 1 voter"}`,
-        label: "ZooKeeper does not start",
-        help: "use three voters, or remove the observers",
-      };
-    }
+  *checkEnsemble(ensemble) {
+    const voters = votersOf(ensemble).length;
+    const observers = ensemble.servers.length - voters;
+    const alone = voters === 1 && ensemble.members.every(isStandalone);
+    if (ensemble.members.length === 0 || observers === 0 || (voters !== 0 && !alone)) return;
+    yield {
+      span: selectorSpan(ensemble),
+      message: `ensemble ${ensemble.name} has ${pluralize(observers, "observer")} but ${voters === 0 ? "no voters" : "only 1 voter"}`,
+      label: "ZooKeeper does not start",
+      help: "use three voters, or remove the observers",
+    };
   },
 });
 

@@ -1,9 +1,9 @@
 // ensemble-single: an ensemble with a single server.
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { nameOf, votersOf } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "ensemble-single",
   severity: "warning",
   title: "ensemble with a single server",
@@ -14,16 +14,14 @@ This is fine for testing. To grow the ensemble later, you also have to change th
 ensemble main on m1
                  ^^ 1 server tolerates no failures`,
   good: ["m1", "m[1..3]"],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const [only] = votersOf(ensemble);
-      if (only === undefined || ensemble.servers.length !== 1) continue;
-      yield {
-        span: selectorSpan(ensemble),
-        message: `ensemble ${ensemble.name} has only one server: if ${nameOf(only)} is down, every service that depends on ZooKeeper is unavailable`,
-        label: "1 server tolerates no failures",
-        help: "use three servers to tolerate one failure",
-      };
-    }
+  *checkEnsemble(ensemble) {
+    const [only] = votersOf(ensemble);
+    if (only === undefined || ensemble.servers.length !== 1) return;
+    yield {
+      span: selectorSpan(ensemble),
+      message: `ensemble ${ensemble.name} has only one server: if ${nameOf(only)} is down, every service that depends on ZooKeeper is unavailable`,
+      label: "1 server tolerates no failures",
+      help: "use three servers to tolerate one failure",
+    };
   },
 });

@@ -3,11 +3,11 @@ import { type Member, type Setting, settingsOf } from "../../model/cluster.ts";
 import { isIneffective } from "../../model/option-relations.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import { Secret } from "../../../support/secret.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
 import { nameOf, votersOf } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "group-wrong",
   severity: "error",
   title: "server not in exactly one group",
@@ -18,41 +18,39 @@ This usually happens when an ensemble grows: mesosc adds the new server to the s
 ensemble main on m[1..3] { group.1 = "1:2" }
                  ^^^^^^^ m3 has ID 3`,
   good: ["1:2", "1:2:3"],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const [member] = ensemble.members;
-      const groups = member === undefined ? [] : groupsOf(member);
-      if (groups.length === 0 || groups.some((group) => passedText(group) instanceof Secret)) continue;
-      const idsIn = ({ text }: Setting): readonly string[] => text.split(":");
-      for (const server of votersOf(ensemble)) {
-        const id = String(server.id);
-        const own = groups.filter((group) => idsIn(group).includes(id));
-        if (own.length === 1 || server.member === undefined) continue;
-        const { name } = server.member.node;
-        const isInNone = own.length === 0;
+  *checkEnsemble(ensemble) {
+    const [member] = ensemble.members;
+    const groups = member === undefined ? [] : groupsOf(member);
+    if (groups.length === 0 || groups.some((group) => passedText(group) instanceof Secret)) return;
+    const idsIn = ({ text }: Setting): readonly string[] => text.split(":");
+    for (const server of votersOf(ensemble)) {
+      const id = String(server.id);
+      const own = groups.filter((group) => idsIn(group).includes(id));
+      if (own.length === 1 || server.member === undefined) continue;
+      const { name } = server.member.node;
+      const isInNone = own.length === 0;
+      yield {
+        span: isInNone ? selectorSpan(ensemble) : settingSpan(own[1], ensemble),
+        nodes: [name],
+        message: isInNone
+          ? `${name} is a voter, but isn't in any group`
+          : `${name} is in several groups: ${own.map(({ option }) => option.name).join(" and ")}`,
+        label: `${name} has ID ${id}`,
+        help: isInNone ? `add ${id} to one of the groups` : `remove ${id} from the group`,
+      };
+    }
+    const known = new Map(ensemble.servers.map((server) => [String(server.id), server]));
+    for (const group of groups) {
+      for (const id of idsIn(group)) {
+        const server = known.get(id);
+        // ZooKeeper accepts an observer in a group if it has a weight.
+        if (server !== undefined && (!server.observer || member?.settings.has(`weight.${id}`) === true)) continue;
         yield {
-          span: isInNone ? selectorSpan(ensemble) : settingSpan(own[1], ensemble),
-          nodes: [name],
-          message: isInNone
-            ? `${name} is a voter, but isn't in any group`
-            : `${name} is in several groups: ${own.map(({ option }) => option.name).join(" and ")}`,
-          label: `${name} has ID ${id}`,
-          help: isInNone ? `add ${id} to one of the groups` : `remove ${id} from the group`,
+          span: settingSpan(group, ensemble),
+          message: `${group.option.name} contains ${id}, but ${server === undefined ? "no server has this ID" : `${nameOf(server)} is an observer`}`,
+          label: server === undefined ? "unknown ID" : `${id} is an observer`,
+          help: `remove ${id} from the group`,
         };
-      }
-      const known = new Map(ensemble.servers.map((server) => [String(server.id), server]));
-      for (const group of groups) {
-        for (const id of idsIn(group)) {
-          const server = known.get(id);
-          // ZooKeeper accepts an observer in a group if it has a weight.
-          if (server !== undefined && (!server.observer || member?.settings.has(`weight.${id}`) === true)) continue;
-          yield {
-            span: settingSpan(group, ensemble),
-            message: `${group.option.name} contains ${id}, but ${server === undefined ? "no server has this ID" : `${nameOf(server)} is an observer`}`,
-            label: server === undefined ? "unknown ID" : `${id} is an observer`,
-            help: `remove ${id} from the group`,
-          };
-        }
       }
     }
   },

@@ -6,11 +6,11 @@ import type { Member, Setting } from "../../model/cluster.ts";
 import { propertiesIn, sectionsOf, syntaxErrorIn } from "../../model/java/jaas.ts";
 import { unquoted } from "../../model/java/jaas-syntax.ts";
 import { effectiveAssignments, jvmCommandLine } from "../../model/java/jvm-command-line.ts";
-import { effectiveText, writtenSettings } from "../../model/member-settings.ts";
+import { effectiveText } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import { declareRoleCheck, type Problem } from "../check.ts";
-import { keysWith } from "../../model/option-relations.ts";
+import { settingsWith } from "../../model/option-relations.ts";
 import { applies } from "../../model/conditions.ts";
 
 export default declareRoleCheck({
@@ -34,11 +34,9 @@ ensemble main on m[1..3] {
     },
   },
   *checkRole(role) {
-    for (const key of keysWith(role, "logins")) {
-      for (const { setting, members, span } of writtenSettings(role.members, key)) {
-        if (setting.value.kind === "content")
-          yield* findProblems(setting, members[0]).map((found) => ({ span, ...found }));
-      }
+    for (const { setting, members, span } of settingsWith(role, "logins")) {
+      if (setting.value.kind === "content")
+        yield* findProblems(setting, members[0]).map((found) => ({ span, ...found }));
     }
   },
 });

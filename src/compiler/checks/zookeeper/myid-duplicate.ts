@@ -3,11 +3,11 @@
 import { replaceText } from "../../diagnostics/code.ts";
 import { spanText } from "../../text/source.ts";
 import type { EnsembleServer } from "../../model/cluster.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { idSpan, nameOf } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "myid-duplicate",
   severity: "error",
   allowable: false,
@@ -19,32 +19,30 @@ IDs above 255 must also differ in their low byte, which is the only part that a 
 ensemble main on m[1..3] { ids = { m3: 2 } }
                                        ^ already used by m2`,
   good: ["m3: 2", "m3: 9"],
-  *run({ ensembles }) {
-    for (const { servers } of ensembles) {
-      const ids = new Set(servers.map(lowByte));
-      // A lower ID, or that of a position, may belong to a retired server that can return. The usual IDs end at 254.
-      let free = (Math.max(servers.length, ...servers.map((server) => lowByte(server) ?? 0)) % 254) + 1;
-      for (const [holder, ...others] of groupBy(servers, lowByte).values()) {
-        for (const other of others) {
-          // Point to the ID that was written, since an ID that follows from the position cannot be edited.
-          const [first, second] = other.idOrigin.kind === "written" ? [holder, other] : [other, holder];
-          while (ids.has(free)) free++;
-          ids.add(free);
-          const span = idSpan(second);
-          const { id } = second;
-          const both = `${nameOf(first)} and ${nameOf(second)}`;
-          yield {
-            span,
-            message:
-              first.id === id
-                ? `${both} have the same server ID, ${id}`
-                : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
-            label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
-            help: `${free} is free; members without an entry in \`ids\` get their position in the selector`,
-            related: [{ span: idSpan(first), message: `ID ${first.id} of ${nameOf(first)}` }],
-            fix: spanText(span) === String(id) ? replaceText(span, String(free)) : undefined,
-          };
-        }
+  *checkEnsemble({ servers }) {
+    const ids = new Set(servers.map(lowByte));
+    // A lower ID, or that of a position, may belong to a retired server that can return. The usual IDs end at 254.
+    let free = (Math.max(servers.length, ...servers.map((server) => lowByte(server) ?? 0)) % 254) + 1;
+    for (const [holder, ...others] of groupBy(servers, lowByte).values()) {
+      for (const other of others) {
+        // Point to the ID that was written, since an ID that follows from the position cannot be edited.
+        const [first, second] = other.idOrigin.kind === "written" ? [holder, other] : [other, holder];
+        while (ids.has(free)) free++;
+        ids.add(free);
+        const span = idSpan(second);
+        const { id } = second;
+        const both = `${nameOf(first)} and ${nameOf(second)}`;
+        yield {
+          span,
+          message:
+            first.id === id
+              ? `${both} have the same server ID, ${id}`
+              : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
+          label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
+          help: `${free} is free; members without an entry in \`ids\` get their position in the selector`,
+          related: [{ span: idSpan(first), message: `ID ${first.id} of ${nameOf(first)}` }],
+          fix: spanText(span) === String(id) ? replaceText(span, String(free)) : undefined,
+        };
       }
     }
   },

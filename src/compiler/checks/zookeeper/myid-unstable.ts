@@ -5,10 +5,10 @@ import type { EnsembleServer } from "../../model/cluster.ts";
 import { blockSetting } from "../../model/member-settings.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { keptIds } from "../changes/myid-changed.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "myid-unstable",
   severity: "error",
   title: "server ID that depends on the order of generated data",
@@ -21,26 +21,24 @@ ensemble main on m[1..3]
                  ^^^^^^^ IDs follow the order of the list`,
   good: ["main on m[1..3]", 'main on m[1..3] { ids = { "10.0.0.1": 1, "10.0.0.2": 2, "10.0.0.3": 3 } }'],
   context: { otherFiles: { "hosts.json": '["10.0.0.1", "10.0.0.2", "10.0.0.3"]\n' } },
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) {
-      const unstable = ensemble.servers.filter(isUnstable).flatMap(({ member }) => member?.node ?? []);
-      if (unstable.length === 0) continue;
-      const names = formatList(unstable.map(({ name }) => name));
-      const written = blockSetting(ensemble, "ids")?.value?.span;
-      const isList = unstable.some(({ address }) => address?.matchedBy === "position");
-      const map = keptIds(ensemble, isList ? new Map() : numbersInNames(ensemble.servers));
-      const [subject, verb] = unstable.length === 1 ? ["ID", "depends"] : ["IDs", "depend"];
-      const advice = `set \`ids = ${map}\`; if the servers are running, compare the IDs with their myid files`;
-      yield {
-        span: written ?? selectorSpan(ensemble),
-        message: isList
-          ? `the server ${subject} of ${names} would move to a different host if the list of addresses is reordered`
-          : `the server ${subject} of ${names} ${verb} on which other hosts exist`,
-        label: isList ? "IDs follow the order of the list" : "IDs differ from the numbers in the names",
-        help: isList ? `use a map from node names to addresses, or ${advice}` : advice,
-        fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
-      };
-    }
+  *checkEnsemble(ensemble) {
+    const unstable = ensemble.servers.filter(isUnstable).flatMap(({ member }) => member?.node ?? []);
+    if (unstable.length === 0) return;
+    const names = formatList(unstable.map(({ name }) => name));
+    const written = blockSetting(ensemble, "ids")?.value?.span;
+    const isList = unstable.some(({ address }) => address?.matchedBy === "position");
+    const map = keptIds(ensemble, isList ? new Map() : numbersInNames(ensemble.servers));
+    const [subject, verb] = unstable.length === 1 ? ["ID", "depends"] : ["IDs", "depend"];
+    const advice = `set \`ids = ${map}\`; if the servers are running, compare the IDs with their myid files`;
+    yield {
+      span: written ?? selectorSpan(ensemble),
+      message: isList
+        ? `the server ${subject} of ${names} would move to a different host if the list of addresses is reordered`
+        : `the server ${subject} of ${names} ${verb} on which other hosts exist`,
+      label: isList ? "IDs follow the order of the list" : "IDs differ from the numbers in the names",
+      help: isList ? `use a map from node names to addresses, or ${advice}` : advice,
+      fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
+    };
   },
 });
 

@@ -1,8 +1,8 @@
 // myid-zero: an ensemble whose server IDs begin at 0.
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { idSpan, nameOf } from "../../model/voters.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "myid-zero",
   severity: "warning",
   title: "ensemble server ID 0",
@@ -13,17 +13,15 @@ Do not change the ID of a running server to fix this warning, because its peers 
 ensemble main on m[1..3] { ids = { m1: 0, m2: 1, m3: 2 } }
                                        ^ should be between 1 and 255`,
   good: "ensemble main on m[1..3]",
-  *run({ ensembles }) {
-    for (const { name, servers } of ensembles) {
-      for (const server of servers.filter(({ id }) => id === 0)) {
-        yield {
-          span: idSpan(server),
-          nodes: [nameOf(server)],
-          message: `${nameOf(server)} has server ID 0 in ensemble ${name}`,
-          label: "should be between 1 and 255",
-          help: "in a running ensemble, keep the ID and allow this warning",
-        };
-      }
+  *checkEnsemble({ name, servers }) {
+    for (const server of servers.filter(({ id }) => id === 0)) {
+      yield {
+        span: idSpan(server),
+        nodes: [nameOf(server)],
+        message: `${nameOf(server)} has server ID 0 in ensemble ${name}`,
+        label: "should be between 1 and 255",
+        help: "in a running ensemble, keep the ID and allow this warning",
+      };
     }
   },
 });

@@ -1,9 +1,9 @@
 // reconfig-enabled: dynamic reconfiguration, which makes ZooKeeper rewrite the generated zoo.cfg.
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 import { removeSetting } from "../fixes.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "reconfig-enabled",
   severity: "warning",
   title: "dynamic reconfiguration enabled",
@@ -16,18 +16,16 @@ export default declareCheck({
 ensemble main on m[1..3] { reconfigEnabled = true }
                                              ^^^^ makes ZooKeeper rewrite zoo.cfg`,
   good: "ensemble main on m[1..3]",
-  *run({ ensembles }) {
-    for (const { name, members } of ensembles) {
-      for (const { setting, span } of writtenSettings(members, "reconfigEnabled")) {
-        if (setting.text !== "true") continue;
-        yield {
-          span,
-          message: `ensemble ${name} will overwrite the zoo.cfg that mesosc generates`,
-          label: "makes ZooKeeper rewrite zoo.cfg",
-          help: "remove it; to change members, edit this file and run `mesosc apply`",
-          fix: removeSetting(setting),
-        };
-      }
+  *checkEnsemble({ name, members }) {
+    for (const { setting, span } of writtenSettings(members, "reconfigEnabled")) {
+      if (setting.text !== "true") continue;
+      yield {
+        span,
+        message: `ensemble ${name} will overwrite the zoo.cfg that mesosc generates`,
+        label: "makes ZooKeeper rewrite zoo.cfg",
+        help: "remove it; to change members, edit this file and run `mesosc apply`",
+        fix: removeSetting(setting),
+      };
     }
   },
 });

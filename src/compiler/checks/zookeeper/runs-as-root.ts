@@ -3,9 +3,9 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { membersOn, type Cluster, type Member } from "../../model/cluster.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
-import { declareCheck } from "../check.ts";
+import { declareEnsembleCheck } from "../check.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "runs-as-root",
   severity: "information",
   isSuggestion: true,
@@ -20,19 +20,17 @@ ensemble main on z[1..3] { packaging = tarball }
 ^^^^^^^^^^^^^ no \`user\``,
   good: ["tarball", "tarball  user = zookeeper"],
   complete: true,
-  *run(cluster) {
-    for (const role of cluster.ensembles) {
-      const members = role.members.filter((member) => defaultsToRoot(member) && !sharesHostWithMesos(member, cluster));
-      if (members.length === 0) continue;
-      const nodes = nodeNames(members);
-      yield {
-        span: role.span,
-        nodes,
-        message: `${roleTitle(role)} runs as root on ${formatList(nodes)}`,
-        label: "no `user`",
-        help: "set `user = zookeeper`, and create that user on each host: `useradd --system zookeeper`",
-      };
-    }
+  *checkEnsemble(role, cluster) {
+    const members = role.members.filter((member) => defaultsToRoot(member) && !sharesHostWithMesos(member, cluster));
+    if (members.length === 0) return;
+    const nodes = nodeNames(members);
+    yield {
+      span: role.span,
+      nodes,
+      message: `${roleTitle(role)} runs as root on ${formatList(nodes)}`,
+      label: "no `user`",
+      help: "set `user = zookeeper`, and create that user on each host: `useradd --system zookeeper`",
+    };
   },
 });
 

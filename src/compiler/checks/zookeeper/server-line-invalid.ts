@@ -5,10 +5,10 @@ import { optionsMissingFrom } from "../../model/java/java-environment.ts";
 import { optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { jvmArguments } from "../../model/service-settings.ts";
-import { declareCheck, type Finding } from "../check.ts";
+import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "server-line-invalid",
   severity: "error",
   title: "invalid server line",
@@ -21,12 +21,10 @@ ensemble main on m[1..3] {
   ^^^^^^^^^^^^^^^^^^ requires a JVM option
 }`,
   good: ["otherPeerAddresses", 'jvm { options = ["-Dzookeeper.multiAddress.enabled=true"] }\n  otherPeerAddresses'],
-  *run({ ensembles }) {
-    for (const { servers, members } of ensembles) {
-      for (const server of servers) {
-        yield* clientPortProblems(server, members);
-        yield* addressProblems(server, members);
-      }
+  *checkEnsemble({ servers, members }) {
+    for (const server of servers) {
+      yield* clientPortProblems(server, members);
+      yield* addressProblems(server, members);
     }
   },
 });

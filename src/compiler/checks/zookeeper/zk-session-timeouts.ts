@@ -2,12 +2,12 @@
 import { type Ensemble, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { hasTrait } from "../../model/abilities.ts";
-import { declareCheck, type Finding } from "../check.ts";
+import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 import { writtenKey } from "../../model/spans.ts";
 import { formatTime, serverTiming } from "../../model/timing.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "zk-session-timeouts",
   severity: "error",
   allowable: false,
@@ -17,9 +17,7 @@ export default declareCheck({
 ensemble main on m[1..3] { minSessionTimeout = 60s }
                                                ^^^ greater than maxSessionTimeout (40 s)`,
   good: ["= 60s", "= 8s  maxSessionTimeout = 60s"],
-  *run({ ensembles }) {
-    for (const ensemble of ensembles) yield* [...checkMinimum(ensemble), ...checkMaximum(ensemble)];
-  },
+  checkEnsemble: (ensemble) => [...checkMinimum(ensemble), ...checkMaximum(ensemble)],
 });
 
 function* checkMinimum(ensemble: Ensemble): Generator<Finding> {

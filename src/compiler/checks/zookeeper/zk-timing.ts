@@ -3,13 +3,13 @@ import { memoize } from "../../../support/memoize.ts";
 import { type Cluster, type Ensemble, type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
-import { type Finding, declareCheck } from "../check.ts";
+import { type Finding, declareEnsembleCheck } from "../check.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 import { isWritten, settingSpan } from "../../model/spans.ts";
 import { durationOf, formatTime, serverTiming } from "../../model/timing.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
 
-export default declareCheck({
+export default declareEnsembleCheck({
   code: "zk-timing",
   severity: "warning",
   title: "inconsistent ensemble timeouts",
@@ -20,12 +20,10 @@ A client requests a session timeout, and the server silently clamps it to the ra
 ensemble main on m[1..3] { initLimit = 5  syncLimit = 10 }
                                                       ^^ greater than initLimit (5)`,
   good: ["5  syncLimit = 10", "10  syncLimit = 5"],
-  *run(cluster) {
-    for (const ensemble of cluster.ensembles) {
-      const problem = limitProblem(ensemble);
-      if (problem !== undefined) yield problem;
-      yield* sessionProblems(ensemble, cluster);
-    }
+  *checkEnsemble(ensemble, cluster) {
+    const problem = limitProblem(ensemble);
+    if (problem !== undefined) yield problem;
+    yield* sessionProblems(ensemble, cluster);
   },
 });
 
