@@ -935,7 +935,7 @@ messages:
   - text: Unable to access datadir, exiting abnormally
     since: 3.5.0
     cause: ZooKeeper can't write to its data directories, or one of them contains files that belong in the other
-    help: The exception that follows shows the reason
+    help: Check that the service's user owns them. In the log, the next exception names the directory
 
   - text: Severe unrecoverable error, …
     cause: the server stopped because one of its components failed, usually while writing to disk

@@ -53,7 +53,7 @@ scenario(
     await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
 
     await overload(run, "session");
-    // A server only fails when it reads the transaction from its log or from the leader.
+    // A server only fails when it reads the transaction, from the leader or from a log that no snapshot covers.
     await Promise.all(run.servers.map((host) => shell(host, "systemctl restart zookeeper")));
     const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
     const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
@@ -107,6 +107,7 @@ const outages: readonly (readonly [cause: string, shown: RegExp, repair: string]
     /port 2181 is held by PID \d+ \(python3\)\n.*Stop that process/,
     "systemctl stop other",
   ],
+  ["pkill -STOP java", /a signal has suspended its process\n.*kill -CONT \d+/, "pkill -CONT java"],
   [restarted(`mv ${java} /java`), /status 127.*\n.*java: No such file.*\n.*cause .*Java/, `mv /java ${java}`],
   [
     restarted(`cp -a /var/lib/zookeeper /data; mount -t tmpfs -o size=1m full /var/lib/zookeeper; chown zookeeper /var/lib/zookeeper

@@ -157,7 +157,7 @@ lifeCycle("Debian 13 with Docker", async (name) => {
   expect(await pids(servers)).toEqual(before);
   await Promise.all(servers.map((host) => shell(host, buildImage, version)));
   await completeLifeCycle(run);
-  expect(await inspect(run, "status --ssh")).toContain(version);
+  for (const host of servers) expect(await shell(host, "docker ps --format {{.Image}}")).toBe(`zookeeper:${version}`);
 
   await shell(run.hosts.z1, "echo tickTime=x >>/etc/zookeeper/conf/zoo.cfg; systemctl restart zookeeper");
   let output = "";

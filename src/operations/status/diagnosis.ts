@@ -62,7 +62,9 @@ function eventOf(line: string, report: HostReport): RunEnd {
 /** What the host itself shows is more reliable than a log, which a full disk also cuts off. */
 function hostProblem({ service, hasLoggedCorruption }: ServiceStatus, facts: Facts): Finding | undefined {
   const [[data, directory], [disk, mount]] = [firstWords(facts("data")), firstWords(facts("disk"))];
-  const [intruder] = facts("intruder");
+  const [[intruder], [suspended]] = [facts("intruder"), facts("suspended")];
+  if (suspended !== undefined)
+    return { cause: "a signal has suspended its process", remedy: `Run \`kill -CONT ${suspended}\` on its host` };
   if (data === "unmounted") return { cause: `${directory} is not mounted`, remedy: `Mount ${directory}` };
   if (disk === "full")
     return { cause: `the file system ${mount} is full`, remedy: `Free space on ${mount}, or enlarge it` };

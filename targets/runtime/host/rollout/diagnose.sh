@@ -25,6 +25,7 @@ describe_host() {
 # For an unhealthy service, it adds `data` and `intruder` as in probe.sh, and:
 #
 #   paused yes           a rollout or a restore has stopped it
+#   suspended PID        a signal such as SIGSTOP has stopped its process
 #   error LINE           the first errors of its current run
 #   disk PROBLEM PATH    the file system of a data directory is `full` or `read-only`
 #   unreached NODE PORT  it can't connect to this voter
@@ -38,6 +39,7 @@ diagnose() {
   report_fact log "$(log_command)"
   [ "$2" = unhealthy ] || return 0
   [ ! -e "$records/$service.paused" ] || report_fact paused yes
+  ! grep -qs '^State:.T' "/proc/${now#running }/status" || report_fact suspended "${now#running }"
   log_of_run | errors_in 0 | report_each error
   [ ! -e "$records/$service.facts" ] || as_deployed report_surroundings
 }
