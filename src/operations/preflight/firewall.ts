@@ -1,5 +1,4 @@
-// Requires `nft` on a node with a firewall, that the host's own firewall admits the cluster's ports, and that a node
-// connects from an address which its peers' firewalls admit.
+// Requires `nft`, that the host's own firewall admits the cluster's ports, and that the peers admit the node's address.
 import { portFiltered } from "../../compiler/host/codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
