@@ -14,10 +14,12 @@ export function firstKnownMessage(
   lines: readonly string[],
   daemon: DaemonTarget,
 ): { readonly line: string; readonly facts: MessageFacts } | undefined {
+  const text = lines.join("\n");
+  const possible = all([daemon]).filter(({ facts }) => facts.clues === undefined || hasClue(facts, text));
   const found = lines.flatMap((line) => {
-    const literal = all([daemon]).filter(({ facts }) => contains(line, facts.text));
+    const literal = possible.filter(({ facts }) => contains(line, facts.text));
     const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
-    return likelyCauses(longestFirst, lines.join("\n")).map(({ facts }) => ({ line, facts }));
+    return likelyCauses(longestFirst, text).map(({ facts }) => ({ line, facts }));
   });
   return found.find(({ facts }) => facts.help !== undefined) ?? found[0];
 }
@@ -29,13 +31,16 @@ export function remedyIn({ help, codes: [code] = [] }: MessageFacts): string | u
 
 /** For each message, the cause that the surrounding text points to. Otherwise all causes, with the general ones first. */
 export function likelyCauses(messages: readonly LogMessage[], text: string): readonly LogMessage[] {
-  const searched = `${text}\n${text.replaceAll(/\d/g, "#")}`;
-  const isPresent = (clue: string): boolean => clue.split("…").every((part) => searched.includes(part.trim()));
   return [...groupBy(messages, ({ facts }) => facts.text).values()].flatMap((causes) => {
-    const indicated = causes.find(({ facts }) => facts.clues?.some(isPresent) === true);
+    const indicated = causes.find(({ facts }) => hasClue(facts, text));
     if (indicated !== undefined) return [indicated];
     return causes.toSorted((left, right) => Number("clues" in left.facts) - Number("clues" in right.facts));
   });
+}
+
+function hasClue({ clues = [] }: MessageFacts, text: string): boolean {
+  const isPresent = (part: string): boolean => text.includes(part) || text.replaceAll(/\d/g, "#").includes(part);
+  return clues.some((clue) => clue.split("…").every((part) => isPresent(part.trim())));
 }
 
 export function all(daemons: Iterable<DaemonTarget>): LogMessage[] {
