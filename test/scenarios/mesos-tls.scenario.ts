@@ -122,8 +122,8 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       const file =
         `${readmeCluster()}client operators at ${controllerAddress} { uses = [main, masters, agents, marathon] }\n`
           .replace("debian12", "debian12  firewall = nftables")
-          .replace("agents on a* {", `$& ${tls}`)
-          .replaceAll(/^(?:ensemble|masters|framework) .*/gm, `$& { ${tls} }`);
+          .replaceAll(/^(?:ensemble|masters|agents|framework) [^{\n]*$/gm, "$& { }")
+          .replaceAll(/^(?:ensemble|masters|agents|framework) [^{]*\{/gm, `$& ${tls} `);
       await issue(cluster, "", file);
       assertCompleted(await rollOutFile(cluster, file));
       await startApps(cluster.lab, marathonUrl);

@@ -44,7 +44,7 @@ scenario("a restart meets a corrupt log, and the operator follows the advice", {
   await assertFinishes(
     run,
     harmlessChange,
-    `--set resync=${/resync=(\S+)/.exec(failed.output)?.[1] ?? assert.fail("no advice")}`,
+    `--set resync=${/resync=([\w:-]+)/.exec(failed.output)?.[1] ?? assert.fail("no advice")}`,
   );
 });
 
