@@ -55,7 +55,7 @@ require() {
 # Reports an outcome of the current test. The line is short enough for an atomic write.
 outcome() {
   local each detail=${2//[[:cntrl:]]/ }
-  for each in ${ids//,/ }; do echo "$each $1 ${detail:0:300}"; done
+  for each in ${ids//,/ }; do echo "$each $1 ${detail:0:800}"; done
 }
 
 collect_outcomes() {

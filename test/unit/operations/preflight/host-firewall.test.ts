@@ -1,8 +1,9 @@
 // How preflight reads the rules of firewalld and ufw. test/scenarios/matrix.scenario.ts has the real firewalld.
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../../helpers/installed.ts";
 
-const script = new URL("../../../../targets/runtime/host/preflight/firewalls.sh", import.meta.url).pathname;
+const script = join(import.meta.dirname, "../../../../targets/runtime/host/preflight/firewalls.sh");
 const zone = "public (default, active)\n  target: default\n  interfaces: eth0\n  services: ssh\n  forward: yes\n";
 const ufw =
   "Status: active\nDefault: deny (incoming), allow (outgoing), disabled (routed)\n22/tcp  ALLOW IN  Anywhere\n";
