@@ -102,7 +102,7 @@ ensemble main on zk* {
   it("rolls back a failure, and ends with its cause, the state of the cluster and the next command", async () => {
     declare('heap = 160MB  options = ["-Dzookeeper.serverCnxnFactory=Missing"]');
     const screen = await onTerminal(`${apply} --yes`, session).end();
-    expect(screen).toMatch(/✗.*Missing.*Rolled back.*Current state of zookeeper: 3 of 3 healthy.*\nNext: .*exit 1/s);
+    expect(screen).toMatch(/✗.*Rolled back.*Missing.*Current state of zookeeper: 3 of 3 healthy.*\nNext: .*exit 1/s);
   });
 
   it("finishes the current action after Ctrl-C, and resumes", async () => {

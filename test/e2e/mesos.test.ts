@@ -102,7 +102,7 @@ describe.skipIf(lacks(...rollouts, "sudo"))("as a sudo user behind a jump host, 
     await z1.run("sed", "-i", refusal, "/usr/bin/mesos-init-wrapper");
     const output = await e2e.fail(cluster(three, "", "z2").replace("= 2d", "= 9d"));
     expect(output).toMatch(
-      /^failed +1 +mesos-slave +z1 [^]*No room for 9 days[^]*Rolled back; the service is healthy/m,
+      /^failed +1 +mesos-slave +z1 [^]*Rolled back; the service is healthy[^]*No room for 9 days/m,
     );
     expect(await outputOf(z1, "cat", "/etc/mesos-slave/gc_delay")).toBe("2days");
     expect(await outputOf(z1, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);

@@ -76,7 +76,7 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
       '1a [ "$1" = start-foreground ] && grep -q Cnxns=99 /etc/zookeeper/conf/zoo.cfg && echo No room && exit 1';
     await z2.run("sed", "-i", refusal, "/usr/share/zookeeper/bin/zkServer.sh");
     const output = await rollOut(cluster(3, 99), "--limit z2", 2);
-    expect(output).toMatch(/^fatal: \[z2\][^]*No room[^]*Rolled back; the service is healthy/m);
+    expect(output).toMatch(/^fatal: \[z2\][^]*Rolled back; the service is healthy[^]*No room/m);
     expect(output).not.toMatch(/^z[13] .*changed=[1-9]/m);
     expect(await connections()).toEqual(["70", "70", "70"]);
     for (const node of three) expect(await outputOf(node, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);

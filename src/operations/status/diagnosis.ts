@@ -124,8 +124,11 @@ function endProblem({ kind }: RunEnd, { service }: ServiceStatus): Finding | und
   };
 }
 
-function loggedProblem(errors: readonly string[], { service }: ServiceStatus): Finding | undefined {
-  const found = firstKnownMessage(errors, service.member.role.target);
+function loggedProblem(errors: readonly string[], { service, probe }: ServiceStatus): Finding | undefined {
+  const { target, kind } = service.member.role;
+  const found = firstKnownMessage(errors, target);
+  // `hostProblem` has found no damage, so the data of this server was replaced after the message.
+  if (kind === "ensemble" && probe.state === "down" && found?.facts.recovery !== undefined) return undefined;
   return found && { error: found.line, cause: found.facts.cause, remedy: remedyIn(found.facts) ?? null };
 }
 

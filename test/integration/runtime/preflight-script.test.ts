@@ -206,7 +206,7 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
       host_name: "loopback own",
       "connect zk1 2181 60": "ok",
       "connect 10.99.0.1 3888 60": "refused",
-      "connect zk2 3888 3": "unreachable no response within 3 s",
+      "connect zk2 3888 3": "silent no response within 3 s",
       "connect 10.98.0.1 3888 60": "unreachable Permission denied",
       "connect 10.97.0.1 3888 60": "unreachable Network is unreachable",
       "connect zk3 3888 60": "unresolved",
