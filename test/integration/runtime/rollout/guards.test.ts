@@ -128,7 +128,7 @@ bash /programs/a.sh probe a | grep status`;
   test("hides the new and the deployed secrets in those errors", async () => {
     const steps = `secrets=me:old*; roll a quorum; touch /broken
 sed -i '/start)/s|start)|start) echo "--failover --new me:new me:newer --old me:old* {}" >>/var/log/a.log;|' /usr/local/sbin/service
-secrets=$'me:new\\nme:newer\\n{'; roll a port; sed -n 3p /changed`;
+secrets=$'me:new\\nme:newer\\n{'; roll a port; sed -n 's/^logged --/--/p' /changed`;
     expect(await printedBy(steps)).toBe("--failover --new (not shown) (not shown) --old (not shown) {}");
   });
 
