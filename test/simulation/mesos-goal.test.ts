@@ -17,7 +17,7 @@ from mesosc_rollout.base.store import MemoryStore
 def group(name, members, voters="", registers=False, registers_as=""):
     return Fake(**locals(), service=name, backoff=0, deadline=0, stable_seconds=0)
 groups = {"m": group("m", "m", "m"), "agent": group("agent", "ab", registers=True), "f": group("f", "f", registers_as="marathon")}
-plan = Fake(groups=[*groups.values()], group=groups.get, masters=groups["m"], nodes="mabf", address=str, may_disconnect=False)
+plan = Fake(groups=[*groups.values()], group=groups.get, masters=groups["m"], nodes="mabf", node=lambda host: host, address=str, may_disconnect=False)
 run = Run(Fake(plan=plan), MemoryStore(), Fake(variable=lambda _: None, sleep=lambda _: None), None, Scope())
 run.survey.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))]))
 run.cluster.ownership = Fake(reached=frozenset("mab"))

@@ -54,13 +54,16 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     });
   });
 
-  test("a refusal doesn't suggest a restore for servers that only reject the credentials", async () => {
-    const decide = `
+  test("a refusal only suggests a restore for servers that have lost their data", async () => {
+    const decide = (data: string): string => `
+    report = Report(report.status, data="${data}")
     from mesosc_rollout.decisions import gate
     group = Fake(voters=["z1"], is_registrar=False, service="zookeeper")
     turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), present=None, report=lambda _: report)
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
-    expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: true, refused: false });
+    const never = { working: false, stopped: false, unknown: false, refused: false };
+    expect(await outcomes(decide("present"))).toEqual(never);
+    expect(await outcomes(decide("lost"))).toMatchObject({ stopped: true });
   });
 
   test("a rerun keeps the backup of an earlier run only if the ensemble is known not to serve", async () => {
