@@ -45,6 +45,8 @@ class Reports(unittest.TestCase):
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
         group = SimpleNamespace(service="zookeeper", members=("a", "b"), before=(), retained="")
-        run = SimpleNamespace(plan=SimpleNamespace(groups=[group], host=str), scope=Scope())
+        run = SimpleNamespace(
+            plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
+        )
         health = {(host, "zookeeper"): Report("stopped", stop="by ann") for host in group.members}
         self.assertEqual(health_lines(run, health), ["zookeeper: 0 of 2 healthy; a and b are out of service"])

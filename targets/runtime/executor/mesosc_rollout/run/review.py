@@ -125,7 +125,7 @@ def lines(run: Run, label: str) -> list[str]:
 
 def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
     """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
-    if history.standing(run).stale and not latest:
+    if not latest and history.standing(run).stale:
         # The cluster file may not have the current members.
         return []
     result, health = [], latest or run.cluster.reports
