@@ -192,7 +192,11 @@ class SequencePlayer:
             self._finish(self._roll_out, Flags(run.advised("resync")))
             return Flags(kept)
         if start := re.search(r"`mesosc (start zookeeper[\w ]*)`", run.output):
-            self._maintain(start[1], Flags())
+            started = self._maintain(start[1], Flags())
+            if "the previous cluster file" in started.output and not self.operator.postponed:
+                self.operator.postponed, self.operator.source = self.operator.source, self.deployed_source
+                self._maintain("start", Flags())
+                return Flags()
         # `mesosc restore` advises to repair the hosts that it can't read.
         if self._down() and (is_repeated or any(each.term == "restore" for each in run.advice)):
             self._boot(self._down())

@@ -27,6 +27,8 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 0 / z2 dies / restore / stop z1 / z2 returns / start z1",
   // The resync of a server that had missed a restore needed a second source, which couldn't start before that resync.
   "sequence: 3 servers / leader 1 / z1 dies / restore / z3 dies / remove / z1 returns / declare",
+  // `apply` required a stopped server, which `start` refused because the cluster file had dropped the other restored one.
+  "sequence: 3 servers with backups / leader 0 / z1 dies / remove / restore / z1 returns / stop / z3 dies / replace z2 by z4 / z3 returns / remove",
 ];
 
 interface Outcome {

@@ -258,6 +258,9 @@ def members_share_one_history(turn: Turn) -> str | None:
         advice = f"To compare their data, [[restore]]. {advice}"
     if turn.foreign:
         advice = f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
+    elif turn.step.kind.resumes and turn.order.hosts("older"):
+        # A member that the cluster file has dropped may show whose data is current.
+        advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
     ids = turn.order.ids
     if len({each for host, each in ids.items() if host not in _awaiting_sources(turn)}) > 1:
         return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
@@ -290,7 +293,7 @@ def members_share_one_history(turn: Turn) -> str | None:
 
 def _awaiting_sources(turn: Turn) -> list[str]:
     """The members that have missed a restore, and whose resync needs the hosts of this turn."""
-    late = [host for host in turn.order.late if host not in turn.hosts]
+    late = [host for host in turn.order.late if host not in turn.hosts or turn.report(host).status == "starting"]
     if turn.step.kind.resumes:
         # The stopped members have a later epoch, so the old data can't prevail.
         return late
