@@ -6,7 +6,8 @@ import random
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import zip_longest
+from functools import cache
+from itertools import chain, zip_longest
 from pathlib import Path
 from unittest.mock import patch
 
@@ -110,6 +111,7 @@ class _Sample:
         self.campaign, self.chance = campaign, chance
         self.base = Scenario(change.name, change.start, favorite=chance.randrange(14), is_apply=is_apply)
         self.plain = campaign.record(self.base)
+        self._faults_at = cache(lambda moment: list(faults_at([moment], self.plain)))
 
     def run_all_single_faults(self) -> None:
         for start in STARTS[1:]:
@@ -131,7 +133,7 @@ class _Sample:
     def add_any_fault(self, earlier: Simulation, moments: Sequence[str] = ()) -> Simulation:
         """Each kind is equally likely. A fault that has nothing to act on is drawn again."""
         by_kind: dict[str, list[Fault]] = {}
-        for fault in faults_at(moments or earlier.later_moments, self.plain):
+        for fault in chain.from_iterable(map(self._faults_at, moments or earlier.later_moments)):
             by_kind.setdefault(fault.kind, []).append(fault)
         for _ in range(MAX_DRAWS):
             simulation = self._add(earlier, self.chance.choice(by_kind[self.chance.choice(list(by_kind))]))
