@@ -360,4 +360,12 @@ export const restoreRegressions: readonly Regression[] = [
       "restore: imported servers / plan / leader 6 / backup-is-corrupt at the start / s1 is-reinstalled after the restore_swap on s1 / rollout",
     ],
   },
+  // A restore can get the epoch of an undone one that has left no trace.
+  {
+    scenarios: [
+      "restore: new hosts, and the old ones are destroyed / plan with apply / leader 12 / backup-is-corrupt at the start / j3 dies at the start / j3 returns before the probe of zookeeper on j2 in the undo in the reaction / j2 fills-disk before the restore_stage on j1 in the 2nd reaction / repeat",
+    ],
+  },
+  // A repeated restore discards nothing if the only restored server has lost its disk.
+  { scenarios: ["restore: fewer servers / plan / leader 2 / s1 is-reinstalled after the restore_start on s1 / wait"] },
 ];
