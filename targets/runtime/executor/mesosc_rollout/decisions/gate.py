@@ -253,14 +253,7 @@ def members_share_one_history(turn: Turn) -> str | None:
     service = turn.step.service
     if not turn.group.voters:
         return None
-    advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{service}')}"
-    if not turn.group.is_registrar:
-        advice = f"To compare their data, [[restore]]. {advice}"
-    if turn.foreign:
-        advice = f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
-    elif turn.step.kind.resumes and turn.order.hosts("older"):
-        # A member that the cluster file has dropped may show whose data is current.
-        advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
+    advice = _advice_for_different_data(turn)
     ids = turn.order.ids
     if len({each for host, each in ids.items() if host not in _awaiting_sources(turn)}) > 1:
         return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
@@ -289,6 +282,16 @@ def members_share_one_history(turn: Turn) -> str | None:
                 f"and then {other} was at {later:#x}. {advice}"
             )
     return None
+
+
+def _advice_for_different_data(turn: Turn) -> str:
+    if turn.foreign:
+        return f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
+    advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
+    if turn.step.kind.resumes and turn.order.hosts("older"):
+        # A member that the cluster file has dropped may show whose data is current.
+        advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
+    return advice if turn.group.is_registrar else f"To compare their data, [[restore]]. {advice}"
 
 
 def _awaiting_sources(turn: Turn) -> list[str]:
