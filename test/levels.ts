@@ -129,35 +129,41 @@ export const parts: readonly Part[] = [
   { name: "diagnosis", contents: "outages, repaired with the advice of status", ...scenarios("diagnosis") },
   {
     name: "security",
-    contents: "TLS, authentication, the firewall and lost keys",
-    ...scenarios("authentication firewall lockout lost-controller tls"),
+    contents: "authentication and the firewall",
+    ...scenarios("authentication firewall lockout"),
   },
+  { name: "tls", contents: "certificates and lost keys", ...scenarios("lost-controller tls") },
   {
     name: "hosts",
-    contents: "preflight, installation and maintenance",
-    ...scenarios("maintenance packages preflight production storage"),
+    contents: "preflight and installation",
+    ...scenarios("packages preflight production"),
   },
+  { name: "maintenance", contents: "restarts, reboots and stopped nodes", ...scenarios("maintenance storage") },
   {
     name: "matrix",
     contents: "one life cycle each on minimal Debian 11 and 13, with firewalld, and with Docker",
     ...scenarios("matrix"),
   },
-  {
-    name: "adoption",
-    contents: "imported clusters, and hosts that other versions of mesosc deploy",
-    ...scenarios("imports previous-release teams"),
-  },
+  { name: "adoption", contents: "imported clusters", ...scenarios("imports") },
+  { name: "teams", contents: "hosts that other checkouts or versions deploy", ...scenarios("previous-release teams") },
   {
     name: "backups",
     contents: "backups, on five versions of ZooKeeper",
-    ...scenarios("backup backup-*"),
+    ...scenarios("backup"),
+  },
+  {
+    name: "backup-operations",
+    contents: "scheduled and failing backups, and those of rollouts",
+    ...scenarios("backup-*"),
   },
   { name: "load-check", contents: "the load check of backups, on the same versions", ...scenarios("load-check") },
+  { name: "restores", contents: "restores", ...scenarios("restore") },
   {
-    name: "restores",
-    contents: "restores, corrupt data and lost majorities",
-    ...scenarios("corrupt-log lost-majority restore restore-*"),
+    name: "restore-faults",
+    contents: "restores with late servers, new hosts and bad archives",
+    ...scenarios("restore-*"),
   },
+  { name: "disasters", contents: "corrupt data and lost majorities", ...scenarios("corrupt-log lost-majority") },
   {
     name: "clients",
     contents: "Kafka, Solr, ClickHouse and Patroni, in every mode",
@@ -194,10 +200,17 @@ export const parts: readonly Part[] = [
   },
   {
     name: "mesos-operations",
-    contents: "TLS, recovery, maintenance and import on the real Mesos",
-    ...scenarios("mesos-*"),
+    contents: "diagnosis, maintenance and import on the real Mesos",
+    ...scenarios("mesos-{diagnosis,import,maintenance}"),
     usesRealMesos: true,
   },
+  {
+    name: "mesos-recovery",
+    contents: "recovery on the real Mesos",
+    ...scenarios("mesos-recovery"),
+    usesRealMesos: true,
+  },
+  { name: "mesos-tls", contents: "TLS on the real Mesos", ...scenarios("mesos-tls"), usesRealMesos: true },
 ];
 
 /** By Vitest's `--mode`. Without a mode, the arguments can select any `*.test.ts`. */

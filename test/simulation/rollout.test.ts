@@ -44,12 +44,16 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
   expect(counts["faults"]).toBeGreaterThan(0);
 }
 
+/** As one test, CI's sample can exceed the timeout on a busy machine. In larger ones, `-t` can select a change. */
+const batches =
+  scale === 1
+    ? [1, 2, 3].map((part) => [`part ${part}`, typicalRollouts.filter((_, index) => index % 3 === part - 1)] as const)
+    : typicalRollouts.map((change) => [change.name, [change]] as const);
+
 // The largest runs take longer than any timeout.
 describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
-  // As one test, they can exceed the timeout on a busy machine.
-  test.each([1, 2, 3])("keeps the invariants in typical changes, part %i", async (part) => {
-    const changes = typicalRollouts.filter((_, index) => index % 3 === part - 1);
-    await expectNoFailures(`typical changes, part ${part}`, { changes, ...sampleSize(8, 3) });
+  test.each(batches)("keeps the invariants in typical changes: %s", async (title, changes) => {
+    await expectNoFailures(title, { changes, ...sampleSize(8, 3) });
   });
 
   test("sends the same commands through the loop and through the playbook", async () => {
