@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import json
 import unittest
+from types import SimpleNamespace
 
-from mesosc_rollout.inputs.plan import parse_plan
+from mesosc_rollout.inputs.plan import Plan, parse_plan
 
 REQUIRED = {
     **dict.fromkeys(("mesosc", "cluster", "inventory", "change", "registrar"), "text"),
@@ -26,3 +27,9 @@ class PlanFile(unittest.TestCase):
         for missing in REQUIRED:
             with self.subTest(missing), self.assertRaises(KeyError):
                 parse_plan(json.dumps({key: value for key, value in REQUIRED.items() if key != missing}).encode())
+
+    def test_services_with_one_name_are_titled_by_role(self) -> None:
+        roles = {"main": "zookeeper", "web": "marathon", "batch": "marathon"}
+        plan = SimpleNamespace(groups=[SimpleNamespace(role=role, service=name) for role, name in roles.items()])
+        titles = [Plan.title(plan, group) for group in plan.groups]
+        self.assertEqual(titles, ["zookeeper", "marathon (web)", "marathon (batch)"])

@@ -123,6 +123,7 @@ const withPackage = (more = ""): string => managed(`software { packages = [extra
 
 const interruptedDaemon = { is_installing: true, installing_daemons: ["zookeeper"] };
 const broken = { lacks_software: ["zookeeper"] };
+const withoutJava = { outcomes: { java: "missing" } };
 const unmounted = { outcomes: { mount: "missing /data" } };
 const installing = (command: string): object => ({ mesosc_install: { zookeeper: command } });
 const matching = (pattern: RegExp): { readonly output: string } => ({
@@ -626,8 +627,12 @@ const cases: Readonly<Record<string, Case>> = {
     { ...restarted, ...saying("Installed on z3: the rest of an interrupted installation") },
   ],
   "software that an installation doesn't provide stops the run before any start": [
-    [{ source: managed(), hosts: { z3: { outcomes: { java: "missing" } } } }],
+    [{ source: managed(), hosts: { z3: withoutJava } }],
     refused("the installation didn't provide it"),
+  ],
+  "the hosts that lack the same software after an installation share one finding": [
+    [{ source: managed(), hosts: { z1: withoutJava, z2: withoutJava } }],
+    { status: 2, ...matching(/^(?!(.*didn't provide it){2}).*Preflight failed on z1 and z2.*didn't provide it/s) },
   ],
   "a role's packages wait for a restart on a host with services": [
     [deployed, { source: withPackage() }],

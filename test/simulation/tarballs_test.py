@@ -13,6 +13,7 @@ from hashlib import sha512
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from unittest.mock import patch
 
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.steps.tarballs import fetch
@@ -128,20 +129,24 @@ class TarballsWithTls(Tarballs):
     def listen(self) -> HTTPServer:
         folder = TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        request = (
-            "openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=mirror -keyout key -out ca"
-        )
-        subprocess.run(
-            [*request.split(), "-addext", "subjectAltName=IP:127.0.0.1"],
-            cwd=folder.name,
-            check=True,
-            capture_output=True,
-        )
+        request = "openssl req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
+        for arguments in (
+            "-subj /CN=ca -keyout ca.key -out ca",
+            "-subj /CN=mirror -keyout key -out certificate -CA ca -CAkey ca.key -addext subjectAltName=IP:127.0.0.1",
+        ):
+            subprocess.run(f"{request} {arguments}".split(), cwd=folder.name, check=True, capture_output=True)
         os.environ["SSL_CERT_FILE"] = f"{folder.name}/ca"
         server, context = super().listen(), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(f"{folder.name}/ca", f"{folder.name}/key")
+        context.load_cert_chain(f"{folder.name}/certificate", f"{folder.name}/key")
         server.socket = context.wrap_socket(server.socket, server_side=True)
         return server
+
+    def test_ca_without_key_usage(self) -> None:
+        """The flag is the default from Python 3.13."""
+        strict = ssl.create_default_context()
+        strict.verify_flags |= ssl.VERIFY_X509_STRICT
+        with patch("ssl.create_default_context", return_value=strict):
+            self.assertEqual(self.fetch().read_bytes(), GOOD)
 
     def test_untrusted_certificate(self) -> None:
         del os.environ["SSL_CERT_FILE"]
