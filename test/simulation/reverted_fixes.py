@@ -84,7 +84,7 @@ FIXES: dict[str, Disable] = {
     "missing_leavers": returning(gate, "_missing_leavers"),
     "crash_loop": _edited(checkpoint.Checkpoint._final_checks, "settles=settles", "settles=0"),
     "own_data": returning(checkpoint, "_require_own_data"),
-    "reinstalled_server": _edited(Survey._to_change, "len(members) > 2 and members[1] > phase"),
+    "reinstalled_server": _edited(Survey._to_change, "len(group.members) > 2"),
     "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
     "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),
     "no_start_of_foreign_data": _edited(gate._advice_to_start, "turn.leaving and list(turn.order.ids) == stopped"),

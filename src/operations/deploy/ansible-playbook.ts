@@ -32,7 +32,7 @@ const rollback = "-1";
 
 export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []): PlaybookView {
   const planned = plan.steps.map(({ action, service, group, number, text, isWhole }, index): Slot => {
-    // succession.py may exchange these two steps.
+    // replaced_servers.py may exchange these two steps.
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
       return { service, name: surveyedName(index, `${service}: replace a server`) };
     if (isWhole && plan.groups.some((each) => each.name === group && each.fallback !== undefined))

@@ -69,7 +69,7 @@ function votersIn(hosts: readonly HostCopies[]): readonly HostCopies[] {
   return hosts.filter(({ site }) => site.part === "voter");
 }
 
-/** The executor's restore_progress.py lists all phases. */
+/** The executor's facts.py lists all phases. */
 const openPhases = ["stopped", "swapping", "swapped", "started", "withdrawn", "reverting", "reverted"];
 
 function unfinishedRestore(

@@ -5,6 +5,8 @@ A failed task doesn't raise. It is noted in the run, and the later phases then g
 
 from __future__ import annotations
 
+from functools import partial
+
 from .base.errors import RolloutError
 from .maintenance import turns
 from .restore import restore_tasks, undo
@@ -118,9 +120,9 @@ def _take_step(runner: Runner, index: int) -> None:
 def _take_turn(runner: Runner, index: int, hosts: tuple[str, ...], batch: tuple[str, ...]) -> None:
     """Probes the other members, and then each host of the batch passes the gate and acts."""
     run = runner.run(hosts, batch)
-    action = runner.begin(index, batch, step_tasks.intention(run, index))
+    action = runner.begin(index, batch, step_tasks.intention(run, index), "rollback" if index == ROLLBACK else "step")
     runner.in_order(Batch(run, index).calls(), hosts, batch, index)
-    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("act", host, hosts, batch, index)), batch)
+    action.on_each(batch, partial(runner.perform, "act", hosts=hosts, batch=batch, step=index))
 
 
 def _check_health(runner: Runner, index: int) -> None:
@@ -128,7 +130,7 @@ def _check_health(runner: Runner, index: int) -> None:
     checkpoint = Checkpoint(runner.run(), index)
     hosts = tuple(checkpoint.hosts())
     if hosts:
-        action = runner.begin(checkpoint.finished, [""], "wait until the services are healthy", is_check=True)
+        action = runner.begin(checkpoint.finished, [""], "wait until the services are healthy", "verify")
         runner.on_each("check", hosts, index)
         result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
         action.end("", result, is_done=not runner.run().has_failed)
@@ -137,7 +139,7 @@ def _check_health(runner: Runner, index: int) -> None:
 def _check_rollback(runner: Runner) -> None:
     if hosts := tuple(recovery.hosts(runner.run())):
         failures = len(runner.run().failures.names())
-        action = runner.begin(ROLLBACK, [""], "wait until the services are healthy after the rollback", is_check=True)
+        action = runner.begin(ROLLBACK, [""], "wait until the services are healthy after the rollback", "verify")
         runner.on_each("check_rollback", hosts)
         runner.in_order(recovery.calls(runner.run()), hosts)
         is_healthy = len(runner.run().failures.names()) == failures
@@ -166,21 +168,13 @@ def _restore(runner: Runner) -> None:
         if entry.index is not None and (hosts := restore_tasks.hosts(runner.run(), entry.index)):
             if restore_tasks.can_stop(runner.run()) and runner.stops():
                 return
-            _take_restore_step(runner, entry.index, tuple(hosts), entry.text)
+            action = runner.begin(entry.index, hosts, entry.text)
+            action.on_each(hosts, partial(runner.perform, "restore", hosts=tuple(hosts), step=entry.index))
             last = entry
-    for index in range(len(undo.STEPS)):
+    for index, step in enumerate(undo.STEPS):
         if hosts := undo.hosts(runner.run(), index):
-            _take_undo_step(runner, index, tuple(hosts), last)
-
-
-def _take_restore_step(runner: Runner, index: int, hosts: tuple[str, ...], text: str) -> None:
-    action = runner.begin(index, hosts, text)
-    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("restore", host, hosts, step=index)), hosts)
-
-
-def _take_undo_step(runner: Runner, index: int, hosts: tuple[str, ...], entry: review.Entry | None) -> None:
-    action = runner.begin(entry, hosts, undo.STEPS[index].text, is_rollback=True)
-    runner.driver.in_parallel(lambda host: action.end(host, runner.perform("undo", host, hosts, step=index)), hosts)
+            action = runner.begin(last, hosts, step.text, "rollback")
+            action.on_each(hosts, partial(runner.perform, "undo", hosts=tuple(hosts), step=index))
 
 
 def _update_bundles(runner: Runner, *, is_early: bool) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from typing import Optional
 
 from .base.errors import RolloutError, UnreachableError
 from .inputs.types_generated import StartMessageOperation
@@ -29,11 +30,11 @@ from .steps import (
     step_tasks,
 )
 
-Function = Callable[[Task], Result]
+Function = Callable[[Task], Optional[Result]]
 
 BEFORE_STEPS: dict[str, Function] = {
     "gather": gather.gather,
-    "gather_late": gather.gather_late,
+    "gather_late": partial(gather.gather, has_seen_others=True),
     "find_registered": skipped.find_registered,
     "list_jobs": jobs.list_jobs,
     "preflight": preflight.check,
@@ -60,9 +61,9 @@ IN_STEPS: dict[str, Function] = {
     "run_command": actions.run_command,
     "reboot_host": actions.reboot_host,
     "await_service": actions.await_service,
-    "restart_service": actions.restart_service,
+    "restart_service": partial(actions.start_with, "restart_service"),
     "stop_service": actions.stop_service,
-    "start_service": actions.start_service,
+    "start_service": partial(actions.start_with, "start_service"),
     "note_begun": actions.note_begun,
     "note_done": actions.note_done,
 }
@@ -119,7 +120,7 @@ def perform(name: str, task: Task) -> Result:
     if can_be_halted and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
         return {}
     try:
-        return (OPERATIONS[run.scope.operation].get(name) or TASKS[name])(task)
+        return (OPERATIONS[run.scope.operation].get(name) or TASKS[name])(task) or {}
     except UnreachableError as error:
         run.may_have_changed.put(True)
         failure = RolloutError(

@@ -9,6 +9,9 @@ from pathlib import Path
 from typing import Generic, Protocol, TypeVar, cast
 from urllib.parse import quote, unquote
 
+from .errors import RolloutError
+from .wording import START_AT_THE_TOP
+
 Value = TypeVar("Value")
 
 
@@ -68,6 +71,13 @@ class Table(Generic[Value]):
 
     def get(self, key: str = "value") -> Value | None:
         return cast("Value | None", self.store.get(self.name, key))
+
+    def require(self) -> Value:
+        """For a value that an earlier task has stored, unless the operator has skipped that task."""
+        value = self.get()
+        if value is None:
+            raise RolloutError(START_AT_THE_TOP)
+        return value
 
     def put(self, value: Value, key: str = "value") -> None:
         self.store.put(self.name, key, value)

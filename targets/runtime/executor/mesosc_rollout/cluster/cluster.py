@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Literal
 
-from ..base.errors import RolloutError
 from ..base.options import Options
 from ..base.store import Store, Table
-from ..base.wording import START_AT_THE_TOP
 from ..facts.facts import Facts
 from ..facts.report import Report
 from ..inputs.plan import Group, Plan
@@ -56,10 +54,7 @@ class Cluster:
 
     @cached_property
     def ownership(self) -> Ownership:
-        found = self._ownership.get()
-        if found is None:
-            raise RolloutError(START_AT_THE_TOP)
-        return found
+        return self._ownership.require()
 
     @cached_property
     def facts(self) -> dict[str, Facts]:
@@ -92,14 +87,17 @@ class Cluster:
         """Those on which the service is known to be healthy."""
         return [host for host in hosts if self.report(host, service).is_serving]
 
-    def voter_reports(self, group: Group) -> dict[str, Report]:
+    def voter_reports(self, group: Group, joining: Collection[str] = ()) -> dict[str, Report]:
         """The data of a voter that wasn't probed is as unreadable as that of an unreachable one."""
-        return {host: self.probed(host, group.service) or Report("unreachable") for host in group.voters}
+        voters = [host for host in group.voters if host not in joining]
+        return {host: self.probed(host, group.service) or Report("unreachable") for host in voters}
+
+    def lacks_quorum(self, group: Group) -> bool:
+        return bool(group.voters) and len(self.serving(group.service, group.voters)) < group.quorum
 
     def data_order(self, group: Group) -> DataOrder:
-        return DataOrder(
-            self.ownership.owner, group, {host: self.report(host, group.service) for host in group.members}
-        )
+        reports = {host: self.report(host, group.service) for host in group.members}
+        return DataOrder(self.ownership.owner, group, reports)
 
     def is_gone(self, host: str) -> bool:
         """Whether the operator has declared that the host will never return."""

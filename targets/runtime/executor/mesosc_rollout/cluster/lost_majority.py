@@ -1,4 +1,4 @@
-"""Recognizes a ZooKeeper ensemble that has lost the data of a majority. No rollout can repair that without risking writes."""
+"""Recognizes an ensemble or masters that have lost the data of a majority. No rollout can repair that without risking writes."""
 
 from __future__ import annotations
 
@@ -24,6 +24,17 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
     return (
         f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "
         f"If a disk is only missing, put it back. Otherwise, {WAY_OUT}"
+    )
+
+
+def lost_logs(group: Group, reports: Mapping[str, Report]) -> str:
+    """Empty unless the masters in `reports` that have no log are too many for a quorum."""
+    lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
+    if not group.is_registrar or len(group.voters) - len(lost) >= group.quorum:
+        return ""
+    return (
+        f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
+        "If a disk is only missing, put it back. Otherwise, [[restore_log]]."
     )
 
 

@@ -66,11 +66,8 @@ def ownership(
 
 def conflicts(plan: Plan, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
     """A message for each service that this cluster requires, and that belongs to another one."""
-    messages = []
-    for host, service in found.foreign:
-        if service in facts[host].files:
-            messages.append(describe_conflict(plan, host, service, facts[host].owners[service]))
-    return messages
+    required = [(host, service) for host, service in found.foreign if service in facts[host].files]
+    return [describe_conflict(plan, host, service, facts[host].owners[service]) for host, service in required]
 
 
 def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:

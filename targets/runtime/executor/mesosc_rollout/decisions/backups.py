@@ -13,10 +13,9 @@ from hashlib import sha256
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.options import Options
 from ..base.wording import listed
 from ..cluster.cluster import Cluster, Member
-from ..facts.facts import Backup, Facts
+from ..facts.facts import Backup
 from ..inputs.plan import Group, Step
 from ..inputs.records import BUNDLE, SECRET, Record, differences
 
@@ -66,11 +65,7 @@ class BackupSurvey:
         if step.abandons:
             stops = [each for each in self.steps if each.group == step.group and each.kind.shrinks]
             hosts = [host for each in stops for host in each.hosts if self.cluster.plan.node(host) in step.nodes]
-            due = [
-                host
-                for host in hosts
-                if is_due_before_removal(self.cluster.facts[host], host, step.service, self.cluster.options)
-            ]
+            due = [host for host in hosts if is_due_before_removal(self.cluster, host, step.service)]
             return replace(step, hosts=tuple(due))
         group = self.cluster.plan.group(step.group)
         risk = self._risk_to(group)
@@ -84,9 +79,8 @@ class BackupSurvey:
 
     def _masters_backups(self) -> dict[tuple[str, str], str]:
         masters = self.cluster.plan.masters
-        hosts = [
-            each.host for each in self._installed(masters, masters.backup_nodes) if not self._is_skipped(each.host)
-        ]
+        installed = self._installed(masters, masters.backup_nodes)
+        hosts = [each.host for each in installed if not _is_skipped(self.cluster, each.host)]
         risk = self._risk_of(masters) if hosts else ""
         return {(host, masters.service): risk for host in hosts if risk}
 
@@ -97,8 +91,10 @@ class BackupSurvey:
         """A plan that was carried out earlier can still have steps, which only correct drift."""
         steps = [step for step in self.steps if step.group == group.name]
         changes = {name for step in steps for host in step.hosts for name in _changes(self.cluster.member(group, host))}
-        if not changes or self.cluster.plan.is_known:
-            return group.risk if changes else ""
+        if not changes:
+            return ""
+        if self.cluster.plan.is_known:
+            return group.risk
         if changes & {"release", "packaging"}:
             return "upgrade"
         if changes.intersection(group.data_settings):
@@ -118,9 +114,8 @@ class BackupSurvey:
     @cached_property
     def _backups(self) -> list[Backup]:
         """Oldest first."""
-        return sorted(
-            (each for facts in self.cluster.facts.values() for each in facts.backups), key=lambda each: each.time
-        )
+        backups = [each for facts in self.cluster.facts.values() for each in facts.backups]
+        return sorted(backups, key=lambda each: each.time)
 
     @cached_property
     def _begun(self) -> Backup | None:
@@ -158,7 +153,7 @@ class BackupSurvey:
         members = [each for each in self._installed(group, step.nodes) if each.host not in resynced]
         serving = self._serving(group)
         able = [each.host for each in members if (each.host in serving if serving else each.report.data == "present")]
-        hosts = [host for host in able if not self._is_skipped(host)]
+        hosts = [host for host in able if not _is_skipped(self.cluster, host)]
         if not hosts:
             raise RolloutError(
                 f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
@@ -176,8 +171,9 @@ class BackupSurvey:
         members = self._installed(group, group.members)
         return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
 
-    def _is_skipped(self, host: str) -> bool:
-        return not {"all", host}.isdisjoint(self.cluster.options.names("skip_backup"))
+
+def _is_skipped(cluster: Cluster, host: str) -> bool:
+    return not {"all", host}.isdisjoint(cluster.options.names("skip_backup"))
 
 
 def _changes(member: Member) -> list[str]:
@@ -190,9 +186,9 @@ def _changes(member: Member) -> list[str]:
     return [name for record in (member.recorded, member.pending) if record for name in differences(record, planned)]
 
 
-def is_due_before_removal(facts: Facts, host: str, service: str, options: Options) -> bool:
+def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
     """Every member with a backup script saves its data, healthy or not. A rerun does so again, for the later writes."""
-    return f"{BUNDLE}{service}-backup" in facts.bundles and {"all", host}.isdisjoint(options.names("skip_backup"))
+    return f"{BUNDLE}{service}-backup" in cluster.facts_of(host).bundles and not _is_skipped(cluster, host)
 
 
 def _settings(record: Record) -> str:

@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster
 from ..cluster.ownership import describe_conflict
 from ..inputs.kinds import KINDS, Action, Kind
-from ..inputs.plan import Step
+from ..inputs.plan import Step, started_by
 from ..inputs.records import BUNDLE, Record
 
 
@@ -34,10 +34,6 @@ class BundleChange:
         return KINDS[self.action]
 
     @property
-    def delivers(self) -> bool:
-        return self.kind.delivers
-
-    @property
     def updates_scripts(self) -> bool:
         return not self.bundle.startswith(BUNDLE)
 
@@ -53,7 +49,7 @@ class BundleChange:
 def bundle_changes(cluster: Cluster) -> list[BundleChange]:
     """The hosts alone decide, so no state file is needed. Raises RolloutError for a bundle of another cluster."""
     project, facts, ownership, changes = cluster.project, cluster.facts, cluster.ownership, []
-    for host in [host for host in facts if host not in ownership.aliases]:
+    for host in [host for host in facts if host in cluster.reached]:
         planned, found = project.bundles(host), facts[host].bundles
         # A new bundle may need the paths of a removed one.
         for bundle, deployed in found.items():
@@ -72,7 +68,7 @@ def bundle_changes(cluster: Cluster) -> list[BundleChange]:
 
 def script_updates(cluster: Cluster, steps: Sequence[Step]) -> list[BundleChange]:
     """A service that a step starts gets its new scripts with its other files."""
-    started = {(host, step.service) for step in steps if step.starts_service for host in step.hosts}
+    started = started_by(steps)
     return [
         BundleChange(host, service, "update", service)
         for host, facts in cluster.facts.items()
@@ -100,10 +96,7 @@ def describe_done(changes: Iterable[BundleChange]) -> list[str]:
 
 def grouped(changes: Iterable[BundleChange]) -> list[list[BundleChange]]:
     """The same change on several hosts is one step."""
-    steps: dict[tuple[str, str], list[BundleChange]] = {}
-    for change in changes:
-        steps.setdefault((change.bundle, change.action), []).append(change)
-    return list(steps.values())
+    return list(by_key(((each.bundle, each.action), each) for each in changes).values())
 
 
 def _hosts(changes: Iterable[BundleChange]) -> str:

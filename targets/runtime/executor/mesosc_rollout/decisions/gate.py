@@ -12,7 +12,7 @@ from itertools import combinations
 from ..base.advice import flag, offer, placeholder, start_command
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..cluster import lost_logs, lost_majority
+from ..cluster import lost_majority
 from ..cluster.data_order import DataOrder
 from ..cluster.membership import Membership
 from ..facts.report import NOT_RUNNING, Report
@@ -87,11 +87,8 @@ class Turn:
         return "; ".join(self.report(host).describe(host) for host in hosts)
 
     def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
-        return [
-            host
-            for host in hosts
-            if host in self.reports and host != without and host not in self.joining and self.report(host).is_serving
-        ]
+        members = [host for host in hosts if host != without and host not in self.joining]
+        return [host for host in members if self.report(host).is_serving]
 
     def holds_history(self, host: str) -> bool:
         """Whether the host's data is meant to be the group's."""
@@ -133,10 +130,9 @@ class Turn:
 def permit(turn: Turn, host: str) -> Permit:
     """Raises RolloutError if a rule refuses."""
     if refusal := refusal_by(RULES, turn):
-        raise RolloutError(
-            f"{refusal}\n{listed(turn.hosts)} {'was' if len(turn.hosts) == 1 else 'were'} not changed.",
-            _relapsed(turn),
-        )
+        relapsed = [each for each, then in turn.previous.items() if is_known_relapse(each, then, turn.report(each))]
+        verb = "was" if len(turn.hosts) == 1 else "were"
+        raise RolloutError(f"{refusal}\n{listed(turn.hosts)} {verb} not changed.", relapsed)
     boot, uptime = turn.report(host).clock
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
@@ -161,8 +157,8 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         suspects = [host for host in members if host in turn.damaged or host not in running]
         if members and 2 * len(suspects) >= len(members):
             refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.damaged)}"
-        recovery = lost_logs if turn.group.is_registrar else lost_majority
-        return recovery.certain_loss(turn.group, reports) or refusal
+        describe_loss = lost_majority.lost_logs if turn.group.is_registrar else lost_majority.certain_loss
+        return describe_loss(turn.group, reports) or refusal
     return None
 
 
@@ -225,9 +221,8 @@ def no_empty_majority(turn: Turn) -> str | None:
         waiting = [each for each in step.resync if each == host or each not in synced]
         sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
         if len(turn.healthy(sources)) < group.quorum:
-            also = [
-                f"{each} is in [[variable resync]] too" for each in waiting if each != host and each in group.voters
-            ]
+            peers = [each for each in waiting if each != host and each in group.voters]
+            also = [f"{each} is in [[variable resync]] too" for each in peers]
             found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
             problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
             return " ".join([problem, *_advice_for_sources(turn, sources)])
@@ -315,9 +310,8 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
     absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
     ends_downtime = step.wait == "together" or (step.starts_service and step.ends_healthy and step.needs_count == 0)
     if absent and step.changes_membership and ends_downtime:
-        return " ".join(
-            [f"This step can't end without the vote of {listed(absent)}.", *_advice_for_members(turn, absent)]
-        )
+        problem = f"This step can't end without the vote of {listed(absent)}."
+        return " ".join([problem, *_advice_for_members(turn, absent)])
     return _missing_leavers(turn)
 
 
@@ -503,10 +497,6 @@ def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
     return now.is_serving is not None and relapse(host, then, now) is not None
 
 
-def _relapsed(turn: Turn) -> list[str]:
-    return [host for host, then in turn.previous.items() if is_known_relapse(host, then, turn.report(host))]
-
-
 def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
     """`hosts` are unhealthy. A damaged member comes first: starting it could spread its data."""
     if turn.damaged:
@@ -559,10 +549,11 @@ def _resync_before_membership_change(turn: Turn) -> str:
     if not damaged or not present.differ_from(group):
         return ""
     sources = [host for host in turn.healthy(group.voters) if host not in damaged]
-    is_possible = step.kind.restarts_in_place and set(damaged) <= set(step.nodes) and len(sources) >= group.quorum
-    is_possible = is_possible and step.ends_healthy and not turn.upcoming
+    restarts_damaged = step.kind.restarts_in_place and set(damaged) <= set(step.nodes)
+    can_resync = restarts_damaged and len(sources) >= group.quorum and step.ends_healthy and not turn.upcoming
     is_down = not turn.healthy([host for host in turn.reports if host not in damaged])
-    if is_possible or is_down or 2 * len(set(present.voters).difference(damaged)) <= len(present.voters):
+    has_intact_majority = 2 * len(set(present.voters).difference(damaged)) > len(present.voters)
+    if can_resync or is_down or not has_intact_majority:
         return ""
     return f"The members of {step.service} can't change: {_describe_damage(turn)}. {present.advice(group, turn.resync)}"
 

@@ -8,27 +8,22 @@ from dataclasses import replace
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..cluster.cluster import Cluster
+from ..cluster.cluster import Cluster, Member
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
 from . import master_logs
-from .overlap import Overlap
 from .progress import progress_of
+from .replaced_servers import Overlap, with_fallbacks
 from .returning_data import ReturningData
-from .succession import with_fallbacks
 
 
 class Survey:
     """The methods raise RolloutError if the plan doesn't match the hosts."""
 
     def __init__(self, cluster: Cluster) -> None:
-        self.cluster, self.plan, self.options, self.ownership = (
-            cluster,
-            cluster.plan,
-            cluster.options,
-            cluster.ownership,
-        )
+        self.cluster, self.plan = cluster, cluster.plan
+        self.options, self.ownership = cluster.options, cluster.ownership
         self.facts = {host: each for host, each in cluster.facts.items() if host in cluster.reached}
         self.progress = progress_of(cluster)
         members = {(host, group.service) for group in self.plan.groups for host in group.members}
@@ -48,7 +43,7 @@ class Survey:
             steps += [Step("stop")] * (count - len(steps))
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
         steps = [self._as_requested(steps, index) for index in range(len(steps))]
-        return [*steps, self._leftovers(self._services(steps))]
+        return [*steps, self._leftovers(steps)]
 
     def _with_restored_logs(self, steps: list[Step]) -> list[Step]:
         masters = self.plan.masters
@@ -60,9 +55,6 @@ class Survey:
         }
         return master_logs.restarted_together(steps, masters, reports)
 
-    def _services(self, steps: Sequence[Step]) -> set[str]:
-        return {step.service for step in steps} | {group.service for group in self.plan.groups}
-
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
         if step.kind.done_when in ("backed_up", "overlap"):
@@ -72,7 +64,7 @@ class Survey:
         reached = [host for host in hosts if host in self.facts]
         settled = self.ownership.aliases | self.ownership.removed
         unreachable = [host for host in hosts if host not in self.facts and host not in settled]
-        todo = {"deployed": self._to_change, "removed": self._to_stop}[step.kind.done_when](step, reached)
+        todo = self._to_stop(step, reached) if step.kind.done_when == "removed" else self._to_change(step, reached)
         return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
 
     def _to_stop(self, step: Step, hosts: Sequence[str]) -> list[str]:
@@ -82,26 +74,25 @@ class Survey:
         return [host for host in own if self._phase(host, step.service) == 0]
 
     def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
-        service = step.service
-        phase = [*self.plan.group(step.group).files, ""].index(step.files) + 1
-        phases = sorted(self._phase(host, service) for host in hosts)
+        service, group = step.service, self.plan.group(step.group)
+        phase = [*group.files, ""].index(step.files) + 1
+
+        def all_but_one_have_left(peers: Sequence[str]) -> bool:
+            return sum(self._phase(host, service) <= phase for host in peers) <= 1
+
         # A host that was down meanwhile skips the phases that all others have left. A membership change waits for it.
-        if not step.changes_membership and len(phases) > 1 and phases[1] > phase:
+        if not step.changes_membership and len(hosts) > 1 and all_but_one_have_left(hosts):
             return []
         # If all others have left that phase nevertheless, the host took the step, and was reinstalled.
-        members = sorted(self._phase(host, service) for host in self.plan.group(step.group).members)
-        if len(members) > 2 and members[1] > phase:
+        if len(group.members) > 2 and all_but_one_have_left(group.members):
             return []
         # The source of a copy only gets its new files after the copy.
         if step.source and self._phase(step.source, service) >= phase:
             return []
         # Equal settings can come with different files.
         is_last_restart = step.kind.restarts_in_place and step.files == ""
-        return [
-            host
-            for host in hosts
-            if self._phase(host, service) < phase or (is_last_restart and self.facts[host].files.get(service) != "same")
-        ]
+        outdated = {host for host in hosts if self.facts[host].files.get(service) != "same"}
+        return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
 
     def _phase(self, host: str, service: str) -> int:
         return self.progress[host, service].phase if (host, service) in self.progress else 0
@@ -112,7 +103,7 @@ class Survey:
         if service in (*self.options.names("restart"), *self.options.names("full_restart")):
             return reached
         resync = self._to_resync(group)
-        return [host for host in reached if self.facts[host].files.get(service) != "same" or host in resync]
+        return [host for host in reached if self.cluster.member(group, host).files != "same" or host in resync]
 
     def _to_resync(self, group: Group) -> list[str]:
         late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
@@ -151,7 +142,7 @@ class Survey:
         own = [step for step in steps if step.group == group.name and step.hosts and step.starts_service]
         planned = {host for step in own for host in (*step.hosts, *step.nodes)}
         for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
-            if group.service in self.facts[host].pending and (own[0].files or own[0].wait != "each"):
+            if self.cluster.member(group, host).pending and (own[0].files or own[0].wait != "each"):
                 raise RolloutError(
                     f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
                 )
@@ -165,7 +156,7 @@ class Survey:
             return []
         if leaving and self.plan.is_known:
             raise RolloutError(f"{service} is still on {listed(leaving)}, which the plan doesn't cover. [[Replan]].")
-        new = [] if self.plan.is_known else [host for host in todo if self.facts[host].files.get(service) == "new"]
+        new = [] if self.plan.is_known else [host for host in todo if self.cluster.member(group, host).files == "new"]
         joining = [host for host in new if host in group.voters or not group.voters]
         unreachable = [host for host in group.voters if host not in self.facts]
         if unreachable and (joining or leaving):
@@ -188,14 +179,13 @@ class Survey:
             "observers": [host for host in new if host not in joining],
             "leaving": leaving,
         }
-        installs = any(self._may_lack_package(host, service) for host in todo)
+        installs = any(self._may_lack_package(each) for each in self.cluster.members(group, todo))
         return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
 
-    def _may_lack_package(self, host: str, service: str) -> bool:
+    def _may_lack_package(self, member: Member) -> bool:
         """Drift, or a requested restart, is no reason to run the operator's install command."""
-        facts = self.facts[host]
-        is_unrecorded = facts.files.get(service) != "same" and service not in facts.records
-        return is_unrecorded or bool({"release", "packaging"}.intersection(self.progress[host, service].changes))
+        changes = self.progress[member.host, member.group.service].changes
+        return member.recorded is None or "release" in changes or "packaging" in changes
 
     def _have_different_lists(self, group: Group, new: Sequence[str]) -> bool:
         voters = self.cluster.members(group, (host for host in group.voters if host not in new))
@@ -219,9 +209,8 @@ class Survey:
         group = self.plan.group(step.group)
         if step.kind.grows and not step.joins:
             # These hosts start with a copy of the data, which they can lose too.
-            return _with_resync_text(
-                replace(step, resync=tuple(host for host in self._to_resync(group) if host in step.hosts))
-            )
+            resync = tuple(host for host in self._to_resync(group) if host in step.hosts)
+            return _with_resync_text(replace(step, resync=resync))
         if not step.kind.restarts_in_place:
             return step
         restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
@@ -231,8 +220,9 @@ class Survey:
             step = replace(step, wait="together", is_full_restart=True, text=text)
         return _with_resync_text(step)
 
-    def _leftovers(self, covered: set[str]) -> Step:
+    def _leftovers(self, steps: Sequence[Step]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""
+        covered = {step.service for step in steps} | {group.service for group in self.plan.groups}
         services = [each for each in self.unwanted if each[1] not in covered]
         hosts = dict.fromkeys(host for host, _ in services)
         leftovers = {host: tuple(name for where, name in services if where == host) for host in hosts}
@@ -245,9 +235,8 @@ def _with_resync_text(step: Step) -> Step:
     if not hosts:
         return step
     start = f"{step.service}:" if len(hosts) == len(step.hosts) and step.wait == "each" else f"{step.text};"
-    return replace(
-        step, text=f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
-    )
+    text = f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
+    return replace(step, text=text)
 
 
 def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:

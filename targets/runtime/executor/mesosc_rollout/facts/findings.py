@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from statistics import median_low
 
 from ..base.errors import RolloutError
@@ -47,9 +47,9 @@ class Clock:
 class Results:
     findings: tuple[Finding, ...]
     clock: Clock | None = None
-    installable: frozenset[str] = field(default_factory=frozenset)
+    installable: frozenset[str] = frozenset()
     """The services for which the host has an install command."""
-    installed: frozenset[int] = field(default_factory=frozenset)
+    installed: frozenset[int] = frozenset()
     """The steps that ran such a command before these results."""
     missing: tuple[Finding, ...] = ()
     """The findings whose software this run may still install. It only shrinks, so nothing is installed without a review."""

@@ -143,6 +143,11 @@ def parse_plan(content: bytes) -> Plan:
     return _parse(Plan, PlanFile, plan, steps=_steps(plan["steps"]), groups=tuple(groups))
 
 
+def started_by(steps: Iterable[Step]) -> set[tuple[str, str]]:
+    """The hosts and services that the steps start."""
+    return {(host, step.service) for step in steps if step.starts_service for host in step.hosts}
+
+
 def _steps(written: Iterable[Mapping[str, object]]) -> tuple[Step, ...]:
     steps = []
     for step in written:

@@ -54,11 +54,8 @@ class Record:
     @property
     def voters(self) -> dict[str, object]:
         """The voters that a ZooKeeper server lists, by `server.N`."""
-        return {
-            name: each
-            for name, each in self.options.items()
-            if name.startswith("server.") and ":observer" not in str(each)
-        }
+        servers = {name: each for name, each in self.options.items() if name.startswith("server.")}
+        return {name: each for name, each in servers.items() if ":observer" not in str(each)}
 
     @property
     def line(self) -> str:
@@ -151,17 +148,15 @@ def differences(left: Record, right: Record) -> list[str]:
 def incomparable_secrets(left: Record, right: Record) -> list[str]:
     """The names of the settings whose secrets have digests with different keys."""
     # The peers' credentials aren't a setting that a host could compare, but part of the JAAS file.
-    return [
-        name for name, old, new in _pairs(left.with_service(peerCredentials=None), right) if _compare(old, new) is None
-    ]
+    pairs = _pairs(left.with_service(peerCredentials=None), right)
+    return [name for name, old, new in pairs if _compare(old, new) is None]
 
 
 def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """Leaves out the fields that only one version of mesosc writes, and those that aren't settings."""
     pairs: list[tuple[str, object, object]] = []
-    for field in sorted(
-        (left.service.keys() & right.service.keys()) - {"role", "files", "clients", "access", "joined"}
-    ):
+    shared = left.service.keys() & right.service.keys()
+    for field in sorted(shared - {"role", "files", "clients", "access", "joined"}):
         old, new = left.service[field], right.service[field]
         if isinstance(old, dict) and isinstance(new, dict):
             pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]

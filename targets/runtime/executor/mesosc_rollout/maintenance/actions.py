@@ -22,9 +22,8 @@ from ..steps.step_tasks import STOP_SECONDS, retirement
 from .maintenance_survey import USE_REBOOT, drop_unrelated_findings, may_reboot
 
 
-def pass_gates(task: Task) -> Result:
+def pass_gates(task: Task) -> None:
     _permit(task, _batches(task))
-    return {}
 
 
 def retire_agents(task: Task) -> Result:
@@ -39,16 +38,15 @@ def retire_agents(task: Task) -> Result:
 def run_command(task: Task) -> Result:
     run, host = task.run, task.host
     permit, began, timeout = _permit(task, _batches(task)), run.controller.now(), run.options.run_timeout
-    variables, line = restart_progress.current(run).variables(run), run.maintenance["run"].encode()
+    variables, line = restart_progress.variables(run), run.maintenance["run"].encode()
     try:
         _disrupt(task, permit, Command(ANY_SERVICE, ("run_command",), variables, timeout, line))
     except UnreachableError as error:
+        wait = f"wait until the command has ended on {host.name}, and [[again]]."
         raise RolloutError(
             f"The command on {host.name} has no result ({error}), and may still be running. Its output is in "
             f"/var/lib/mesosc/maintenance.log there. The limit is {timeout} s ([[variable run_timeout]]).",
-            next_step=USE_REBOOT
-            if may_reboot(run)
-            else f"wait until the command has ended on {host.name}, and [[again]].",
+            next_step=USE_REBOOT if may_reboot(run) else wait,
         ) from error
     seconds = run.controller.now() - began
     # A running service outlives the removal of its software.
@@ -66,7 +64,7 @@ def reboot_host(task: Task) -> Result:
         return {"changed": True, "msg": ["has rebooted at the request of an earlier run"]}
     # The shutdown may end the connection before the reply.
     with suppress(UnreachableError):
-        variables = restart_progress.current(run).variables(run)
+        variables = restart_progress.variables(run)
         _disrupt(task, permit, Command(ANY_SERVICE, ("reboot_host", *services), variables, timeout))
     state = ""
     for _ in run.polls(timeout - (run.controller.now() - began)):
@@ -87,12 +85,8 @@ def await_service(task: Task) -> Result:
     return _finish(task, began, _checked(task, task.host.run_locked(command)))
 
 
-def start_service(task: Task) -> Result:
-    return _act(task, _start_command(task, "start_service"))
-
-
-def restart_service(task: Task) -> Result:
-    return _act(task, _start_command(task, "restart_service"))
+def start_with(command: str, task: Task) -> Result:
+    return _act(task, _start_command(task, command))
 
 
 def stop_service(task: Task) -> Result:
@@ -102,22 +96,17 @@ def stop_service(task: Task) -> Result:
     return _act(task, Command(ANY_SERVICE, words, {"stopped_by": stop.strip()}, seconds))
 
 
-def note_begun(task: Task) -> Result:
+def note_begun(task: Task) -> None:
     """Every host records the ID of the restart, because the first one to reboot may stay down."""
-    variables = restart_progress.current(task.run).variables(task.run, "*")
+    variables = restart_progress.variables(task.run, "*")
     _checked(task, task.host.call("", "note_progress", "begun", variables=variables))
-    return {}
 
 
-def note_done(task: Task) -> Result:
+def note_done(task: Task) -> None:
     run = task.run
     service = "" if run.maintenance["run"] or run.maintenance["reboots"] else run.step(task.step).service
-    _checked(
-        task,
-        task.host.call("", "note_progress", "done", variables=restart_progress.current(run).variables(run, service)),
-    )
+    _checked(task, task.host.call("", "note_progress", "done", variables=restart_progress.variables(run, service)))
     run.controller.sleep(run.options.pause)
-    return {}
 
 
 def _batches(task: Task) -> list[Batch]:
@@ -154,7 +143,7 @@ def _act(task: Task, command: Command) -> Result:
     batch = Batch(task.run, task.step)
     permit = _permit(task, [batch])
     if batch.step.kind.halts and batch.group.registers:
-        command = replace(command, variables={**command.variables, **retirement(task, batch, permit)})
+        command = command.with_variables(**retirement(task, batch, permit))
     return _finish(task, task.run.controller.now(), _disrupt(task, permit, command))
 
 
@@ -166,12 +155,10 @@ def _disrupt(task: Task, permit: gate.Permit, command: Command) -> Reply:
 def _checked(task: Task, reply: Reply) -> Reply:
     if reply.status == 0:
         return reply
-    run, host = task.run, task.host.name
-    is_outdated = (
-        reply.status == UNHEALTHY and run.cluster.facts_of(host).files.get(run.step(task.step).service) != "same"
-    )
+    host, service = task.host.name, task.run.step(task.step).service
+    is_outdated = reply.status == UNHEALTHY and task.run.cluster.facts_of(host).files.get(service) != "same"
     next_step = "[[rollout]], because its files are out of date. Then [[again]]." if is_outdated else ""
-    messages = task.host.note_logged(run.step(task.step).service, reply.lines)
+    messages = task.host.note_logged(service, reply.lines)
     raise RolloutError(f"{host}: " + ("\n".join(messages) or f"exit status {reply.status}"), next_step=next_step)
 
 

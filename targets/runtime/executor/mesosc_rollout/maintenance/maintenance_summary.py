@@ -6,19 +6,20 @@ from contextlib import suppress
 
 from ..base.advice import start_command
 from ..base.errors import RolloutError, UnreachableError
-from ..base.store import Table
 from ..base.wording import listed
 from ..run import restart_progress, review
-from ..run.run import Run
+from ..run.run import Run, RunTable
 from ..run.task import Task
 from ..stages.summary import Account, elapsed_seconds, failure_lines
+
+_closed: RunTable[bool] = RunTable("closed")
 
 
 def close(task: Task) -> list[str]:
     run = task.run
     if _ends_restart(run):
         with suppress(UnreachableError):
-            variables = restart_progress.current(run).variables(run)
+            variables = restart_progress.variables(run)
             if task.host.call("", "note_progress", "closed", variables=variables).status == 0:
                 _closed(run).put(True)
     return []
@@ -26,7 +27,7 @@ def close(task: Task) -> list[str]:
 
 def describe(run: Run) -> Account:
     command = run.maintenance["command"]
-    if run.is_check_mode:
+    if run.scope.is_dry_run:
         return Account(review.lines(run, "Would do") or [f"Nothing to {command}."])
     if _ends_restart(run) and not _closed(run).get():
         problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
@@ -70,7 +71,3 @@ def _drained_lines(run: Run) -> list[str]:
             start = start_command(step.service, hosts)
             lines.append(f"{step.service} on {listed(hosts)} stays down until you resume, or run {start}.")
     return lines
-
-
-def _closed(run: Run) -> Table[bool]:
-    return Table(run.store, "closed")

@@ -49,9 +49,8 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
     steps = run.rollout.steps
     own = [each for each in steps[index:] if each.number == steps[index].number]
     hosts = list(dict.fromkeys(host for step in own for host in step.hosts))
-    batch = {host for host in hosts if restart_progress.has_rebooted(run, host)} or {
-        *sorted(hosts, key=partial(rank, run, own))[: next(sizes)]
-    }
+    rebooted = [host for host in hosts if restart_progress.has_rebooted(run, host)]
+    batch = set(rebooted or sorted(hosts, key=partial(rank, run, own))[: next(sizes)])
     now = [replace(each, hosts=tuple(host for host in each.hosts if host in batch)) for each in own]
     later = [replace(each, hosts=tuple(host for host in each.hosts if host not in batch)) for each in own]
     split = [each for each in (*now, *later) if each.hosts]
@@ -142,7 +141,7 @@ class _Turn:
             return
         action = runner.begin(self.entry, hosts, f"{text} {listed(hosts)}" if index is None else text)
         prepare()
-        runner.driver.in_parallel(lambda host: action.end(host, runner.perform(task, host, hosts, hosts, step)), hosts)
+        action.on_each(hosts, partial(runner.perform, task, hosts=hosts, batch=hosts, step=step))
 
 
 def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:

@@ -7,13 +7,12 @@ from dataclasses import dataclass, field, replace
 from typing import Literal
 
 from ..base.errors import RolloutError
-from ..base.store import Table
 from ..base.wording import listed
 from ..facts.report import Report
 from ..facts.roster import Roster
 from ..inputs.plan import Group
 from ..run import schedule
-from ..run.run import Run
+from ..run.run import Run, RunTable
 from ..run.task import Task
 
 FAILOVER_SECONDS = 15
@@ -23,6 +22,9 @@ STRAGGLER_SECONDS = 30
 
 Shortfall = Literal["doubtful", "agents", "other"]
 """Why a goal wasn't reached: only services of unknown health are missing, only agents are, or anything else."""
+
+_dead: RunTable[float] = RunTable("dead-agents")
+"""When the host of an agent didn't answer a master, by the agent's ID."""
 
 
 @dataclass(frozen=True)
@@ -70,11 +72,10 @@ class Goal:
 
 def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
     """`index` is the step that has just finished, if any. Everything that was healthy before it has to recover."""
-    ends_healthy = index is not None and run.step(index).ends_healthy
+    step = None if index is None else run.step(index)
     # Removing a master doesn't bring back a leader. The gate's refusal of the next step has the better advice.
-    if index is not None and run.step(index).kind.shrinks and run.step(index).group == run.plan.registrar:
-        ends_healthy = ends_healthy and run.roster.get() is not None
-    changed = run.plan.group(run.step(index).group if index is not None and ends_healthy else "")
+    stays_leaderless = step and step.kind.shrinks and step.group == run.plan.registrar and run.roster.get() is None
+    changed = run.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
     times = [] if index is None else [done.time for done in run.done(index).all().values()]
     required = _Requirements(run, changed, run.roster.get(), is_last, min(times, default=float("inf")))
     frameworks, masters = required.frameworks(), run.plan.masters
@@ -121,11 +122,6 @@ def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
     return goal.without(found)
 
 
-def _dead(run: Run) -> Table[float]:
-    """When the host of an agent didn't answer a master, by the agent's ID."""
-    return Table(run.store, "dead-agents")
-
-
 def _still_dead(run: Run, roster: Roster | None) -> set[str]:
     dead = _dead(run).all()
     return {each for each, time in dead.items() if not (roster and roster.time > time and each in roster.present)}
@@ -159,12 +155,8 @@ def _without_stragglers(run: Run, goal: Goal, roster: Roster) -> Goal:
 
 def warn_of_uncounted_agents(run: Run, goal: Goal, roster: Roster) -> None:
     """If the list is hidden, the required number leaves out every agent that isn't known to be healthy."""
-    if (
-        roster.agents_hidden
-        and goal.before
-        and goal.agent_count is not None
-        and roster.active_agents < goal.before.active_agents
-    ):
+    is_counted = roster.agents_hidden and goal.agent_count is not None
+    if is_counted and goal.before and roster.active_agents < goal.before.active_agents:
         warning = (
             f"The number of active agents fell from {goal.before.active_agents} to {roster.active_agents} during a step. "
             "The masters hide their list, so it is unknown whether the missing agents had failed before."
@@ -237,10 +229,8 @@ class _Requirements:
         return silent.difference(_healthy_agents(run, groups, silent).values())
 
     def is_doubtful(self, framework: Group) -> bool:
-        service = framework.service
-        reports = [
-            self.run.cluster.report(host, service) for host in framework.members if not self._was_down(host, service)
-        ]
+        hosts = [host for host in framework.members if not self._was_down(host, framework.service)]
+        reports = [self.run.cluster.report(host, framework.service) for host in hosts]
         return self.affects_all and all(each.status in ("unknown", "unreachable") for each in reports)
 
     def _was_down(self, host: str, service: str) -> bool:
@@ -272,10 +262,8 @@ class _Requirements:
 
 def _may_run(run: Run, group: Group) -> bool:
     """If all members are down, their own health checks report that sooner."""
-    selected = run.cluster.reached.intersection(run.rollout.selected)
-    return any(
-        run.cluster.report(host, group.service).is_serving is not False for host in group.members if host in selected
-    )
+    hosts = run.cluster.reached.intersection(run.rollout.selected, group.members)
+    return any(run.cluster.report(host, group.service).is_serving is not False for host in hosts)
 
 
 def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from ..base.store import Table
 from ..base.wording import listed
 from ..facts.roster import MesosTask, Roster
 from ..inputs.plan import Step
-from ..run.run import Run
-from ..run.task import Call, Result, Task
+from ..run.run import Run, RunTable
+from ..run.task import Call, Task
 
 NO_RERUN = "Chronos doesn't run a killed job again before its next schedule."
+
+_roster: RunTable[list[Roster]] = RunTable("jobs")
+"""Empty if the masters were asked in vain."""
 
 
 def is_instance(run: Run, framework: str, daemon: str) -> bool:
@@ -21,25 +23,23 @@ def is_instance(run: Run, framework: str, daemon: str) -> bool:
 
 
 def among(run: Run, tasks: Iterable[MesosTask]) -> list[str]:
-    return sorted(
-        {each.name.removeprefix("ChronosTask:") for each in tasks if is_instance(run, each.framework, "chronos")}
-    )
+    jobs = [each for each in tasks if is_instance(run, each.framework, "chronos")]
+    return sorted({each.name.removeprefix("ChronosTask:") for each in jobs})
 
 
 def calls(run: Run) -> list[Call]:
     """For a review, after the hosts have gathered their facts. Which steps remain isn't known yet."""
     plan, masters = run.plan, run.plan.masters
     may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
-    if not (run.is_check_mode and may_drain and any(each.service.startswith("chronos") for each in plan.groups)):
+    if not (run.scope.is_dry_run and may_drain and any(each.service.startswith("chronos") for each in plan.groups)):
         return []
     reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
     return [Call("list_jobs", host) for host, report in reports.items() if report and report.is_serving][:1]
 
 
-def list_jobs(task: Task) -> Result:
+def list_jobs(task: Task) -> None:
     roster = task.host.roster("agents", "frameworks", "tasks")
     _roster(task.run).put([roster] if isinstance(roster, Roster) and not roster.hidden_frameworks else [])
-    return {}
 
 
 def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
@@ -53,8 +53,3 @@ def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
         return [f"The masters don't report which jobs are running on {listed(drained)}. {NO_RERUN}"]
     jobs = [f"{job} on {host}" for host, agent in drained.items() for job in among(run, rosters[0].tasks_on(agent))]
     return [f"The drain would kill these running jobs: {listed(jobs)}. {NO_RERUN}"] if jobs else []
-
-
-def _roster(run: Run) -> Table[list[Roster]]:
-    """Empty if the masters were asked in vain."""
-    return Table(run.store, "jobs")

@@ -6,19 +6,20 @@ from collections.abc import Mapping
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.store import Table
 from ..base.wording import listed
 from ..cluster import lost_majority
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
 from ..run import schedule
-from ..run.run import Done, Run
-from ..run.task import Call, Result, Task
+from ..run.run import Done, Run, RunTable
+from ..run.task import Call, Task
 
 REGISTRATION_SECONDS = 10
 """The minimum time that a healthy agent gets to register."""
 CANARY_SECONDS = 5
 """How long the first agent has to keep its registration. An agent in a crash loop registers too."""
+
+clock: RunTable[int] = RunTable("clock")
 
 
 def registrar_for(run: Run, step: Step) -> str:
@@ -58,20 +59,16 @@ def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster
 
 def _recoveries(run: Run) -> list[str]:
     """The masters can't lead without ZooKeeper, so its advice comes first."""
-    advice = []
-    for group in [group for group in run.plan.groups if group.voters]:
-        if len(run.cluster.serving(group.service, group.voters)) < group.quorum:
-            advice.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
-    return advice[:1]
+    groups = [group for group in run.plan.groups if run.cluster.lacks_quorum(group)]
+    return [lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)) for group in groups[:1]]
 
 
-def read_clock(task: Task) -> Result:
+def read_clock(task: Task) -> None:
     """Registrations from before the restart don't count."""
     clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
-    return {}
 
 
-def await_registered(task: Task, index: int | None = None) -> Result:
+def await_registered(task: Task, index: int | None = None) -> None:
     run, index = task.run, task.step if index is None else index
     step, since = run.step(index), clock(run).get() or 0
     finished = run.done(index).all()
@@ -84,7 +81,7 @@ def await_registered(task: Task, index: int | None = None) -> Result:
         if not absent and len(done) == len(finished) and run.remaining(index):
             absent = _relapsed(task, index, done, roster)
         if not absent:
-            return {}
+            return
         # A new leader hasn't begun to count their absence.
         if leader not in ("", roster.leader):
             deadline = max(deadline, roster.time + allowance(run, step))
@@ -117,10 +114,6 @@ def allowance(run: Run, step: Step) -> int:
 def _deadline(run: Run, step: Step, batch: list[Done]) -> float:
     last = max(batch, key=lambda each: each.time)
     return max(min(each.began for each in batch) + allowance(run, step), last.time + REGISTRATION_SECONDS)
-
-
-def clock(run: Run) -> Table[int]:
-    return Table(run.store, "clock")
 
 
 def _override(step: Step) -> str:

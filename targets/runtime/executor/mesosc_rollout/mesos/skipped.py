@@ -10,14 +10,15 @@ from dataclasses import replace
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.store import Table
 from ..base.wording import listed
 from ..decisions.firewall import is_firewall
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
-from ..run.run import Run
-from ..run.task import Call, Result, Task
+from ..run.run import Run, RunTable
+from ..run.task import Call, Task
 from .goal import FAILOVER_SECONDS
+
+_in_use: RunTable[frozenset[str] | None] = RunTable("in-use")
 
 
 def calls(run: Run) -> list[Call]:
@@ -31,7 +32,7 @@ def calls(run: Run) -> list[Call]:
     return [Call("find_registered", host) for host in [*healthy, *possible][:1]]
 
 
-def find_registered(task: Task) -> Result:
+def find_registered(task: Task) -> None:
     """Runs on a master. Without a result, each skipped host may be in use."""
     run = task.run
     for _ in run.polls(FAILOVER_SECONDS):
@@ -40,7 +41,6 @@ def find_registered(task: Task) -> Result:
             _in_use(run).put(_hosts_in_use(task, roster))
         if not isinstance(roster, NoRoster) or roster.is_lasting:
             break
-    return {}
 
 
 def check(run: Run, steps: Sequence[Step]) -> list[str]:
@@ -90,11 +90,8 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     known, candidates = {each.identity for each in reports}, _candidates(run)
     agents = [each for identity, each in roster.agents.items() if each.is_present and identity not in known]
     dead = task.host.unanswered([each.endpoint for each in agents if each.endpoint])
-    hosts = {
-        names.get(each.endpoint.rpartition(":")[0], names.get(each.hostname, ""))
-        for each in agents
-        if each.endpoint not in dead
-    }
+    alive = [each for each in agents if each.endpoint not in dead]
+    hosts = {names.get(each.endpoint.rpartition(":")[0], names.get(each.hostname, "")) for each in alive}
     if "" in hosts or roster.recovering - known or roster.hidden_frameworks:
         return None
     for group in [group for group in run.plan.groups if group.registers_as and set(group.members) & set(candidates)]:
@@ -104,7 +101,3 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
         host for host in candidates for each in roster.frameworks if each.runs_on(host, run.plan.address(host))
     )
     return frozenset(hosts)
-
-
-def _in_use(run: Run) -> Table[frozenset[str] | None]:
-    return Table(run.store, "in-use")

@@ -6,7 +6,7 @@ parallel, while the hosts that the step has changed watch their own processes. T
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from ..base.store import Table
@@ -69,21 +69,20 @@ class Watch:
 
     def wait(self, task: Task, polling: list[str]) -> None:
         """`polling` are the masters that run at the same time as this host, or have run before it."""
-        if task.host.name in polling:
-            self._wait(task, lambda: False, self._poller(task))
-        elif polling:
-            self._wait(task, lambda: set(polling) <= set(self.verdicts.names()), lambda _: None)
-
-    def _wait(self, task: Task, is_abandoned: Callable[[], bool], poll: Callable[[bool], Verdict | None]) -> None:
-        """All hosts share one deadline, however few forks there are."""
+        if not polling:
+            return
+        is_polling = task.host.name in polling
+        # All hosts share one deadline, however few forks there are.
         now = self.run.controller.now
         if self.start.get() is None:
             self.start.put(now())
         deadline = (self.start.get() or 0) + self.goal.patience
         for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
-            if self.is_known or is_abandoned():
+            if self.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
                 return
-            verdict = self._find_exit(task) or poll(now() >= deadline)
+            verdict = self._find_exit(task)
+            if verdict is None and is_polling:
+                verdict = self._poll(task, is_overdue=now() >= deadline)
             if verdict is not None:
                 self.verdicts.put(verdict, task.host.name)
                 return
@@ -115,21 +114,17 @@ class Watch:
         consecutive elections (seen with 1.11.0).
         """
         masters, since = self.run.plan.masters, self.unready_since.get(host)
-        has_successor = len(self.stalled.names()) + 1 < len(masters.members) and all(
-            (each, masters.service) in self.changed for each in masters.members
-        )
+        are_all_changed = all((each, masters.service) in self.changed for each in masters.members)
+        has_successor = are_all_changed and len(self.stalled.names()) + 1 < len(masters.members)
         return has_successor and since is not None and report.time - since >= STALL_SECONDS
 
-    def _poller(self, task: Task) -> Callable[[bool], Verdict | None]:
-        def poll(is_overdue: bool) -> Verdict | None:
-            first = task.host.roster("agents", "frameworks")
-            if isinstance(first, NoRoster):
-                return self._without_roster(first, is_overdue)
-            goal = without_failed_agents(task, self.goal, first)
-            problems = goal.problems(first) or stays(task, goal, first)
-            return Verdict(problems, shortfall=goal.shortfall(first)) if is_overdue or not problems else None
-
-        return poll
+    def _poll(self, task: Task, *, is_overdue: bool) -> Verdict | None:
+        first = task.host.roster("agents", "frameworks")
+        if isinstance(first, NoRoster):
+            return self._without_roster(first, is_overdue)
+        goal = without_failed_agents(task, self.goal, first)
+        problems = goal.problems(first) or stays(task, goal, first)
+        return Verdict(problems, shortfall=goal.shortfall(first)) if is_overdue or not problems else None
 
     def _without_roster(self, absence: NoRoster, is_overdue: bool) -> Verdict | None:
         goal = self.goal

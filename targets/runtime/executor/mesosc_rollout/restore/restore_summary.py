@@ -26,7 +26,7 @@ def describe(run: Run) -> Account:
         account = _failure(run, restore)
         title = f"The restore has failed after {elapsed_seconds(run)} s."
         return account._replace(lines=[title, *failure_lines(run), *account.lines], repeated=repeated)
-    would_change = run.is_check_mode and bool(review.entries(run))
+    would_change = run.scope.is_dry_run and bool(review.entries(run))
     return Account(_outcome(run, restore), would_change=would_change, repeated=repeated)
 
 
@@ -49,11 +49,11 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
             f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
             f"To restore it once more, and lose the writes since, add {restore.again}"
         )
-    elif run.is_check_mode:
+    elif run.scope.is_dry_run:
         title = f"Would restore ensemble {plan.ensemble} to {plan.time}."
     else:
         title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
-    if run.is_check_mode:
+    if run.scope.is_dry_run:
         # No run follows a review without steps, and the run that restored the data may have been killed before its summary.
         reminders = [] if restore.before("finished") else _next_steps(restore)
         return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]

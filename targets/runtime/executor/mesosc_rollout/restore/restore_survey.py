@@ -12,9 +12,8 @@ from ..base.wording import listed
 from ..cluster.data_order import restored_data_id
 from ..decisions.bundles import BundleChange, bundle_changes
 from ..decisions.firewall import FirewallSurvey, is_firewall
-from ..facts.facts import Facts
+from ..facts.facts import UNDO_PHASES, Facts, RestoreProgress
 from ..facts.report import Report
-from ..facts.restore_progress import UNDO_PHASES, RestoreProgress
 from ..inputs.plan import Step
 from ..inputs.records import differences
 from ..inputs.types_generated import Consent
@@ -178,7 +177,7 @@ class RestoreSurvey:
         run = self.run
         if not all(map(run.scope.is_in_limit, self.old.to_retire())) or not set(run.plan.nodes) <= set(run.scope.hosts):
             raise RolloutError("A restore has to find all old servers, so it can't run with [[limit]].")
-        if run.is_check_mode or run.scope.has_review:
+        if run.scope.is_dry_run or run.scope.has_review:
             return
         if str(run.controller.variable("mesosc_confirm_restore")) != self.plan.sha256[:12]:
             raise RolloutError("This restore was not confirmed. Run `mesosc restore`, which shows its steps first.")
@@ -333,7 +332,7 @@ class RestoreSurvey:
         refusal = Preflight(self.run, rollout).refusal()
         if not refusal and any(step.starts_service and step.hosts for step in rollout.steps):
             refusal = preflight.partition(self.run, self.plan.voters)
-        if refusal and not self.run.is_check_mode:
+        if refusal and not self.run.scope.is_dry_run:
             raise RolloutError("\n".join(refusal))
         return replace(rollout, refusal=tuple(refusal))
 

@@ -36,7 +36,7 @@ SUMMARIZED = ("swap", "finish")
 
 def hosts(run: Run, index: int) -> list[str]:
     restore = restores(run).get()
-    if restore is None or is_halted(run) or run.is_check_mode:
+    if restore is None or is_halted(run) or run.scope.is_dry_run:
         return []
     return [host for host in restore.hosts(restore.plan.steps[index]["action"]) if _can_be_healthy(run, restore, host)]
 

@@ -32,7 +32,7 @@ OBSTACLES = {
 def hosts(run: Run, index: int) -> list[str]:
     """Usually none."""
     restore = restores(run).get()
-    if restore is None or run.is_check_mode:
+    if restore is None or run.scope.is_dry_run:
         return []
     return STEPS[index].hosts(run, restore)
 

@@ -16,7 +16,9 @@ def close(task: Task) -> list[str]:
     owner = run.cluster.ownership.owner
     for service in sorted(run.cluster.facts_of(host.name).outdated) if host.name in run.rollout.selected else ():
         host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
-    backup_tasks.close(task)
+    # Once the change is complete, the next one takes its own backup.
+    if services := backup_tasks.closable(run, host.name):
+        host.checked(host.call("", "close_backups", *services), "Recording the end of the change failed")
     hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
     return [owner, *(word for entry in hosts.items() for word in entry)]
 

@@ -11,15 +11,13 @@ from ..steps import backup_tasks, boot, software_tasks
 
 
 def describe(run: Run) -> Account:
-    if run.is_check_mode and not run.has_failed:
+    if run.scope.is_dry_run and not run.has_failed:
         todo = review.lines(run, "Would do")
         return Account(
             [*(todo or [stopped.deferred(run) or "No changes."]), *clients.planned_lines(run), *run.rollout.refusal],
             would_change=_has_changes(run),
         )
-    pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
-    is_paused = pending or run.remaining_bundles()
-    lines = _failed(run) if run.has_failed else _paused(run, pending) if is_paused else _finished(run)
+    lines = _failed(run) if run.has_failed else _paused(run) if run.has_work_left else _finished(run)
     return Account([*lines, *backup_tasks.describe(run)], repeated=_repeated(run))
 
 
@@ -36,23 +34,19 @@ def _has_changes(run: Run) -> bool:
 
 
 def _failed(run: Run) -> list[str]:
-    title = f"The rollout has failed after {elapsed_seconds(run)} s."
-    return [
-        title,
-        *failure_lines(run),
-        *_completed(run),
-        *_not_rolled_back(run),
-        *_not_resynced(run),
-    ]
+    lines = [f"The rollout has failed after {elapsed_seconds(run)} s.", *failure_lines(run), *_completed(run)]
+    if hosts := run.remaining(ROLLBACK):
+        lines.append(f"Not rolled back: {listed(hosts)}.")
+    return [*lines, *_not_resynced(run)]
 
 
-def _paused(run: Run, pending: list[int]) -> list[str]:
+def _paused(run: Run) -> list[str]:
+    pending = [index for index in range(len(run.rollout.steps)) if run.remaining(index)]
     todo = clients.pause_lines(run, pending[0]) if pending else []
     todo += [f"Still to do on {listed(run.remaining(index))}: {run.step(index).text}" for index in pending]
     todo += [f"Still to do: {text}" for text in describe_planned(run.remaining_bundles())]
-    title = (
-        f"The rollout {'was interrupted' if run.interrupted.get() else 'has paused'} after {elapsed_seconds(run)} s."
-    )
+    outcome = "was interrupted" if run.interrupted.get() else "has paused"
+    title = f"The rollout {outcome} after {elapsed_seconds(run)} s."
     return [title, *_completed(run), *filter(None, [_pause_reason(run, pending)]), *todo]
 
 
@@ -95,11 +89,6 @@ def _taken(run: Run, index: int) -> str:
     verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
     version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
     return f"{step.describe(verb, hosts)}{version}."
-
-
-def _not_rolled_back(run: Run) -> list[str]:
-    hosts = run.remaining(ROLLBACK)
-    return [f"Not rolled back: {listed(hosts)}."] if hosts else []
 
 
 def _not_resynced(run: Run) -> list[str]:

@@ -38,7 +38,7 @@ def determine_steps(run: Run) -> Result:
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     notes = [*clients.planned_lines(run), *warnings]
     # Without a step to wait for, the summary follows at once.
-    is_early = todo and not run.is_check_mode
+    is_early = todo and not run.scope.is_dry_run
     return {"msg": [*review.health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
 
 
@@ -66,7 +66,7 @@ def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
     """A dry run shows the steps before it reports what would stop them."""
     verdicts = Preflight(run, rollout)
     refusal = verdicts.refusal()
-    if (blockers or refusal) and not run.is_check_mode:
+    if (blockers or refusal) and not run.scope.is_dry_run:
         warnings = [f"Warning: {each}" for each in verdicts.warnings(with_blockers=not refusal)]
         raise RolloutError("\n".join([*filter(None, [blockers]), *refusal, *warnings]))
     if blockers and run.scope.is_review:

@@ -6,12 +6,15 @@ from collections.abc import Iterable, Sequence
 from hashlib import sha256
 
 from ..base.advice import offer
-from ..base.store import Table
+from ..base.wording import by_key
 from ..inputs.plan import Step
 from ..inputs.records import Record
 from ..inputs.state_file import State
 from ..inputs.types_generated import PlannedClientChange
-from .run import Run
+from .run import Run, RunTable
+
+planned_numbers: RunTable[Sequence[int]] = RunTable("planned-numbers")
+"""For each step of the review, its number in `mesosc plan`, or 0."""
 
 
 def blocker(run: Run, steps: Sequence[Step]) -> str:
@@ -67,9 +70,8 @@ def _missed_stop(run: Run, index: int) -> str:
     """The servers may have the settings of a stop for clients, although no run has stopped there."""
     step, group = run.step(index), run.plan.group(run.step(index).group)
     earlier = [each for each in run.rollout.steps[:index] if each.group == step.group]
-    choices = [each.presumes_clients for each in (*earlier, step)] + [
-        each.clients for each in earlier if not each.hosts
-    ]
+    choices = [each.presumes_clients for each in (*earlier, step)]
+    choices += [each.clients for each in earlier if not each.hosts]
     has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
     if not any(choices) or not step.hosts or has_own_request or were_awaited(run):
         return ""
@@ -119,11 +121,6 @@ def final_lines(run: Run) -> list[str]:
     return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
 
 
-def planned_numbers(run: Run) -> Table[Sequence[int]]:
-    """For each step of the review, its number in `mesosc plan`, or 0."""
-    return Table(run.store, "planned-numbers")
-
-
 def citations(run: Run) -> list[str]:
     """How to refer to each step of `mesosc plan`. The playbook keeps those numbers, and a review has its own."""
     outline = run.plan.outline
@@ -140,9 +137,7 @@ def _text(run: Run, change: PlannedClientChange) -> str:
 
 def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:
     """A change that several clients need is listed once."""
-    clients: dict[str, list[str]] = {}
-    for client, text in changes:
-        clients.setdefault(text, []).append(client)
+    clients = by_key((text, client) for client, text in changes)
     return [
         f"Clients {', '.join(names)} each {text}." if len(names) > 1 else f"Client {names[0]} {text}."
         for text, names in clients.items()

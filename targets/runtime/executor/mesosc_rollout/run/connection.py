@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from shlex import join, quote
 from typing import Protocol
@@ -32,6 +32,9 @@ class Command:
     """A file on the controller that is too large to be input. The path of a temporary copy becomes the last word."""
     shared_input: str = ""
     """A script of the project that precedes `input`."""
+
+    def with_variables(self, **variables: str) -> Command:
+        return replace(self, variables={**self.variables, **variables})
 
 
 @dataclass(frozen=True)

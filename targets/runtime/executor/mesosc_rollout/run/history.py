@@ -14,13 +14,15 @@ from ..inputs.checkout import Checkout
 from ..inputs.deployment import Deployment
 from ..inputs.state_file import State
 from . import clients, schedule
-from .run import ROLLBACK, Run
+from .run import Run, RunTable
 
 UNKNOWN = "unknown"
 """In place of a goal: the state file was rebuilt from the hosts, so it doesn't show what the cluster file is based on."""
 MAINTENANCE = ".maintenance"
 """Follows the cluster in the history of the runs that deploy nothing, and so make no checkout stale."""
 _KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
+
+_standings: RunTable[Standing] = RunTable("standing")
 
 
 class Standing(NamedTuple):
@@ -83,7 +85,7 @@ def inspect(run: Run, state: State) -> None:
 def begin(run: Run, steps: Sequence[str]) -> None:
     """From here on, each command that changes a host first records the deployment there."""
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
-    if not run.is_check_mode:
+    if not run.scope.is_dry_run:
         own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
         changes = "\t".join(map(_printable, run.plan.changed_settings if run.scope.operation == "rollout" else ()))
         own = own._replace(changes=changes if len(changes) <= 1000 else f"{changes[:1000]}…")
@@ -94,7 +96,7 @@ def final_line(run: Run) -> str:
     """For the release of the lock. The first host decides, because the outcome depends on the results of all hosts."""
     lines: Table[str] = Table(run.store, "history-line")
     if lines.get() is None and (own := run.deployment.get()):
-        is_paused = not run.scope.is_restore and (schedule.pending_groups(run) or run.remaining_bundles())
+        is_paused = not run.scope.is_restore and run.has_work_left
         outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
         own = own._replace(awaited_clients=own.awaited_clients or clients.has_reached_stop(run))
         lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone").line)
@@ -133,11 +135,8 @@ def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: Sta
         return Standing(own, latest, base, reason)
     has_git = bool(own.commit and latest.commit)
     is_own, has_seen = own.checkout == latest.checkout, _is_same_goal(base, latest.goal)
-    if (
-        (is_own and (has_seen or not has_git or checkout.descends_from(latest.commit)))
-        or (has_seen and not checkout.is_behind(latest.commit))
-        or checkout.contains(latest)
-    ):
+    continues_own_work = is_own and (has_seen or not has_git or checkout.descends_from(latest.commit))
+    if continues_own_work or (has_seen and not checkout.is_behind(latest.commit)) or checkout.contains(latest):
         return Standing(own, latest, latest.goal)
     if base == UNKNOWN and not has_git:
         warning = f"Neither a state file nor Git shows whether this checkout includes the last change {change}"
@@ -151,8 +150,7 @@ def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: Sta
 
 def _has_effect(run: Run) -> bool:
     for index, step in enumerate(run.rollout.steps):
-        rolled_back = run.done(ROLLBACK).names() if index == run.failed_step() else []
-        if step.kind.done_when != "backed_up" and set(run.done(index).names()).difference(rolled_back):
+        if step.kind.done_when != "backed_up" and run.in_effect(index):
             return True
     if run.finished_bundles() or run.may_have_changed.get():
         return True
@@ -190,7 +188,3 @@ def _digest(text: str) -> str:
 
 def _printable(text: str) -> str:
     return "".join(each if each.isprintable() else " " for each in text)
-
-
-def _standings(run: Run) -> Table[Standing]:
-    return Table(run.store, "standing")

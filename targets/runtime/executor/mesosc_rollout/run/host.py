@@ -55,7 +55,7 @@ class Host:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
             lines = self.run.project.with_current_digests(reply.lines)
             facts = self._with_retained(parse_facts(self.name, lines, self.run.controller.now()))
-            return self._with_unrecorded_members(self._with_unused_data(self._with_drift(facts))), results
+            return self._with_undeployed_voters(self._with_drift(facts)), results
         except UnreachableError as error:
             return Facts(unreachable=str(error)), None
 
@@ -67,10 +67,9 @@ class Host:
         texts = {"patience": str(round(patience)), **{name: str(value) for name, value in variables.items()}}
         if service in self._retained:
             texts["retained"] = "True"
+        command = Command(self.script(service, files), ("probe", service), texts, COMMAND_SECONDS + patience)
         try:
-            reply = self.run_locked(
-                Command(self.script(service, files), ("probe", service), texts, COMMAND_SECONDS + patience)
-            )
+            reply = self.run_locked(command)
         except UnreachableError as error:
             return Report("unreachable", self.run.controller.now(), str(error))
         now = self.run.controller.now()
@@ -112,8 +111,7 @@ class Host:
     def disrupt(self, permit: Permit, command: Command) -> Reply:
         """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""
         boot, deadline = permit.expires
-        variables = {**self._common(), **command.variables, "permit": f"{boot} {deadline}"}
-        return self.connection.run(replace(command, variables=variables))
+        return self.run_locked(command.with_variables(permit=f"{boot} {deadline}"))
 
     def run_locked(self, command: Command) -> Reply:
         """For a command that needs no permit, and has its own input or deadline."""
@@ -125,24 +123,20 @@ class Host:
 
     def call(self, service: str, *words: str, wait: float = 0, variables: Mapping[str, str] | None = None) -> Reply:
         """Runs a command that leaves services alone."""
-        command = Command(self.script(service), words, {**self._common(), **(variables or {})}, COMMAND_SECONDS + wait)
-        return self.connection.run(command)
+        return self.run_locked(Command(self.script(service), words, variables or {}, COMMAND_SECONDS + wait))
 
     def checked(self, reply: Reply, failure: str) -> Sequence[str]:
         if reply.status != 0:
-            raise RolloutError(
-                "\n".join([f"{failure} on {self.name} (exit status {reply.status}):", *reply.lines[-20:]])
-            )
+            title = f"{failure} on {self.name} (exit status {reply.status}):"
+            raise RolloutError("\n".join([title, *reply.lines[-20:]]))
         return reply.lines
 
     def script(self, service: str, files: str = "") -> str:
         """The project has no script for a service or a bundle that leaves a host. The host's stored facts apply instead."""
         is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
-        return (
-            f"{self.name}/.services/{files}{service}.sh"
-            if is_member or service in self.run.project.bundles(self.name)
-            else ANY_SERVICE
-        )
+        if is_member or service in self.run.project.bundles(self.name):
+            return f"{self.name}/.services/{files}{service}.sh"
+        return ANY_SERVICE
 
     @property
     def _has_files(self) -> bool:
@@ -151,9 +145,8 @@ class Host:
 
     @property
     def _retained(self) -> list[str]:
-        plan, scope = self.run.plan, self.run.scope
-        groups = () if scope.is_restore or scope.maintenance else plan.groups
-        return [group.service for group in groups if plan.host(group.retained) == self.name]
+        groups = self.run.plan.groups if self.run.scope.operation == "rollout" else ()
+        return [group.service for group in groups if self.run.plan.host(group.retained) == self.name]
 
     def _with_retained(self, facts: Facts) -> Facts:
         unchecked = self.run.options.names("unchecked")
@@ -162,23 +155,19 @@ class Host:
             return facts
         return replace(facts, retained={service: self.probe(service, REJOIN_SECONDS) for service in services})
 
-    def _with_unused_data(self, facts: Facts) -> Facts:
-        groups = [each for each in self.run.plan.groups if self.name in each.voters and self.name not in each.before]
-        services = [
-            each.service
-            for each in groups
-            if facts.files.get(each.service) == "new" and (facts.ended or not each.before)
-        ]
-        if not services or facts.lock or self.run.scope.is_restore:
+    def _with_undeployed_voters(self, facts: Facts) -> Facts:
+        """A voter without mesosc's files has no report yet, but may have data."""
+        if facts.lock or self.run.scope.is_restore:
             return facts
-        return replace(facts, unused_data={service: self.probe(service) for service in services})
-
-    def _with_unrecorded_members(self, facts: Facts) -> Facts:
-        if facts.lock or self.run.scope.is_restore or not self.run.scope.is_review:
-            return facts
-        groups = [each for each in self.run.plan.groups if self.name in each.voters and self.name in each.before]
-        services = [each.service for each in groups if facts.files.get(each.service) == "new"]
-        return replace(facts, unrecorded_members={service: self.probe(service) for service in services})
+        own = [each for each in self.run.plan.groups if self.name in each.voters]
+        new = [each for each in own if facts.files.get(each.service) == "new"]
+        returning = [each for each in new if self.name not in each.before and (facts.ended or not each.before)]
+        unrecorded = [each for each in new if self.name in each.before and self.run.scope.is_review]
+        return replace(
+            facts,
+            unused_data={each.service: self.probe(each.service) for each in returning},
+            unrecorded_members={each.service: self.probe(each.service) for each in unrecorded},
+        )
 
     def _with_drift(self, facts: Facts) -> Facts:
         bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
@@ -188,10 +177,10 @@ class Host:
             if record is None:
                 continue
             command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
-            lines, options = self.connection.run(command).lines, record.service.get("options")
+            lines = self.connection.run(command).lines
             if "end" not in lines:
                 return replace(facts, problem=f"The drifted files of {subject} on {self.name} can't be read.")
-            drift += parse_drift(subject, lines, options if isinstance(options, dict) else ())
+            drift += parse_drift(subject, lines, record.options)
         return replace(facts, drift=tuple(drift)) if drift else facts
 
     def note_replaced(self, subject: str, lines: Sequence[str]) -> list[str]:
@@ -214,6 +203,6 @@ class Host:
         return {
             "deployment": deployment.line if deployment else "",
             "imported": plan.imported.get(plan.node(self.name), ""),
-            "holder": "" if self.run.is_check_mode else str(self.run.holder),
+            "holder": "" if self.run.scope.is_dry_run else str(self.run.holder),
             "unchecked": " ".join(self.run.options.names("unchecked")),
         }

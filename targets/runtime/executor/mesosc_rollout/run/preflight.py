@@ -15,7 +15,7 @@ from ..facts.findings import Finding, Results, skewed_clocks
 from ..inputs.plan import Step
 from . import software
 from .run import Rollout, Run
-from .task import Result, Task
+from .task import Task
 
 Verdict = Literal["blocks", "deferred", "installed", "warns"]
 """A deferred finding is checked again after the host's install command. So is an installed one, which the plan covers."""
@@ -78,16 +78,14 @@ class Preflight:
             return "blocks"
         own = {index: step for index, step in self._steps.items() if host in step.host_set}
         starts = [index for index, step in own.items() if finding.service in ("", step.service)]
-        starts = starts or [
-            index for index, step in self._steps.items() if step.hosts and step.service == finding.framework
-        ]
+        if not starts:
+            starts = [index for index, step in self._steps.items() if step.hosts and step.service == finding.framework]
         if not starts:
             return "warns"
         # One package can bring the software of another service, such as Java.
-        installs = [
-            index for index, step in own.items() if step.service in results.installable and step.installs_on(host)
-        ]
-        if finding.may_change_by_installing and any(i <= starts[0] and i not in results.installed for i in installs):
+        upcoming = [step for index, step in own.items() if index <= starts[0] and index not in results.installed]
+        will_install = any(step.service in results.installable and step.installs_on(host) for step in upcoming)
+        if finding.may_change_by_installing and will_install:
             return "deferred"
         return "blocks" if finding.is_error and not _is_ignored(self.run, host, finding) else "warns"
 
@@ -117,9 +115,8 @@ class Preflight:
         """The hosts on which the step restarts a service that is down. One agent that is down is not an outage."""
         if not step.kind.restarts_in_place or self.run.plan.group(step.group).is_batched:
             return []
-        reports = {
-            host: self.run.cluster.probed(host, step.service) for host in step.hosts if host in self.rollout.selected
-        }
+        hosts = [host for host in step.hosts if host in self.rollout.selected]
+        reports = {host: self.run.cluster.probed(host, step.service) for host in hosts}
         serving = {host: report.is_serving for host, report in reports.items() if report}
         return [host for host, each in serving.items() if each is False or (each is None and step.is_full_restart)]
 
@@ -137,14 +134,13 @@ def record(task: Task, results: Results) -> None:
     task.run.preflight.put(replace(results, installable=frozenset(installable), missing=missing), task.host.name)
 
 
-def check(task: Task) -> Result:
+def check(task: Task) -> None:
     """For a review. Other runs get the results together with the facts."""
     if not task.run.plan.groups:
-        return {}
+        return
     results = task.host.preflight()
     task.run.reviewed_preflight.put(results, task.host.name)
     record(task, results)
-    return {}
 
 
 def partition(run: Run, voters: Sequence[str]) -> list[str]:

@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from ..base.advice import flag
 from ..base.errors import RolloutError
 from ..base.store import Table
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.backups import is_due_before_removal
 from ..facts.report import words_after
 from ..inputs.plan import Step
 from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent
-from .run import Run
+from .run import Run, RunTable
 from .task import Task
 
 WITH_VOTERS = ("zookeeper", "mesos-master")
@@ -23,13 +23,12 @@ ASSEMBLY_SECONDS = 20
 HEAD_START_SECONDS = 0.2
 """Nothing commits between the leader's stop and the next election, which takes ZooKeeper at least this long."""
 
+_kept: RunTable[tuple[str, str]] = RunTable("kept-data")
+
 
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     """A resync isn't a loss, because the gate requires that a majority has all writes."""
-    hosts: dict[str, list[str]] = {}
-    for host in step.hosts:
-        for name in _abandoned(run, step, host).values():
-            hosts.setdefault(name, []).append(host)
+    hosts = by_key((name, host) for host in step.hosts for name in _abandoned(run, step, host).values())
     reasons = {
         name: f"The data of {name} on {listed(each)} is abandoned: no member that has it remains."
         for name, each in hosts.items()
@@ -76,8 +75,7 @@ def await_batch(task: Task, *, is_leader: bool) -> None:
 
 def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
     """A backup step shows that backups work while nothing has stopped yet, but its archives lack the last writes."""
-    facts = run.cluster.facts_of(host)
-    return [each for each in _abandoned(run, step, host) if is_due_before_removal(facts, host, each, run.options)]
+    return [each for each in _abandoned(run, step, host) if is_due_before_removal(run.cluster, host, each)]
 
 
 def last_quorum(run: Run, step: Step, host: str) -> str:
@@ -100,9 +98,7 @@ def record(task: Task, lines: Sequence[str]) -> None:
 
 
 def describe(run: Run) -> list[str]:
-    hosts: dict[str, list[str]] = {}
-    for host, text in sorted(_kept(run).all().values()):
-        hosts.setdefault(text, []).append(host)
+    hosts = by_key((text, host) for host, text in sorted(_kept(run).all().values()))
     advice = ["To bring the data back, declare the same roles on these hosts again."] if hosts else []
     return [*(f"{text}, on {listed(each)}." for text, each in hosts.items()), *advice]
 
@@ -115,11 +111,8 @@ def _abandoned(run: Run, step: Step, host: str) -> dict[str, str]:
         return {step.service: step.abandons} if step.abandons else {}
     facts = run.cluster.facts_of(host)
     records = [facts.records.get(service) for service in step.leftovers.get(host, (step.service,))]
-    names = {
-        each.name: str(each.service.get("role", each.name))
-        for each in records
-        if each and each.service["program"] in WITH_VOTERS
-    }
+    with_data = [each for each in records if each and each.service["program"] in WITH_VOTERS]
+    names = {each.name: str(each.service.get("role", each.name)) for each in with_data}
     return {service: name for service, name in names.items() if name not in _staying_roles(run)}
 
 
@@ -128,7 +121,3 @@ def _staying_roles(run: Run) -> set[object]:
     groups = [group for group in run.plan.groups if group.voters]
     records = [run.cluster.facts_of(host).records.get(each.service) for each in groups for host in each.voters]
     return {*(group.role for group in groups), *(each.service.get("role") for each in records if each)}
-
-
-def _kept(run: Run) -> Table[tuple[str, str]]:
-    return Table(run.store, "kept-data")

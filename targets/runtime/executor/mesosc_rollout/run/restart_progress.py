@@ -7,12 +7,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
-from ..base.store import Table
 from ..facts.facts import Facts, Mark
-from .run import Run
+from .run import Run, RunTable
 
 RESUME_SECONDS = 6 * 24 * 3600
 """After this time without progress, a restart counts as abandoned. A weekly job must not skip last week's hosts."""
+
+_table: RunTable[Progress] = RunTable("maintenance")
 
 
 @dataclass(frozen=True)
@@ -30,26 +31,22 @@ class Progress:
         found = (each for each in facts.marks if each.key == f"{self.key}.{service}")
         return next((each for each in found if each.id == self.id), Mark())
 
-    def variables(self, run: Run, service: str = "") -> dict[str, str]:
-        """For a `Command` that records a phase."""
-        return {"progress": f"{self.key}.{service} {self.id} {int(run.controller.now())}"}
-
 
 def current(run: Run) -> Progress:
     return _table(run).get() or Progress()
 
 
+def variables(run: Run, service: str = "") -> dict[str, str]:
+    """For a `Command` that records a phase."""
+    progress = current(run)
+    return {"progress": f"{progress.key}.{service} {progress.id} {int(run.controller.now())}"}
+
+
 def inspect(run: Run) -> Progress:
     """One host that has recorded the end of a restart is enough, because the end follows the last health check."""
     request, now = run.maintenance, int(run.controller.now())
-    command = [
-        run.cluster.ownership.owner,
-        request["command"],
-        request["selection"],
-        request["run"],
-        request["reboots"],
-    ]
-    key = sha256(json.dumps(command).encode()).hexdigest()[:16]
+    command = [request["command"], request["selection"], request["run"], request["reboots"]]
+    key = sha256(json.dumps([run.cluster.ownership.owner, *command]).encode()).hexdigest()[:16]
     marks = [mark for each in run.cluster.facts.values() for mark in each.marks]
     own = [each for each in marks if each.key.startswith(f"{key}.")]
     latest = max((each.id for each in own), default=0)
@@ -72,7 +69,3 @@ def has_rebooted(run: Run, host: str, phase: str = "rebooting") -> bool:
     facts = run.cluster.facts_of(host)
     mark = current(run).mark(facts)
     return mark.phase == phase and mark.boot != facts.machine.rpartition(" ")[2]
-
-
-def _table(run: Run) -> Table[Progress]:
-    return Table(run.store, "maintenance")

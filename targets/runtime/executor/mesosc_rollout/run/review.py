@@ -6,20 +6,22 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from typing import Union
 
-from ..base.store import Table
 from ..base.wording import listed
 from ..decisions.bundles import BundleChange, describe_planned, grouped
 from ..facts.report import Report
-from ..inputs.plan import Step
+from ..inputs.plan import Step, started_by
 from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent, Drift, ReviewEvent, ReviewStep
 from . import clients, history, removals, software
 from .preflight import Preflight
-from .run import Rollout, Run
+from .run import Rollout, Run, RunTable
 
 SOFTWARE = ("install", "software")
 """The action and the subject of the step that installs missing software."""
+
+_entries: RunTable[Sequence[Entry]] = RunTable("review")
 
 
 @dataclass(frozen=True)
@@ -34,6 +36,9 @@ class Entry:
     index: int | None = None
     """In the steps of the rollout or of the restore; None for node-level files."""
     brief: str = ""
+
+
+StepKey = Union[int, BundleChange, Entry, None]
 
 
 def entries(run: Run) -> Sequence[Entry]:
@@ -84,7 +89,7 @@ def service_entries(run: Run) -> list[Entry]:
     return result
 
 
-def find(run: Run, step: int | BundleChange | Entry | None) -> tuple[int, str]:
+def find(run: Run, step: StepKey) -> tuple[int, str]:
     """The number and the subject of a step in the list."""
     if run.scope.maintenance and isinstance(step, int):
         return run.step(step).number, run.step(step).service
@@ -100,8 +105,7 @@ def find(run: Run, step: int | BundleChange | Entry | None) -> tuple[int, str]:
 def drift(run: Run, rollout: Rollout | None = None) -> list[Drift]:
     """The manual changes that this run overwrites. Hosts with the same change share an item."""
     rollout = rollout or run.rollout
-    changing = {(host, step.service) for step in rollout.steps if step.starts_service for host in step.hosts}
-    changing.update((each.host, each.bundle) for each in rollout.bundles)
+    changing = started_by(rollout.steps) | {(each.host, each.bundle) for each in rollout.bundles}
     hosts: dict[tuple[str, str, str], list[str]] = {}
     for host in rollout.selected:
         for file in run.cluster.facts_of(host).drift:
@@ -135,11 +139,8 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
         halted = [host for host, each in reports.items() if each.is_out_of_service]
         notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
-        notable += [
-            each.describe(host)
-            for host, each in reports.items()
-            if each.status != "working" and not each.is_out_of_service
-        ]
+        others = {host: each for host, each in reports.items() if not each.is_out_of_service}
+        notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
         count = sum(each.is_serving is True for each in reports.values())
         added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
         new = [host for host in group.members if host in added]
@@ -176,7 +177,7 @@ def event(run: Run) -> ReviewEvent:
         lastChange=standing.latest.describe() if standing.latest else "",
         steps=steps,
         drift=[] if run.scope.maintenance else drift(run),
-        clients=[] if run.scope.is_restore or run.scope.maintenance else clients.planned_lines(run),
+        clients=clients.planned_lines(run) if run.scope.operation == "rollout" else [],
         warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
         consents=consents,
         citations=clients.citations(run),
@@ -194,9 +195,8 @@ def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]
             edits = [each.fingerprint for each in facts.drift]
             deployed.append([host, facts.files, facts.owners, edits, sorted(each.line for each in records if each)])
     kinds = [each["kind"] for each in consents]
-    return sha256(
-        json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True).encode()
-    ).hexdigest()
+    approved = json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True)
+    return sha256(approved.encode()).hexdigest()
 
 
 def _software_entries(run: Run) -> Iterator[Entry]:
@@ -272,7 +272,3 @@ def _planned_number(run: Run, entry: Entry) -> int:
     kinds = [(each["action"], each["subject"]) for each in run.plan.outline]
     own = (entry.action, entry.subject)
     return kinds.index(own) + 1 if kinds.count(own) == 1 else 0
-
-
-def _entries(run: Run) -> Table[Sequence[Entry]]:
-    return Table(run.store, "review")

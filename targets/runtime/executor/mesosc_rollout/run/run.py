@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Protocol
+from typing import Generic, Protocol
 
 from ..base.errors import RolloutError
 from ..base.options import Options
-from ..base.store import Store, Table
-from ..base.wording import START_AT_THE_TOP
+from ..base.store import Store, Table, Value
 from ..cluster.cluster import Cluster
 from ..decisions.backups import BackupOrder
 from ..decisions.bundles import BundleChange
@@ -176,10 +175,7 @@ class Run:
 
     @cached_property
     def rollout(self) -> Rollout:
-        rollout = self.survey.get()
-        if rollout is None:
-            raise RolloutError(START_AT_THE_TOP)
-        return rollout
+        return self.survey.require()
 
     @property
     def maintenance(self) -> Maintenance:
@@ -188,16 +184,20 @@ class Run:
         return self.scope.maintenance
 
     @property
-    def is_check_mode(self) -> bool:
-        return self.scope.is_dry_run
-
-    @property
     def has_failed(self) -> bool:
         return bool(self.failures.names())
 
     @property
     def has_succeeded(self) -> bool:
         return self.survey.get() is not None and not self.has_failed
+
+    @property
+    def may_change_hosts(self) -> bool:
+        return self.has_succeeded and not self.scope.is_dry_run
+
+    @property
+    def has_work_left(self) -> bool:
+        return any(self.remaining(index) for index in range(len(self.rollout.steps))) or bool(self.remaining_bundles())
 
     def polls(self, seconds: float) -> Iterator[float]:
         """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
@@ -223,6 +223,11 @@ class Run:
     def remaining(self, index: int) -> list[str]:
         done = set(self.done(index).names())
         return [host for host in self.step(index).hosts if host not in done]
+
+    def in_effect(self, index: int) -> list[str]:
+        """The hosts that have taken a step, and weren't rolled back."""
+        rolled_back = self.done(ROLLBACK).names() if index == self.failed_step() else []
+        return [host for host in self.done(index).names() if host not in rolled_back]
 
     def saves_log(self, step: Step, host: str) -> bool:
         """Whether a master takes a backup while the step has stopped it. Servers take theirs in a step of its own."""
@@ -263,9 +268,9 @@ class Run:
         Only a rolling restart can be undone safely. Healthy agents are left alone: one failure is weak evidence about the others.
         """
         index = self.failed_step()
-        step = None if index is None else self.step(index)
-        if index is None or step is None or not _is_reversible(step):
+        if index is None or not _is_reversible(self.step(index)):
             return Step("rollback")
+        step = self.step(index)
         group = self.plan.group(step.group)
         unhealthy = {host for each in self.failures.all().values() if each.step == index for host in each.unhealthy}
         changed = {host: done.time for host, done in self.done(index).all().items() if done.can_roll_back}
@@ -281,6 +286,16 @@ class Run:
             may_install=False,
             clients="",
         )
+
+
+@dataclass(frozen=True)
+class RunTable(Generic[Value]):
+    """Declares a table that belongs to one module. Each run has its own."""
+
+    name: str
+
+    def __call__(self, run: Run) -> Table[Value]:
+        return Table(run.store, self.name)
 
 
 def _is_reversible(step: Step) -> bool:

@@ -16,7 +16,7 @@ MAX_DRAINS = 5
 
 def hosts_for(run: Run, index: int) -> list[str]:
     """Empty if the step can't run."""
-    if run.survey.get() is None or run.is_check_mode or run.is_halted(index):
+    if run.survey.get() is None or run.scope.is_dry_run or run.is_halted(index):
         return []
     step = run.step(index)
     if index == ROLLBACK:
@@ -26,17 +26,19 @@ def hosts_for(run: Run, index: int) -> list[str]:
 
 def in_order(run: Run, index: int) -> list[str]:
     """Hosts that stop together or are known to be down go first, then resyncs, and the leader goes last."""
-    step = run.step(index)
-    reports = {host: run.cluster.report(host, step.service) for host in step.hosts}
-    rank, verdicts = {False: 0, None: 1, True: 2}, Preflight(run, run.rollout)
-    # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.
-    ranks = {
-        host: 0.5 if verdicts.blockers(step, host) else rank[each.is_serving] + each.is_leader
-        for host, each in reports.items()
-    }
-    ranks.update({host: min(ranks[host], 0.25) for host in step.resync if host in ranks})
-    ranks.update(dict.fromkeys(removals.stopping_together(run, step), -1))
-    return sorted(ranks, key=ranks.__getitem__)
+    step, verdicts = run.step(index), Preflight(run, run.rollout)
+    together = removals.stopping_together(run, step)
+
+    def rank(host: str) -> float:
+        if host in together:
+            return -1
+        report = run.cluster.report(host, step.service)
+        health = {False: 0, None: 1, True: 2}[report.is_serving] + report.is_leader
+        # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.
+        own = 0.5 if verdicts.blockers(step, host) else health
+        return min(own, 0.25) if host in step.resync else own
+
+    return sorted(dict.fromkeys(step.hosts), key=rank)
 
 
 def batch_sizes(run: Run, index: int) -> list[int | str]:
@@ -116,12 +118,11 @@ def undrained_agents(run: Run, host: str) -> list[str]:
 def joining_hosts(run: Run, group: str) -> frozenset[str]:
     """The members whose first start is still to come."""
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.group == group]
-    starts = [(index, step) for index, step in steps if step.kind.grows]
-    # Hosts that start together join together.
-    joining = {host for index, step in starts for host in run.remaining(index) if step.wait != "together"}
-    joining.update(
-        host for index, step in starts if step.wait == "together" and run.remaining(index) for host in step.hosts
-    )
+    joining: set[str] = set()
+    for index, step in steps:
+        if step.kind.grows and (remaining := run.remaining(index)):
+            # Hosts that start together join together.
+            joining.update(step.hosts if step.wait == "together" else remaining)
     # After a copy, its source starts together with the new members.
     return frozenset(joining - {step.source for _, step in steps})
 

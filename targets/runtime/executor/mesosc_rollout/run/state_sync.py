@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from datetime import datetime, timezone
 
-from ..base.store import Table
-from ..cluster.ownership import Ownership
 from ..facts.facts import Facts
 from ..inputs import state_file
 from ..inputs.records import Record, differences
 from ..inputs.state_file import State
-from . import clients, history, schedule
-from .run import ROLLBACK, Run
+from . import clients, history
+from .run import Run, RunTable
+
+write_error: RunTable[str] = RunTable("state-file-error")
 
 
 def save(run: Run, *, prune: bool = False) -> None:
@@ -27,7 +27,7 @@ def save(run: Run, *, prune: bool = False) -> None:
     if prune:
         _mark_left_out(state, run)
         _prune(state, run)
-        if not schedule.pending_groups(run) and not run.remaining_bundles():
+        if not run.has_work_left:
             clients.mark_updated(state, run)
     _write(run, state)
 
@@ -39,10 +39,6 @@ def save_facts(run: Run) -> None:
     _add_facts(state, run)
     _keep(state, imported)
     _write(run, state)
-
-
-def write_error(run: Run) -> Table[str]:
-    return Table(run.store, "state-file-error")
 
 
 def _write(run: Run, state: State) -> None:
@@ -81,24 +77,23 @@ def _add_facts(state: State, run: Run) -> None:
         if host in ownership.aliases:
             _mark_ended(state, host, {record.name for record in state})
             continue
-        records = {
-            service: _deployed(run, host, service, found) for service in found.owners if (host, service) not in foreign
-        }
+        own = [service for service in found.owners if (host, service) not in foreign]
+        records = {service: _deployed(run, host, service, found) for service in own}
         _mark_ended(state, run.plan.address(host), {each for each in found.ended if not records.get(each)})
         for record in records.values():
             if record is not None:
                 _put(state, run, host, record)
         for service in [service for service, files in found.files.items() if files == "new"]:
             _mark_files_missing(state, run.plan.address(host), service)
-        _add_bundles(state, run, host, found, ownership)
+        _add_bundles(state, run, host, found)
 
 
-def _add_bundles(state: State, run: Run, host: str, facts: Facts, ownership: Ownership) -> None:
+def _add_bundles(state: State, run: Run, host: str, facts: Facts) -> None:
     """`_prune` removes the records of bundles that are neither on the host nor in the cluster file."""
     planned = run.project.bundles(host)
     for name, bundle in facts.bundles.items():
         record = planned.get(name) if bundle.state == "same" else bundle.record
-        if record is not None and (host, name) not in ownership.foreign_bundles:
+        if record is not None and (host, name) not in run.cluster.ownership.foreign_bundles:
             record = record if bundle.temporary_rules is None else record.with_temporary_rules()
             _put(state, run, host, record.with_drift() if bundle.state == "drifted" else record)
     for name in planned.keys() - facts.bundles.keys():
@@ -112,9 +107,8 @@ def _add_bundle_changes(state: State, run: Run) -> None:
             for record in state.find(run.plan.address(change.host), change.bundle):
                 state.remove(record)
         elif planned is not None:
-            _put(
-                state, run, change.host, planned.with_temporary_rules() if change.is_early and change.rules else planned
-            )
+            has_temporary_rules = change.is_early and change.rules
+            _put(state, run, change.host, planned.with_temporary_rules() if has_temporary_rules else planned)
 
 
 def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
@@ -133,8 +127,7 @@ def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
 
 def _add_steps(state: State, run: Run) -> None:
     for index, step in enumerate(run.rollout.steps):
-        rolled_back = run.done(ROLLBACK).names() if index == run.failed_step() else []
-        for host in [host for host in run.done(index).names() if host not in rolled_back]:
+        for host in run.in_effect(index):
             if step.kind.shrinks:
                 for service in step.leftovers.get(host, (step.service,)):
                     for stopped in state.find(run.plan.address(host), service):
@@ -163,7 +156,7 @@ def _mark_left_out(state: State, run: Run) -> None:
 def _prune(state: State, run: Run) -> None:
     plan, facts, foreign = run.plan, run.cluster.facts, set(run.cluster.ownership.foreign)
     hosts = {address: name for name, address in plan.nodes.items()}
-    is_complete = not schedule.pending_groups(run) and not run.remaining_bundles()
+    is_complete = not run.has_work_left
     for record in state:
         host = hosts.get(record.address, record.address)
         planned = run.project.record(host, record.name)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from ..base.advice import start_command
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..inputs.plan import Group, Step
 from .run import Run
 
@@ -18,11 +18,8 @@ def members(run: Run, group: Group) -> list[str]:
 
 def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
     """The hosts of one stop share a sentence."""
-    stops: dict[str, list[str]] = {}
-    for host in hosts:
-        if stop := run.cluster.report(host, service).stop:
-            stops.setdefault(stop, []).append(host)
-    return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items()]
+    stops = by_key((run.cluster.report(host, service).stop, host) for host in hosts)
+    return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items() if stop]
 
 
 def deferred(run: Run) -> str:

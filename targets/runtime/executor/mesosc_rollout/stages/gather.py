@@ -14,12 +14,8 @@ from ..run.run import Run
 from ..run.task import Call, Result, Task
 
 
-def gather_late(task: Task) -> Result:
-    """After all hosts of the play."""
-    return gather(task, has_seen_others=True)
-
-
 def gather(task: Task, *, has_seen_others: bool = False) -> Result:
+    """With `has_seen_others`, the task follows those of all hosts of the play."""
     run, host = task.run, task.host
     if run.began.get(host.name) is None:
         run.began.put(run.controller.now(), host.name)

@@ -11,11 +11,11 @@ from ..run.run import Run
 from ..run.task import Call, Result, Task
 
 
-def release(close: Callable[[Task], Sequence[str]], task: Task) -> Result:
+def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     """`close` is the operation's last work under the lock, and returns the arguments of the host's command."""
     run = task.run
-    if run.is_check_mode or run.cluster.facts_of(task.host.name).unreachable:
-        return {}
+    if run.scope.is_dry_run or run.cluster.facts_of(task.host.name).unreachable:
+        return
     words: Sequence[str] = ()
     try:
         words = close(task)
@@ -24,12 +24,11 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> Result:
     has_failed_step = any(each.step is not None for each in run.failures.all().values())
     if run.scope.maintenance or run.interrupted.get() or has_failed_step:
         _probe_for_summary(task)
-    return {}
 
 
 def release_calls(run: Run) -> list[Call]:
     """The hosts that aren't in the play. If a host may still have the lock, the others note that this run has ended."""
-    if run.is_check_mode:
+    if run.scope.is_dry_run:
         return []
     facts, in_play = run.cluster.gathered.all(), set(run.scope.hosts)
     calls = [Call("release", host) for host in facts if host not in in_play and not facts[host].unreachable]

@@ -8,17 +8,16 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import groupby
-from typing import Protocol, Union, cast
+from typing import Literal, Protocol, Union, cast
 
 from ..base import advice
 from ..base.errors import RolloutError
 from ..base.wording import with_names
-from ..decisions.bundles import BundleChange
 from ..inputs.types_generated import ActionEvent, ActionEventPhase, Decision, EndEvent, EndEventOutcome, ReviewEvent
-from ..run import history, review, schedule
+from ..run import history, review
 from ..run.run import ROLLBACK, Run, Scope
 from ..run.task import Call, Result
-from .summary import Summary, failure_lines, summaries, warning_lines
+from .summary import Account, failure_lines, summaries, warning_lines
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
@@ -116,21 +115,12 @@ class Runner:
             self.run().fail("", RolloutError("The restore was interrupted."), None)
         return True
 
-    def begin(
-        self,
-        step: int | BundleChange | review.Entry | None,
-        hosts: Sequence[str],
-        text: str,
-        *,
-        is_check: bool = False,
-        is_rollback: bool = False,
-    ) -> Action:
+    def begin(self, step: review.StepKey, hosts: Sequence[str], text: str, phase: ActionEventPhase = "step") -> Action:
         run = self.run()
-        phase: ActionEventPhase = "verify" if is_check else "rollback" if is_rollback or step == ROLLBACK else "step"
         action = Action(self, phase, *review.find(run, run.failed_step() if step == ROLLBACK else step))
         self.has_begun = True
         for host in hosts:
-            self.emit(action.event(host, [text]))
+            action.emit("started", host, [text])
         return action
 
     def emit(self, event: Event) -> None:
@@ -153,14 +143,13 @@ class Runner:
     def end(self) -> None:
         """Updates the state file, and reports the outcome."""
         result, run = self.perform("report", "", ()), self.run()
-        summary = summaries(run).get() or Summary(result.get("msg") or failure_lines(run))
+        summary = summaries(run).get() or Account(result.get("msg") or failure_lines(run))
         if self.is_outdated:
-            summary = Summary(failure_lines(run), warnings=warning_lines(run))
+            summary = Account(failure_lines(run), warnings=warning_lines(run))
         outcome = self._outcome(run, has_failed=result.get("failed", True))
         # The offers in warnings don't concern what has stopped the run.
-        offers = advice.decisions(
-            "" if outcome == "finished" else "\n".join([*summary.lines, summary.next_step]), run.options
-        )
+        text = "\n".join([*summary.lines, summary.next_step])
+        offers = [] if outcome == "finished" else advice.decisions(text, run.options)
         offers = [each for each in offers if not (self.scope.maintenance and each.variable in advice.DEPLOYING)]
         decisions = [Decision(question=each.question, variable=each.variable, value=each.value) for each in offers]
         end = EndEvent(
@@ -187,7 +176,7 @@ class Runner:
             return "failed" if self.has_begun and not self.scope.is_review else "refused"
         if self.scope.is_review or self.scope.is_restore:
             return "finished"
-        return "paused" if schedule.pending_groups(run) or run.remaining_bundles() else "finished"
+        return "paused" if run.has_work_left else "finished"
 
 
 @dataclass(frozen=True)
@@ -199,10 +188,10 @@ class Action:
     number: int
     subject: str
 
-    def event(self, host: str, lines: Sequence[str]) -> ActionEvent:
-        return ActionEvent(
+    def emit(self, state: Literal["started", "done", "failed"], host: str, lines: Sequence[str]) -> None:
+        event = ActionEvent(
             type="action",
-            state="started",
+            state=state,
             phase=self.phase,
             step=self.number,
             subject=self.subject,
@@ -210,17 +199,20 @@ class Action:
             text=lines[0],
             details=list(lines[1:]),
         )
+        self.runner.emit(event)
+
+    def on_each(self, hosts: Sequence[str], perform: Callable[[str], Result]) -> None:
+        self.runner.driver.in_parallel(lambda host: self.end(host, perform(host)), hosts)
 
     def end(self, host: str, result: Result, *, is_done: bool | None = None, outcome: str = "done") -> None:
         """By default, the action is done if its task has changed the host. `outcome` is for a task without a message."""
-        if result.get("changed") if is_done is None else is_done:
-            is_own = self.phase == "verify" or result.get("changed")
-            default = "passed" if self.phase == "verify" else outcome
-            lines = (result.get("msg") if is_own else None) or [default]
-            event = self.event(host, lines)
-            event["state"] = "done"
-        else:
+        lines, has_changed = result.get("msg", []), result.get("changed", False)
+        if is_done is None:
+            is_done = has_changed
+        if not is_done:
             # Without a message of its own, the task was halted by the failure of another one.
-            event = self.event(host, result.get("msg", [])[1:] or failure_lines(self.runner.run())[:1] or ["skipped"])
-            event["state"] = "failed"
-        self.runner.emit(event)
+            self.emit("failed", host, lines[1:] or failure_lines(self.runner.run())[:1] or ["skipped"])
+        elif self.phase == "verify":
+            self.emit("done", host, lines or ["passed"])
+        else:
+            self.emit("done", host, lines if has_changed and lines else [outcome])

@@ -6,44 +6,33 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from ..base.errors import RolloutError
-from ..base.store import Table
-from ..base.wording import START_AT_THE_TOP, listed
+from ..base.wording import START_AT_THE_TOP, by_key, listed
 from ..facts.report import Report
 from ..run import review, state_sync
 from ..run.preflight import Preflight
-from ..run.run import ROLLBACK, Run
+from ..run.run import ROLLBACK, Run, RunTable
 from ..run.task import Result, Task
 from ..steps import backup_tasks
 from ..steps.step_tasks import forget_copied_data
 
+summaries: RunTable[Account] = RunTable("summary")
+
 
 class Account(NamedTuple):
-    """What an operation has done, or would do."""
+    """What an operation has done, or would do. `report` adds the health and the warnings."""
 
     lines: Sequence[str]
     next_step: str = ""
     would_change: bool = False
     repeated: Sequence[str] = ()
     """The lines that only repeat the progress. They are for the playbook, whose progress is hard to read."""
-
-
-class Summary(NamedTuple):
-    """Everything that a run reports at its end."""
-
-    lines: Sequence[str]
     health: Sequence[str] = ()
     """A line for each service, if they were probed after the release."""
     warnings: Sequence[str] = ()
-    next_step: str = ""
-    repeated: Sequence[str] = ()
 
     @property
     def text(self) -> list[str]:
         return [*self.lines, *(f"Current state of {each}" for each in self.health), *self.warnings]
-
-
-def summaries(run: Run) -> Table[Summary]:
-    return Table(run.store, "summary")
 
 
 def report(describe: Callable[[Run], Account], task: Task) -> Result:
@@ -53,20 +42,20 @@ def report(describe: Callable[[Run], Account], task: Task) -> Result:
     try:
         if run.survey.get() is None and not run.has_failed:
             raise RolloutError(START_AT_THE_TOP)
-        if run.survey.get() is not None and (not run.is_check_mode or review.is_final(run)):
+        if run.survey.get() is not None and (not run.scope.is_dry_run or review.is_final(run)):
             state_sync.save(run, prune=run.has_succeeded)
     except RolloutError as error:
         run.fail(task.host.name, error, None)
     next_step = next((each.next_step for each in run.failures.all().values() if each.next_step), "")
     if run.survey.get() is None or (run.has_failed and run.scope.is_review):
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
-        account, summary = Account(()), Summary([*failure_lines(run), *backups], next_step=next_step)
+        summary = Account([*failure_lines(run), *backups])
     else:
-        account = describe(run)
-        summary = Summary(account.lines, _final_health(run), warning_lines(run), account.next_step or next_step)
-    summaries(run).put(summary._replace(repeated=account.repeated))
+        summary = describe(run)._replace(health=_final_health(run), warnings=warning_lines(run))
+    summary = summary._replace(next_step=summary.next_step or next_step)
+    summaries(run).put(summary)
     lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
-    return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": account.would_change, "msg": lines}
+    return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": summary.would_change, "msg": lines}
 
 
 def warning_lines(run: Run) -> list[str]:
@@ -100,10 +89,7 @@ def elapsed_seconds(run: Run) -> int:
 def replaced_lines(run: Run) -> list[str]:
     """A rollback has restored the files of its hosts."""
     restored = {f"{host} {run.step(ROLLBACK).service}" for host in run.done(ROLLBACK).names()}
-    hosts: dict[tuple[str, ...], list[str]] = {}
-    for key, paths in run.replaced.all().items():
-        if key not in restored:
-            hosts.setdefault(paths, []).append(key.partition(" ")[0])
+    hosts = by_key((paths, key.partition(" ")[0]) for key, paths in run.replaced.all().items() if key not in restored)
     return [
         f"Replaced on {listed(each)}, and archived there in /var/lib/mesosc/replaced: {', '.join(paths)}"
         for paths, each in hosts.items()
@@ -121,5 +107,5 @@ def _final_health(run: Run) -> list[str]:
 
 
 def _lock_warnings(run: Run) -> list[str]:
-    locked = [] if run.is_check_mode else sorted(host for host in run.cluster.reached if not run.released.get(host))
+    locked = [] if run.scope.is_dry_run else sorted(host for host in run.cluster.reached if not run.released.get(host))
     return [f"The lock on {listed(locked)} couldn't be released. The next run takes it over."] if locked else []

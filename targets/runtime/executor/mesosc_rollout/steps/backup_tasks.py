@@ -9,19 +9,20 @@ from datetime import datetime, timezone
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.store import Table
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.backups import RISKS
 from ..facts.facts import Backup, parse_backups
 from ..inputs.scripts import ANY_SERVICE, backup_script
 from ..run import schedule
 from ..run.connection import Command
-from ..run.run import Done, Run
+from ..run.run import Done, Run, RunTable
 from ..run.task import Result, Task
 
 BACKUP_SECONDS = 3600
 WAS_HEALTHY, WAS_NOT_HEALTHY = "last", "stopped"
 """The occasions of a backup after the stop of a removal. src/operations/backup/metadata.ts reads them from its ID."""
+
+_taken: RunTable[Backup] = RunTable("backups")
 
 
 def back_up(task: Task) -> Result:
@@ -64,12 +65,8 @@ def with_backup(task: Task, command: Command) -> Command:
         "backup_version": str(deployed.service.get("release", "")) if deployed else "",
         "allows_stale": "yes" if host in order.stale else "",
     }
-    return replace(
-        command,
-        variables={**command.variables, **variables},
-        seconds=command.seconds + BACKUP_SECONDS,
-        input=backup_script(run.controller.read, host, service),
-    )
+    script = backup_script(run.controller.read, host, service)
+    return replace(command.with_variables(**variables), seconds=command.seconds + BACKUP_SECONDS, input=script)
 
 
 def with_last_backup(run: Run, command: Command, services: Sequence[str], occasion: str) -> Command:
@@ -81,7 +78,7 @@ def with_last_backup(run: Run, command: Command, services: Sequence[str], occasi
         "allows_stale": "yes",
         "last_backups": " ".join(services),
     }
-    return replace(command, variables={**command.variables, **variables}, seconds=command.seconds + BACKUP_SECONDS)
+    return replace(command.with_variables(**variables), seconds=command.seconds + BACKUP_SECONDS)
 
 
 def record(task: Task, lines: Sequence[str]) -> list[Backup]:
@@ -94,13 +91,6 @@ def record(task: Task, lines: Sequence[str]) -> list[Backup]:
 
 def skip_advice(host: str) -> str:
     return f"To continue without the backup on this host, add {offer('skip_backup', host)}"
-
-
-def close(task: Task) -> None:
-    """After a successful run. Once the change is complete, the next one takes its own backup."""
-    host = task.host
-    if services := closable(task.run, host.name):
-        host.checked(host.call("", "close_backups", *services), "Recording the end of the change failed")
 
 
 def closable(run: Run, host: str) -> list[str]:
@@ -116,9 +106,7 @@ def closable(run: Run, host: str) -> list[str]:
 
 def describe(run: Run) -> list[str]:
     """The backups of this change, oldest first. After a failure, also how to restore them."""
-    by_id: dict[tuple[str, str], list[Backup]] = {}
-    for backup in _open(run):
-        by_id.setdefault((backup.id, backup.service), []).append(backup)
+    by_id = by_key(((each.id, each.service), each) for each in _open(run))
     lines = []
     for first, *others in by_id.values():
         time = datetime.fromtimestamp(first.time, timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
@@ -142,7 +130,3 @@ def _failed_while_taking(run: Run, backup: Backup) -> bool:
 def _open(run: Run) -> list[Backup]:
     earlier = [backup for facts in run.cluster.gathered.all().values() for backup in facts.backups]
     return sorted({*earlier, *_taken(run).all().values()}, key=lambda each: (each.time, each.service, each.host))
-
-
-def _taken(run: Run) -> Table[Backup]:
-    return Table(run.store, "backups")

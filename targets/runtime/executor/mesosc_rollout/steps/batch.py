@@ -15,7 +15,7 @@ from ..mesos import registration
 from ..run import schedule, software
 from ..run.host import Host
 from ..run.run import ROLLBACK, Probe, Run
-from ..run.task import Call, Result, Task
+from ..run.task import Call, Task
 
 ELECTION_SECONDS = 30
 """How long the gate waits for a member that was healthy before."""
@@ -134,9 +134,8 @@ class Batch:
         members += self.step.hosts if self.step.abandons else ()
         # Servers leave first. Masters have no list of their peers, so they vote until their turn.
         members += self._leaving if self.group.is_registrar else ()
-        candidates = dict.fromkeys(
-            [*members, *(self.step.needs_of if self.step.needs_count else ()), *self.previous, *self._upcoming()]
-        )
+        needed = self.step.needs_of if self.step.needs_count else ()
+        candidates = dict.fromkeys([*members, *needed, *self.previous, *self._upcoming()])
         return [host for host in candidates if host in self.run.cluster.reached and host not in self.hosts]
 
     def _drain_calls(self) -> list[Call]:
@@ -229,10 +228,9 @@ def copy_calls(run: Run) -> list[Call]:
     return [Call("copy_displaced", host) for host in run.plan.masters.members if host in run.cluster.reached]
 
 
-def probe(task: Task) -> Result:
+def probe(task: Task) -> None:
     batch, probes = Batch(task.run, task.step), task.run.probes(task.step)
     host, report = task.host, batch.probe(task.host)
     probes.put([*(probes.get() or ()), Probe(batch.turn, host.name, report)])
     if host.name in batch.previous and is_known_relapse(host.name, batch.previous[host.name], report):
         host.note_errors(batch.step.service)
-    return {}

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from ..base.store import Table
 from ..base.wording import listed
+from ..inputs.plan import started_by
 from ..run import review
 from ..run.run import Run
 from ..run.task import Result, Task
 
 
 def plan(run: Run) -> list[review.Entry]:
-    started = {(host, step.service) for step in run.rollout.steps if step.starts_service for host in step.hosts}
+    started = started_by(run.rollout.steps)
     selected = set(run.rollout.selected)
     found: dict[str, list[str]] = {}
     for group in [group for group in run.plan.groups if {"all", group.service} & set(run.scope.tags)]:
@@ -30,7 +31,7 @@ def entries(run: Run) -> list[review.Entry]:
 
 def hosts(run: Run) -> list[str]:
     """Usually none."""
-    if run.is_check_mode or run.has_failed:
+    if not run.may_change_hosts:
         return []
     return list(dict.fromkeys(host for entry in entries(run) for host in entry.hosts))
 

@@ -22,7 +22,7 @@ SILENCE_SECONDS = 15
 
 def hosts(run: Run, *, is_early: bool = False) -> list[str]:
     """Usually none."""
-    if run.survey.get() is None or run.has_failed or run.is_check_mode:
+    if not run.may_change_hosts:
         return []
     changes = [each for each in run.remaining_bundles() if each.is_early == is_early]
     return list(dict.fromkeys(each.host for each in changes if _is_due(run, each)))
@@ -50,7 +50,7 @@ def _apply(task: Task, change: BundleChange) -> Sequence[str]:
         name = "remove_bundle" if change.action == "remove" else "close_ports"
         reply = host.call(change.bundle, name, change.bundle, wait=HOOK_SECONDS)
     elif change.rules:
-        words = ("open_ports", change.bundle, owner if change.delivers else "")
+        words = ("open_ports", change.bundle, owner if change.kind.delivers else "")
         command = Command(host.script(change.bundle), words, {}, COMMAND_SECONDS + HOOK_SECONDS)
         reply = host.run_locked(replace(command, input=change.rules.encode()))
     else:

@@ -9,8 +9,8 @@ from functools import cached_property
 from ..base.advice import flag, offer
 from ..base.errors import RolloutError
 from ..base.store import Table
-from ..base.wording import listed
-from ..cluster import lost_logs, lost_majority
+from ..base.wording import by_key, listed
+from ..cluster import lost_majority
 from ..cluster.data_order import DataOrder
 from ..decisions.gate import is_known_relapse, relapse
 from ..facts.report import Report
@@ -79,7 +79,8 @@ class Checkpoint:
         run = self.run
         if self._is_skipped or not watchers(run) or _lost_logs(run):
             return None
-        goal = goal_after(run, self.finished, self._patience_for_mesos(), is_last=self._is_last)
+        patience = run.options.timeout if self.finished is None else self._patience()
+        goal = goal_after(run, self.finished, patience, is_last=self._is_last)
         roster = run.roster.get()
         is_current = roster is not None and roster.time > (self.last_change or 0) and not goal.problems(roster)
         # The next checkpoint compares with this view. Agents are checked by their own steps.
@@ -118,10 +119,7 @@ class Checkpoint:
     @property
     def _is_skipped(self) -> bool:
         """No run follows a review without steps, so that review has the final health check."""
-        run = self.run
-        if run.survey.get() is None or run.has_failed:
-            return True
-        return run.is_check_mode and not review.is_final(run)
+        return not self.run.has_succeeded or (self.run.scope.is_dry_run and not review.is_final(self.run))
 
     @property
     def _is_last(self) -> bool:
@@ -131,9 +129,6 @@ class Checkpoint:
         step = self.run.step(self.index)
         group = self.run.plan.group(step.group)
         return step.kind.disrupts and bool(group.voters or group.registers_as)
-
-    def _patience_for_mesos(self) -> float:
-        return self.run.options.timeout if self.finished is None else self._patience()
 
     def _patience(self) -> float:
         """All hosts share one deadline, however few forks there are."""
@@ -149,12 +144,11 @@ class Checkpoint:
         joining, pending = schedule.joining_hosts(run, own.name), schedule.pending_groups(run)
         # A service with a step to come may only work again after that step. Agents are checked once, at the end.
         later = run.plan.groups[run.plan.groups.index(own) + 1 :] if own in run.plan.groups else ()
-        affected = [
-            group for group in (own, *(each for each in later if each.name not in pending)) if not group.is_batched
-        ]
+        affected = [own, *(each for each in later if each.name not in pending)]
         found = {
             (host, group.service): Check(group.service, patience, is_required=True, may_forward=group.name in pending)
             for group in affected
+            if not group.is_batched
             for host in run.cluster.serving(group.service, group.members)
             if not (group is own and host in joining)
         }
@@ -226,16 +220,14 @@ def _assignments(run: Run, index: int) -> _Assignments:
     found = table.get()
     if found is None or run.controller.now() - found.time > 1:
         checkpoint = Checkpoint(run, index)
-        checks: dict[str, list[Check]] = {}
-        for (host, _), each in checkpoint.checks.items():
-            checks.setdefault(host, []).append(each)
+        checks = by_key((host, each) for (host, _), each in checkpoint.checks.items())
         watched = (checkpoint.watch.goal, checkpoint.watch.changed) if checkpoint.watch else None
         found = _Assignments(run.controller.now(), checks, checkpoint.last_change or 0, checkpoint.watchers, watched)
         table.put(found)
     return found
 
 
-def check(task: Task) -> Result:
+def check(task: Task) -> None:
     assigned, host = _assignments(task.run, task.step), task.host
     own = assigned.checks.get(host.name, [])
     has_failed = False
@@ -246,12 +238,10 @@ def check(task: Task) -> Result:
     # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
     stable_until = assigned.last_change + max((each.stable for each in own), default=0)
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
-    reports = {
-        each.service: host.probe(
-            each.service, 0 if has_failed else each.patience, proves=each.is_required and not each.may_forward
-        )
-        for each in own
-    }
+    reports = {}
+    for each in own:
+        proves = each.is_required and not each.may_forward
+        reports[each.service] = host.probe(each.service, 0 if has_failed else each.patience, proves=proves)
     for each in [each for each in own if each.settles and reports[each.service].is_serving]:
         task.run.controller.sleep(each.settles)
         reports[each.service] = host.probe(each.service, proves=True)
@@ -259,11 +249,10 @@ def check(task: Task) -> Result:
     for each in own:
         if each.after_change and is_known_relapse(host.name, each.after_change, reports[each.service]):
             host.note_errors(each.service)
-    return {}
 
 
-def check_registered(task: Task) -> Result:
-    return registration.await_registered(task, task.step - 1)
+def check_registered(task: Task) -> None:
+    registration.await_registered(task, task.step - 1)
 
 
 def evaluate(task: Task) -> Result:
@@ -317,28 +306,24 @@ def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[
         doubt = "The hosts of the missing agents can't be reached"
     else:
         return verdict.problems, [host for host, _ in watch.changed]
-    return [
-        *verdict.problems,
-        f"{doubt}, so it is unknown whether the step is at fault. Check them, and [[again]].",
-    ], []
+    advice = f"{doubt}, so it is unknown whether the step is at fault. Check them, and [[again]]."
+    return [*verdict.problems, advice], []
 
 
 def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]:
     """Each with the reports of the voters that have joined."""
-    health, found = run.cluster.reports, []
+    found = []
     for group in filter(lost_majority.is_ensemble, run.plan.groups):
-        hosts = set(group.voters) - schedule.joining_hosts(run, group.name)
-        reports = {host: health.get((host, group.service), Report("unreachable")) for host in hosts}
+        reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
         if reports and 2 * sum(each.is_serving is True for each in reports.values()) <= len(reports):
             found.append((group, reports))
     return found
 
 
 def _lost_logs(run: Run) -> str:
-    masters, health = run.plan.masters, run.cluster.reports
-    hosts = set(masters.voters) - schedule.joining_hosts(run, masters.name)
-    reports = {host: health[host, masters.service] for host in hosts if (host, masters.service) in health}
-    return lost_logs.certain_loss(masters, reports)
+    masters = run.plan.masters
+    reports = run.cluster.voter_reports(masters, schedule.joining_hosts(run, masters.name))
+    return lost_majority.lost_logs(masters, reports)
 
 
 def _problem(host: str, expected: Check, report: Report) -> str | None:
@@ -366,21 +351,14 @@ def _failure(
         f"Repair or start the service. {flag('restart', services)} restarts it on one host at a time, "
         f"and {flag('full_restart', services)} on all hosts at once, if none of them is healthy."
     )
-    without_quorum = _ensembles_without_quorum(checkpoint.run)
-    has_zookeeper = not any(
-        each.voters and not each.is_registrar and each.service in problems for each in checkpoint.run.plan.groups
-    )
-    if has_zookeeper and _lacks_masters(checkpoint.run):
-        masters = checkpoint.run.plan.masters
-        without_quorum.append((masters, checkpoint.run.cluster.voter_reports(masters)))
+    run, masters = checkpoint.run, checkpoint.run.plan.masters
+    without_quorum = _ensembles_without_quorum(run)
+    has_zookeeper = not any(lost_majority.is_ensemble(each) and each.service in problems for each in run.plan.groups)
+    if has_zookeeper and run.cluster.lacks_quorum(masters):
+        without_quorum.append((masters, run.cluster.voter_reports(masters)))
     lines += [advice, *(lost_majority.advice_without_quorum(*each) for each in without_quorum)]
     title = "Some services have the planned files, but are not healthy."
     return RolloutError("\n".join([title, *lines]), next_step="run `mesosc status --ssh`, which shows why.")
-
-
-def _lacks_masters(run: Run) -> bool:
-    masters = run.plan.masters
-    return bool(masters.voters) and len(run.cluster.serving(masters.service, masters.voters)) < masters.quorum
 
 
 def _require_proven_masters(checkpoint: Checkpoint) -> None:
@@ -396,10 +374,9 @@ def _require_proven_masters(checkpoint: Checkpoint) -> None:
 def _require_own_data(run: Run) -> None:
     """A member that has started with foreign data passes every health check, and no gate follows the last step."""
     for group in [group for group in schedule.finished_groups(run) if group.voters]:
-        members = [each for each in run.cluster.members(group, group.members) if each.report.data_id]
-        order = DataOrder(
-            run.cluster.ownership.owner, group, {each.host: each.report for each in members if not each.report.stop}
-        )
+        reports = run.cluster.data_order(group).reports
+        in_service = {host: each for host, each in reports.items() if each.data_id and not each.stop}
+        order = DataOrder(run.cluster.ownership.owner, group, in_service)
         # The next rollout resyncs a server that has caught up with a restore.
         wrong = [host for host in order.replaceable if host not in order.caught_up]
         if hosts := [host for host in wrong if host in run.rollout.selected]:
@@ -419,9 +396,8 @@ def _require_own_data(run: Run) -> None:
 
 def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> None:
     """A member that serves on its own passes every health check."""
-    for group in [
-        group for group in run.plan.groups if group.voters and group.name not in schedule.pending_groups(run)
-    ]:
+    pending = schedule.pending_groups(run)
+    for group in [group for group in run.plan.groups if group.voters and group.name not in pending]:
         own = {host: reports[host, group.service] for host in group.members if (host, group.service) in reports}
         leaders = [host for host, report in own.items() if report.is_leader]
         if len(leaders) > 1:

@@ -11,14 +11,13 @@ from dataclasses import replace
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.store import Table
 from ..base.wording import listed
 from ..decisions import gate
 from ..facts.report import words_after
 from ..facts.roster import Roster, parse_absence
 from ..mesos.registration import list_agents
 from ..run.connection import Command
-from ..run.run import Run
+from ..run.run import RunTable
 from ..run.task import Result, Task
 from .batch import Batch
 
@@ -26,10 +25,8 @@ ACKNOWLEDGEMENT_SECONDS = 20
 """How long an agent without tasks may stay in its drain. The masters end that only when the frameworks acknowledge the kills."""
 PROGRESS_SECONDS = 10
 
-
-def drained(run: Run) -> Table[bool]:
-    """The hosts whose agent has no tasks left, according to the masters."""
-    return Table(run.store, "drained")
+drained: RunTable[bool] = RunTable("drained")
+"""The hosts whose agent has no tasks left, according to the masters."""
 
 
 def drain(task: Task) -> Result:

@@ -16,7 +16,7 @@ from ..run.task import Difference, Result, Task
 
 def hosts(run: Run) -> list[str]:
     """Usually none."""
-    if run.survey.get() is None or run.has_failed:
+    if not run.has_succeeded:
         return []
     return [host for host in run.rollout.selected if host in run.cluster.reached and _has_work(run, host)]
 
@@ -39,7 +39,7 @@ def prepare(task: Task) -> Result:
         nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
         words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
-    removed = _bundles(run, host.name, are_removed=True)
+    removed = _removed_bundles(run, host.name)
     lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
     if not (services or removed) or not run.scope.shows_diff or lacks_tar:
         return {}
@@ -50,23 +50,21 @@ def prepare(task: Task) -> Result:
 
 
 def _has_work(run: Run, host: str) -> bool:
-    is_compared = run.scope.shows_diff or _shares_host(run, host)
-    if run.scope.shows_diff and _bundles(run, host, are_removed=True):
+    if _records_intent(run, host) or (run.scope.shows_diff and _removed_bundles(run, host)):
         return True
-    return _records_intent(run, host) or any(
-        is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host)
-    )
+    is_compared = run.scope.shows_diff or _shares_host(run, host)
+    return any(is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host))
 
 
 def _changing(run: Run, host: str) -> list[str]:
     """The services and bundles that get new files."""
     services = {step.service for step in run.rollout.steps if step.starts_service and host in step.host_set}
-    return [*sorted(services), *_bundles(run, host, are_removed=False)]
+    bundles = [each.bundle for each in run.rollout.bundles if each.host == host and each.kind.delivers]
+    return [*sorted(services), *bundles]
 
 
-def _bundles(run: Run, host: str, *, are_removed: bool) -> list[str]:
-    own = [each for each in run.rollout.bundles if each.host == host]
-    return [each.bundle for each in own if (each.action == "remove" if are_removed else each.delivers)]
+def _removed_bundles(run: Run, host: str) -> list[str]:
+    return [each.bundle for each in run.rollout.bundles if each.host == host and each.action == "remove"]
 
 
 def _shares_host(run: Run, host: str) -> bool:
@@ -76,7 +74,7 @@ def _shares_host(run: Run, host: str) -> bool:
 def _records_intent(run: Run, host: str) -> bool:
     """If this run is killed, the next one has to find the new nodes, even if the cluster file no longer has them."""
     has_steps = any(step.hosts for step in run.rollout.steps)
-    return has_steps and not run.is_check_mode and host in run.rollout.unrecorded
+    return has_steps and not run.scope.is_dry_run and host in run.rollout.unrecorded
 
 
 def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:

@@ -12,7 +12,7 @@ from ..mesos.goal import Goal, goal_after, without_failed_agents
 from ..mesos.watch import stays, watchers
 from ..run import schedule
 from ..run.run import Run
-from ..run.task import Call, Result, Task
+from ..run.task import Call, Task
 from .batch import ELECTION_SECONDS
 
 UNHEALTHY = "The cluster is not healthy after the rollback."
@@ -34,7 +34,7 @@ def calls(run: Run) -> list[Call]:
     return [*(Call("check_rollback", host) for host in others), *(Call("watch_rollback", host) for host in masters[:1])]
 
 
-def check(task: Task) -> Result:
+def check(task: Task) -> None:
     run, host = task.run, task.host
     group = run.plan.group(run.step(_failed_step(run)).group)
     first = report = host.probe(group.service, ELECTION_SECONDS)
@@ -43,10 +43,9 @@ def check(task: Task) -> Result:
         report = host.probe(group.service, ELECTION_SECONDS)
     if problem := relapse(host.name, first if first.is_serving else None, report):
         raise RolloutError(f"{UNHEALTHY} {group.service}: {problem}.")
-    return {}
 
 
-def watch(task: Task) -> Result:
+def watch(task: Task) -> None:
     run, goal = task.run, _goal(task.run)
     problems: list[str] = []
     for _ in run.polls(goal.patience) if goal.requires_leader else ():
@@ -60,7 +59,6 @@ def watch(task: Task) -> Result:
             break
     if problems:
         raise RolloutError(" ".join([UNHEALTHY, *problems]))
-    return {}
 
 
 def _goal(run: Run) -> Goal:

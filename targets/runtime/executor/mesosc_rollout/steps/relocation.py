@@ -21,8 +21,8 @@ from ..mesos import jobs
 from ..mesos.registration import list_agents, registrar_for
 from ..run.connection import Command
 from ..run.restart_progress import RESUME_SECONDS
-from ..run.run import Run
-from ..run.task import Call, Result, Task
+from ..run.run import Run, RunTable
+from ..run.task import Call, Task
 from .batch import Batch, copy_calls
 
 RELOCATION_SECONDS = 60
@@ -35,6 +35,9 @@ HIDDEN = (
     "`acls` or `firewall_rules` hides tasks from mesosc, so it could only verify their number after a drain. "
     "Check that the right tasks are running."
 )
+
+_has_canary: RunTable[bool] = RunTable("relocated")
+_new_record: RunTable[tuple[int, str]] = RunTable("displaced")
 
 
 @dataclass(frozen=True)
@@ -75,27 +78,25 @@ def calls_after_step(run: Run, index: int) -> list[Call]:
     return [Call("check_relocation", registrar), *copy_calls(run)] if registrar else []
 
 
-def await_relocation(task: Task) -> Result:
+def await_relocation(task: Task) -> None:
     """Before a batch: verifies the earlier drains, and notes the tasks that this one will kill."""
     run, batch = task.run, Batch(task.run, task.step)
     # Tasks have nowhere to go if all agents are removed.
     if not any(each.registers and each.members for each in run.plan.groups):
         _record(task, [])
-        return {}
+        return
     ids, roster = batch.identities(), _roster(task, task.step)
     affected = [each for identity in ids.values() for each in roster.tasks_on(identity)]
     apps = [each for each in _apps(run) if not each.is_warning or roster.clock - each.since < RESUME_SECONDS]
     due = [each for each in apps if not each.is_warning or each.select(affected)]
     kept = _verify(task, task.step, apps, due, batch.hosts)
     _record(task, _with_affected_apps(task, kept, ids, _roster(task, task.step) if due else roster))
-    return {}
 
 
-def check_relocation(task: Task) -> Result:
+def check_relocation(task: Task) -> None:
     apps, index = _apps(task.run), task.step - 1
     due = [each for each in apps if not each.is_warning]
     _record(task, _verify(task, index, apps, due, _pending(task.run, index)))
-    return {}
 
 
 def _with_affected_apps(task: Task, known: Sequence[App], ids: Mapping[str, str], roster: Roster) -> list[App]:
@@ -170,10 +171,6 @@ def _stable_seconds(run: Run, index: int) -> int:
     return CANARY_SECONDS if _pending(run, index) and not _has_canary(run).get() else STABLE_SECONDS
 
 
-def _has_canary(run: Run) -> Table[bool]:
-    return Table(run.store, "relocated")
-
-
 def _reuses_names(run: Run, roster: Roster, framework: str) -> bool:
     """Marathon names a task after its app. Some frameworks give each task a new name."""
     names = [each.name for each in roster.tasks if each.framework == framework]
@@ -196,11 +193,10 @@ def _record(task: Task, apps: Sequence[App]) -> None:
     _write_record(task)
 
 
-def copy_record(task: Task) -> Result:
+def copy_record(task: Task) -> None:
     """The next run may not reach this run's registrar."""
     with suppress(UnreachableError):
         _write_record(task)
-    return {}
 
 
 def _write_record(task: Task) -> None:
@@ -225,7 +221,3 @@ def _apps(run: Run) -> list[App]:
     except (ValueError, TypeError) as error:
         path = f"/var/lib/mesosc/{run.plan.masters.service}.displaced"
         raise RolloutError(f"{path} is damaged. If no tasks are missing, delete it on all masters.") from error
-
-
-def _new_record(run: Run) -> Table[tuple[int, str]]:
-    return Table(run.store, "displaced")

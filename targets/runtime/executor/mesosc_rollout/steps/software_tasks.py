@@ -5,17 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..base.errors import RolloutError
-from ..base.store import Table
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.gate import Permit
 from ..inputs.scripts import ANY_SERVICE
 from ..inputs.types_generated import Software, Tarball
 from ..run import preflight, review, software
 from ..run.connection import Command, Reply
 from ..run.host import INSTALL_SECONDS
-from ..run.run import Run
+from ..run.run import Run, RunTable
 from ..run.task import Result, Task
 from . import tarballs
+
+_fetched: RunTable[Sequence[tuple[Tarball, tarballs.Verified]]] = RunTable("tarballs")
+_added: RunTable[str] = RunTable("added-software")
 
 
 def entries(run: Run) -> list[review.Entry]:
@@ -24,7 +26,7 @@ def entries(run: Run) -> list[review.Entry]:
 
 def hosts(run: Run) -> list[str]:
     """Usually none."""
-    if run.is_check_mode or run.has_failed:
+    if not run.may_change_hosts:
         return []
     return [host for entry in entries(run) for host in entry.hosts]
 
@@ -41,10 +43,8 @@ def fetch(task: Task) -> Result:
         _fetched(task.run).put([(each, tarballs.fetch(each)) for each in needed])
     except RolloutError as error:
         raise RolloutError(f"{error}\nNothing was changed.") from error
-    return {
-        "changed": True,
-        "msg": [f"verified the SHA-512 of {listed(software.distinct(each['title'] for each in needed))}"],
-    }
+    titles = software.distinct(each["title"] for each in needed)
+    return {"changed": True, "msg": [f"verified the SHA-512 of {listed(titles)}"]}
 
 
 def add(task: Task) -> Result:
@@ -56,10 +56,8 @@ def add(task: Task) -> Result:
         _check(task, host.run_locked(_command(task, items)))
     for prefix, tarball in {each["tarball"]["prefix"]: each["tarball"] for each in items if "tarball" in each}.items():
         file = next(file for each, file in _fetched(run).get() or () if each == tarball)
-        command = Command(
-            ANY_SERVICE, ("install_tarball", prefix, file.sha512), seconds=INSTALL_SECONDS, upload=file.path
-        )
-        _check(task, host.run_locked(command))
+        words = ("install_tarball", prefix, file.sha512)
+        _check(task, host.run_locked(Command(ANY_SERVICE, words, seconds=INSTALL_SECONDS, upload=file.path)))
     _note_done(task, software.describe(findings))
     preflight.check_again(task, findings, is_in_step=False)
     verdicts = preflight.Preflight(run, run.rollout)
@@ -86,11 +84,8 @@ def install_in_step(task: Task, permit: Permit) -> None:
 
 
 def describe_done(run: Run) -> list[str]:
-    added = _added(run).all()
-    return [
-        f"Installed on {listed([host for host in added if added[host] == text])}: {text}."
-        for text in dict.fromkeys(added.values())
-    ]
+    by_text = by_key((text, host) for host, text in _added(run).all().items())
+    return [f"Installed on {listed(own)}: {text}." for text, own in by_text.items()]
 
 
 def _note_done(task: Task, text: str) -> None:
@@ -126,11 +121,3 @@ def _check(task: Task, reply: Reply) -> None:
 def _tarballs(run: Run) -> list[Tarball]:
     items = software.of(each for host in hosts(run) for each in software.additions(run, run.rollout, host))
     return [each["tarball"] for each in items if "tarball" in each]
-
-
-def _fetched(run: Run) -> Table[Sequence[tuple[Tarball, tarballs.Verified]]]:
-    return Table(run.store, "tarballs")
-
-
-def _added(run: Run) -> Table[str]:
-    return Table(run.store, "added-software")

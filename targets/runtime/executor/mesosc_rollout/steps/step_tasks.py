@@ -16,7 +16,7 @@ from ..inputs.scripts import ANY_SERVICE
 from ..mesos import registration
 from ..run import preflight, removals, schedule
 from ..run.connection import Command, Reply
-from ..run.run import Done, Run
+from ..run.run import Done, Run, RunTable
 from ..run.task import Result, Task
 from . import backup_tasks, drain, software_tasks
 from .batch import Batch
@@ -34,6 +34,8 @@ WITHOUT_REPORT: dict[TaskName, str] = {"pause": "is stopped", "stop": "is remove
 
 ROLLED_BACK, BROKEN = 1, 3
 """The exit statuses of `change` for a service that didn't become healthy."""
+
+_copied_data: RunTable[bytes] = RunTable("copied-data")
 
 
 def step_name(run: Run, index: int) -> str:
@@ -65,26 +67,23 @@ def intention(run: Run, index: int) -> str:
 
 def act(task: Task) -> Result:
     """Takes the step on one host."""
-    run, batch = task.run, Batch(task.run, task.step)
-    if batch.step.kind.task == "back_up":
+    run, host, batch = task.run, task.host.name, Batch(task.run, task.step)
+    step = batch.step
+    if step.kind.task == "back_up":
         return backup_tasks.back_up(task)
     install(task, probes_host=not batch.is_probed_together)
     began = run.controller.now()
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
-    done, lines = TASKS[batch.step.kind.task](task, batch, permit)
-    run.done(task.step).put(done, task.host.name)
-    if batch.step.starts_service:
-        record = run.project.record(task.host.name, batch.step.service, batch.step.files)
-        run.cluster.note_deployed(task.host.name, batch.step.service, None if batch.step.kind.undoes else record)
-    lines = task.host.note_replaced(batch.step.service, lines)
+    done, lines = TASKS[step.kind.task](task, batch, permit)
+    run.done(task.step).put(done, host)
+    if step.starts_service:
+        record = run.project.record(host, step.service, step.files)
+        run.cluster.note_deployed(host, step.service, None if step.kind.undoes else record)
+    lines = task.host.note_replaced(step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
-        run.warnings.put(f"On {task.host.name}, {warning}", f"{task.host.name} {task.step} {number}")
-    outcome = (
-        done.report.describe(task.host.name)
-        if done.report
-        else f"{task.host.name} {WITHOUT_REPORT.get(batch.step.kind.task, 'is done')}"
-    )
-    if batch.step.starts_service and batch.step.wait == "each" and not batch.step.kind.undoes:
+        run.warnings.put(f"On {host}, {warning}", f"{host} {task.step} {number}")
+    outcome = done.report.describe(host) if done.report else f"{host} {WITHOUT_REPORT.get(step.kind.task, 'is done')}"
+    if step.starts_service and step.wait == "each" and not step.kind.undoes:
         run.controller.sleep(run.options.pause)
     return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
 
@@ -176,18 +175,13 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
             reports = run.cluster.voter_reports(batch.group)
             advice += f"\n{lost_majority.advice_without_quorum(batch.group, reports, [host.name])}"
         raise RolloutError(f"{host.name}: " + "\n".join([*messages, advice]))
-    if (
-        reply.status in (ROLLED_BACK, BROKEN)
-        and step.changes_membership
-        and permit.is_group_down
-        and batch.group.before
-    ):
+    unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
+    if unhealthy and step.changes_membership and permit.is_group_down and batch.group.before:
         messages.append(gate.FINISH_FIRST)
     was_undone = reply.status == ROLLED_BACK and permit.status in HEALTHY and step.kind.restarts_in_place
     if was_undone or (is_rollback and reply.status == 0):
         _note_rollback(task, batch, began)
     if reply.status != 0 or report is None:
-        unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
         raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
     return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
 
@@ -281,10 +275,6 @@ def _take_over(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 def _finish(task: Task, batch: Batch, reply: Reply) -> Outcome:
     lines = task.host.checked(reply, "The step failed")
     return Done(task.run.controller.now(), batch.turn), [line for line in lines if line]
-
-
-def _copied_data(run: Run) -> Table[bytes]:
-    return Table(run.store, "copied-data")
 
 
 TASKS: dict[TaskName, Callable[[Task, Batch, gate.Permit], Outcome]] = {

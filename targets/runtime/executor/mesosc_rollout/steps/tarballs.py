@@ -27,11 +27,9 @@ def fetch(tarball: Tarball) -> Verified:
     try:
         return _downloaded(tarball) if tarball["url"] else _local(tarball)
     except OSError as error:
-        advice = (
-            "To download it to a different directory, set XDG_CACHE_HOME."
-            if tarball["url"]
-            else "Correct that, or `tarball`."
-        )
+        advice = "Correct that, or `tarball`."
+        if tarball["url"]:
+            advice = "To download it to a different directory, set XDG_CACHE_HOME."
         raise RolloutError(f"The tarball of {tarball['title']} can't be accessed: {error}.\n{advice}") from error
 
 

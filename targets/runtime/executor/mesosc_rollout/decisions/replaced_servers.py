@@ -1,4 +1,7 @@
-"""Decides whether a leaving ZooKeeper server can vote until the end. See src/operations/plan/strategy/overlap.ts."""
+"""Falls back to a full restart if the hosts don't allow replacing a ZooKeeper server without downtime.
+
+See succession.ts and overlap.ts in src/operations/plan/strategy.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +13,35 @@ from ..base.errors import RolloutError
 from ..cluster.cluster import Cluster
 from ..inputs.plan import Group, Step
 from ..inputs.records import Record
+from ..inputs.state_file import State
 
 Voters = Mapping[str, object]
 
 
+def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> list[Step]:
+    """A new server takes over the ID of an old one early only if the old one is known not to return.
+
+    Two servers with one ID could each form a quorum with one of the others. So otherwise, the remaining servers get their new
+    list together, before the new server starts.
+    """
+    plan, facts = cluster.plan, cluster.facts
+    removed = {(plan.address(host), step.service) for step in steps if step.kind.shrinks for host in step.hosts}
+    removed.update((plan.address(host), service) for host in facts for service in facts[host].ended)
+    removed.update((record.address, record.name) for record in state if "ended" in record.fields)
+    addresses, result = {**plan.left, **plan.nodes}, list(steps)
+    for index, step in enumerate(steps):
+        is_safe = all((addresses.get(node, node), step.service) in removed for node in step.replaced)
+        # The step before it starts the new servers.
+        if not is_safe and steps[index - 1].hosts:
+            restart = replace(step, text=step.fallback_text, wait="together", needs_of=(), needs_count=0)
+            result[index - 1 : index + 1] = [restart, steps[index - 1]]
+    return result
+
+
 @dataclass(frozen=True)
 class Overlap:
+    """Decides whether a leaving server can vote until the end."""
+
     cluster: Cluster
     group: Group
 
@@ -64,6 +90,7 @@ class Overlap:
 
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
         extended = record.with_service(options={**record.options, **self._final})
+        lacks_new_voter = extended != record
         has_restarts = any(step.hosts for step in steps if step.starts_service)
         voters = self.cluster.members(self.group, self.group.voters)
         shut_out = tuple(each.host for each in voters if self._final in each.voter_lists)
@@ -72,7 +99,8 @@ class Overlap:
             step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
             if step.starts_service:
                 return step
-            is_due = extended != record if step.files else has_restarts
+            is_in_phase = bool(step.files)
+            is_due = lacks_new_voter if is_in_phase else has_restarts
             line = extended.line if step.kind.task == "extend" else ""
             return replace(step, hosts=(self._host,) if is_due else (), record=line, shut_out=shut_out)
 
