@@ -12,7 +12,7 @@ from .maintenance import turns
 from .restore import restore_tasks, undo
 from .rollout import host_records
 from .run import review, schedule, software
-from .run.run import ROLLBACK, Run
+from .run.run import ROLLBACK
 from .stages import gather, release
 from .stages.runner import Runner
 from .steps import boot, bundle_tasks, prepare, recovery, software_tasks, step_tasks
@@ -51,13 +51,10 @@ def _survey(runner: Runner) -> None:
     runner.at_once(gather.gather_calls(runner.run(nodes)), nodes)
     runner.perform("survey", nodes[0], nodes)
     # Preflight takes longer than all other facts, so a review without steps omits it, unless it may find software to install.
-    if runner.scope.is_review and (review.entries(runner.run()) or _may_install(runner.run())):
-        runner.on_each("preflight", [host for host in nodes if host in runner.run().cluster.reached])
+    run = runner.run()
+    if runner.scope.is_review and (review.entries(run) or (software.is_enabled(run) and not run.has_failed)):
+        runner.on_each("preflight", [host for host in nodes if host in run.cluster.reached])
         runner.perform("survey", nodes[0], nodes)
-
-
-def _may_install(run: Run) -> bool:
-    return software.is_enabled(run) and not run.has_failed
 
 
 def _is_approved(runner: Runner) -> bool:

@@ -59,7 +59,7 @@ def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", 
     """What one server's list says about a member. Masters and standalone servers have no list."""
     if member is None or listing is None or not listing.voters:
         return "unknown"
-    line = listing.options.get(f"server.{member.service.get('id')}")
+    line = listing.options.get(member.server_key)
     if line is None:
         return "unknown" if listing is member else "absent"
     return "observer" if ":observer" in str(line) else "voter"

@@ -39,7 +39,7 @@ class FirewallSurvey:
         project, facts, ownership = cluster.project, cluster.facts, cluster.ownership
         self.cluster, self.plan, self.facts = cluster, cluster.plan, facts
         self.planned = {
-            (host, name): parse_rules(record.service.get("settings", {}))
+            (host, name): parse_rules(record.settings)
             for host in self.plan.nodes
             for name, record in project.bundles(host).items()
             if is_firewall(name)
@@ -48,7 +48,7 @@ class FirewallSurvey:
             (host, name): _deployed_rules(host, name, bundle)
             for host in facts
             for name, bundle in facts[host].bundles.items()
-            if is_firewall(name) and host not in ownership.aliases and (host, name) not in ownership.foreign_bundles
+            if is_firewall(name) and host in cluster.reached and (host, name) not in ownership.foreign_bundles
         }
         members = {host for group in self.plan.groups for host in group.members}
         self.unrestricted = members - {host for host, _ in self.planned}
@@ -144,8 +144,7 @@ def _finding(source: str, problem: str, remedy: str) -> Finding:
 def _deployed_rules(host: str, name: str, bundle: DeployedBundle) -> dict[str, Rule]:
     try:
         temporary = {} if bundle.temporary_rules is None else json.loads(bundle.temporary_rules)
-        settings = bundle.record.service.get("settings", {}) if bundle.record else {}
-        return union(parse_rules(settings), parse_rules(temporary))
+        return union(parse_rules(bundle.record.settings if bundle.record else {}), parse_rules(temporary))
     except ValueError as error:
         raise RolloutError(
             f"The firewall rules on {host} are damaged ({error}), so the connections that it admits are unknown. "

@@ -189,8 +189,7 @@ def previous_hosts_are_healthy(turn: Turn) -> str | None:
     if turn.unfinished:
         return f"{listed(turn.unfinished)} didn't finish this step."
     for host, then in turn.previous.items():
-        problem = relapse(host, then, turn.report(host))
-        if problem is not None:
+        if problem := relapse(host, then, turn.report(host)):
             return f"{turn.step.service} was healthy after its restart, but now {problem}."
     return None
 
@@ -245,22 +244,21 @@ def port_is_owned(turn: Turn) -> str | None:
 
 def members_share_one_history(turn: Turn) -> str | None:
     """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
-    service = turn.step.service
+    service, holders = turn.step.service, turn.order.reports
     if not turn.group.voters:
         return None
     advice = _advice_for_different_data(turn)
     ids = turn.order.ids
     if len({each for host, each in ids.items() if host not in _awaiting_sources(turn)}) > 1:
         return f"The members of {service} have the data of different clusters: {turn.order.describe()}. {advice}"
-    leaders = [host for host, report in turn.reports.items() if report.is_leader and turn.holds_history(host)]
+    leaders = [host for host, report in holders.items() if report.is_leader]
     if len(leaders) > 1 and turn.step.needs_count > 0:
         return (
             f"{service} has reported leaders on {listed(leaders)}. If the leader has just changed, [[again]]. "
             f"If both remain leaders, each has its own data. {advice}"
         )
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
-    for host in [host for host in turn.reports if turn.holds_history(host)]:
-        report = turn.report(host)
+    for host, report in holders.items():
         if report.data != "present" or report.data_id:
             continue
         if report.status == "sole" and ids:
@@ -320,8 +318,9 @@ def _missing_leavers(turn: Turn) -> str | None:
     leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     stops = turn.hosts if turn.step.kind.shrinks else ()
-    is_short = len(turn.present.voters) - len([*down, *stops]) < turn.configured_quorum
-    if down and is_short and turn.step.ends_healthy and (not stops or turn.healthy(stops)):
+    remaining_votes = len(turn.present.voters) - len(down) - len(stops)
+    stops_only_unhealthy = bool(stops) and not turn.healthy(stops)
+    if down and remaining_votes < turn.configured_quorum and turn.step.ends_healthy and not stops_only_unhealthy:
         return f"{turn.describe(down)}, and this step can't end without its vote. {turn.present.advice(turn.group)}"
     return None
 
@@ -392,8 +391,7 @@ def downtime_will_end(turn: Turn) -> str | None:
         return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without [[limit]]."
     upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
     for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
-        refusal = rule(upcoming)
-        if refusal is not None:
+        if refusal := rule(upcoming):
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
     if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
         later = [*(step.hosts if step.starts_service else ()), *turn.upcoming]
@@ -427,11 +425,9 @@ def host_can_rejoin(turn: Turn) -> str | None:
         peers = turn.healthy(turn.group.voters, without=host)
         expired = [peer for peer in peers if turn.report(peer).has_expired or peer in report.expired_peers]
         unread = [peer for peer in peers if turn.report(peer).has_expired is None]
-        blockers = {
-            **{peer: f"openssl can't read the certificate of {peer} to check its expiry" for peer in unread},
-            **{peer: f"the certificate of {peer} has expired" for peer in expired},
-            **report.peer_blockers,
-        }
+        blockers = {peer: f"openssl can't read the certificate of {peer} to check its expiry" for peer in unread}
+        blockers.update({peer: f"the certificate of {peer} has expired" for peer in expired})
+        blockers.update(report.peer_blockers)
         blocked = expired if is_new else [peer for peer in peers if peer in blockers]
         # A member that is down has nothing to lose, unless it is certain to fail.
         if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):

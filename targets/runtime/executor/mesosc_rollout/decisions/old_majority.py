@@ -46,6 +46,6 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
 
 def _deployed_voters(record: Record | None) -> list[str]:
     """The addresses of the voters in a server's configuration. Empty for an observer."""
-    if record is None or f"server.{record.service.get('id')}" not in record.voters:
+    if record is None or record.server_key not in record.voters:
         return []
-    return [str(each.get("host") if isinstance(each, dict) else each) for each in record.voters.values()]
+    return [record.server_address(key) for key in record.voters]

@@ -81,8 +81,7 @@ class Overlap:
 
     def _have_shared_quorum(self, leaving: Record) -> bool:
         """Besides the list of all four voters, only one may be in use: the final one, or the one that the phase replaces."""
-        own = f"server.{leaving.service.get('id')}"
-        four = {**self._final, own: leaving.voters.get(own)}
+        four = {**self._final, leaving.server_key: leaving.voters.get(leaving.server_key)}
         old = {name: each for name, each in four.items() if name != self.group.added_line.partition("=")[0]}
         voters = self.cluster.members(self.group, self.cluster.reached.intersection(self.group.voters))
         lists = [leaving.voters, *(each for voter in voters for each in voter.voter_lists)]

@@ -52,10 +52,24 @@ class Record:
         return cast("Mapping[str, object]", self.service.get("options", {}))
 
     @property
+    def settings(self) -> Mapping[str, object]:
+        """Of a bundle."""
+        return cast("Mapping[str, object]", self.service.get("settings", {}))
+
+    @property
     def voters(self) -> dict[str, object]:
         """The voters that a ZooKeeper server lists, by `server.N`."""
         servers = {name: each for name, each in self.options.items() if name.startswith("server.")}
         return {name: each for name, each in servers.items() if ":observer" not in str(each)}
+
+    @property
+    def server_key(self) -> str:
+        """The option with a ZooKeeper server's own address."""
+        return f"server.{self.service.get('id')}"
+
+    def server_address(self, key: str) -> str:
+        entry = self.options.get(key)
+        return str(entry.get("host") if isinstance(entry, dict) else entry)
 
     @property
     def line(self) -> str:
@@ -88,8 +102,7 @@ class Record:
 
     def with_temporary_rules(self) -> Record:
         """Makes `mesosc plan` report the step that closes a firewall's ports."""
-        settings = self.service.get("settings")
-        marked = {**(settings if isinstance(settings, dict) else {}), "temporary rules": "loaded"}
+        marked: dict[str, object] = {**self.settings, "temporary rules": "loaded"}
         return Record(self.fields, {**self.service, "settings": marked}, self.kind)
 
     @staticmethod

@@ -61,9 +61,10 @@ class Goal:
             self.without({identity for identity, host in self.agents.items() if host in self.doubtful_hosts}),
             frameworks=tuple(group for group in self.frameworks if group not in self.doubtful_frameworks),
         )
-        if certain.problems(roster):
-            return "other" if certain.without(certain.agents).problems(roster) else "agents"
-        return "doubtful" if self.problems(roster) else "other"
+        if not certain.problems(roster):
+            return "doubtful" if self.problems(roster) else "other"
+        lacks_only_agents = not certain.without(certain.agents).problems(roster)
+        return "agents" if lacks_only_agents else "other"
 
     def leaders(self, roster: Roster) -> list[object]:
         names = [group.registers_as for group in self.frameworks]
@@ -283,9 +284,8 @@ def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) ->
         reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in hosts}
         for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
             reports.update({host: done.report for host, done in run.done(index).all().items()})
-        agents.update(
-            {each.identity: host for host, each in reports.items() if each and each.is_serving and each.identity}
-        )
+        healthy = {host: each for host, each in reports.items() if each and each.is_serving}
+        agents.update({each.identity: host for host, each in healthy.items() if each.identity})
     return agents
 
 

@@ -43,9 +43,8 @@ def list_jobs(task: Task) -> None:
 
 
 def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
-    drained = {
-        host: run.cluster.report(host, step.service).identity for step in steps if step.drains for host in step.hosts
-    }
+    drains = [step for step in steps if step.drains]
+    drained = {host: run.cluster.report(host, step.service).identity for step in drains for host in step.hosts}
     rosters = _roster(run).get()
     if not drained or rosters is None:
         return []

@@ -97,7 +97,7 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     for group in [group for group in run.plan.groups if group.registers_as and set(group.members) & set(candidates)]:
         if any(each.has_name(group.registers_as) and not each.runs_on(*names) for each in roster.frameworks):
             return None
-    hosts.update(
-        host for host in candidates for each in roster.frameworks if each.runs_on(host, run.plan.address(host))
-    )
+    for host in candidates:
+        if any(each.runs_on(host, run.plan.address(host)) for each in roster.frameworks):
+            hosts.add(host)
     return frozenset(hosts)

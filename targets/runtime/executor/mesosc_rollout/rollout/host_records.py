@@ -45,5 +45,5 @@ def _still_departed(run: Run) -> list[str]:
     if any(run.plan.group(name).voters for name in schedule.pending_groups(run)):
         unfinished.update(ownership.departed)
     unfinished.update(change.host for change in run.remaining_bundles())
-    unreached = [each for each in ownership.departed if each not in ownership.reached | ownership.aliases]
-    return [each for each in ownership.departed if each in unfinished or each in unreached]
+    answered = ownership.reached | ownership.aliases
+    return [each for each in ownership.departed if each in unfinished or each not in answered]

@@ -69,15 +69,15 @@ def inspect(run: Run, state: State) -> None:
     if latest and _is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
     result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
-    result = result._replace(stale=result.reverts)
-    if latest and result.reverts and run.scope.operation != "rollout":
-        result = result._replace(stale=f"This checkout is stale: it lacks the last change ({latest.describe()}).")
-    if result.reverts and run.scope.is_restore:
+    stale = result.reverts
+    if latest and stale and run.scope.operation != "rollout":
+        stale = f"This checkout is stale: it lacks the last change ({latest.describe()})."
+    if run.scope.maintenance:
+        result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen)
+    elif stale and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
         result = result._replace(reverts="", warnings=(result.reverts,))
-    if run.scope.maintenance:
-        result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen, stale=result.stale)
-    _standings(run).put(result)
+    _standings(run).put(result._replace(stale=stale))
     if result.reverts and not run.scope.has_review and not run.options.flag("revert"):
         raise RolloutError(f"{result.reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
 

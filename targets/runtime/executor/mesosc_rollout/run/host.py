@@ -194,8 +194,8 @@ class Host:
         controller = self.run.controller
         own = node_file(controller.read, f"{self.name}/.services/preflight")
         requirements, sent = parse_requirements(own), controller.now()
-        variables = {**command.variables, "preflight_seconds": str(PREFLIGHT_SECONDS)}
-        reply = self.connection.run(replace(command, variables=variables, shared_input=PREFLIGHT, input=b"\n" + own))
+        command = command.with_variables(preflight_seconds=str(PREFLIGHT_SECONDS))
+        reply = self.connection.run(replace(command, shared_input=PREFLIGHT, input=b"\n" + own))
         return reply, parse_results(requirements, reply.lines, sent, controller.now())
 
     def _common(self) -> dict[str, str]:

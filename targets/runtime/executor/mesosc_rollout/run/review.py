@@ -95,9 +95,10 @@ def find(run: Run, step: StepKey) -> tuple[int, str]:
         return run.step(step).number, run.step(step).service
     for number, entry in enumerate(entries(run), 1):
         if isinstance(step, BundleChange):
-            if (entry.subject, entry.action) == (step.name, step.action) and step.host in entry.hosts:
-                return number, entry.subject
-        elif step is not None and step in (entry, entry.index):
+            is_match = (entry.subject, entry.action) == (step.name, step.action) and step.host in entry.hosts
+        else:
+            is_match = step is not None and step in (entry, entry.index)
+        if is_match:
             return number, entry.subject
     return 0, ""
 
@@ -134,8 +135,9 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         return []
     result, health = [], latest or run.cluster.reports
     for group in run.plan.groups:
-        leaving = run.plan.host(group.retained)
-        members = [*group.members, *([leaving] if run.scope.is_review and (leaving, group.service) in health else [])]
+        members, leaving = list(group.members), run.plan.host(group.retained)
+        if run.scope.is_review and (leaving, group.service) in health:
+            members.append(leaving)
         reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
         halted = [host for host, each in reports.items() if each.is_out_of_service]
         notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []

@@ -64,7 +64,7 @@ def _imported_in_restore(state: State, run: Run) -> list[Record]:
 
 
 def _keep(state: State, records: list[Record]) -> None:
-    """Unless their services were removed."""
+    """Puts the records back, unless their services were removed."""
     for record in records:
         if any("ended" not in each.fields for each in state.find(record.address, record.name)):
             state.replace(record)
@@ -173,8 +173,9 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
     """The record may have had a different address or cluster."""
     record = record.with_fields(address=run.plan.address(host), cluster=run.plan.cluster)
     # A host that was removed while unreachable doesn't become a member again by coming back.
-    for earlier in state.find(record.address, record.name) if run.project.record(host, record.name) is None else ():
-        if "unreached" in earlier.fields:
+    has_left = run.project.record(host, record.name) is None
+    for earlier in state.find(record.address, record.name):
+        if has_left and "unreached" in earlier.fields:
             record = record.with_fields(unreached=str(earlier.fields["unreached"]))
     state.replace(clients.with_history(record, state))
 

@@ -202,8 +202,7 @@ class Batch:
         end = None if self.step.changes_membership else self.index + 1
         steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
         changes = [each for each in steps if each.group == self.step.group and each.changes_membership]
-        unreached = {host for each in changes if not each.kind.shrinks for host in each.unreachable}
-        return sorted(unreached)
+        return sorted({host for each in changes if not each.kind.shrinks for host in each.unreachable})
 
     def _downtime(self) -> list[Step]:
         """The steps from this one until the group is healthy again; none if this one has no downtime."""

@@ -159,9 +159,8 @@ class Checkpoint:
         changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
         for host in changed if step.starts_service else ():
             wait = min(patience, 2 * SETTLE_SECONDS)
-            found[host, own.service] = Check(
-                own.service, wait, own.stable_seconds, True, done[host].report, own.name in pending
-            )
+            stable = Check(own.service, wait, own.stable_seconds, is_required=True, may_forward=own.name in pending)
+            found[host, own.service] = replace(stable, after_change=done[host].report)
         return found
 
     def _checks_for_order(self) -> dict[tuple[str, str], Check]:
@@ -271,10 +270,9 @@ def evaluate(task: Task) -> Result:
     problems: dict[str, list[str]] = {}
     unhealthy = []
     for (host, service), each in checks.items():
-        problem = _problem(host, each, reports[host, service]) if each.is_required else None
-        if problem is not None:
+        report = reports[host, service]
+        if each.is_required and (problem := _problem(host, each, report)):
             problems.setdefault(service, []).append(problem)
-            report = reports[host, service]
             if is_known_relapse(host, each.after_change, report) or report.status == "forwarding":
                 unhealthy.append(host)
     findings, blamed = _findings(watch, reports) if watch else ([], [])

@@ -52,10 +52,12 @@ def watch(task: Task) -> None:
         roster = task.host.roster("agents", "frameworks")
         if isinstance(roster, NoRoster):
             problems = [roster.message]
+            if roster.is_lasting:
+                break
         else:
             goal = without_failed_agents(task, goal, roster)
             problems = goal.problems(_without_stale_agents(run, roster)) or stays(task, goal, roster)
-        if not problems or (isinstance(roster, NoRoster) and roster.is_lasting):
+        if not problems:
             break
     if problems:
         raise RolloutError(" ".join([UNHEALTHY, *problems]))

@@ -113,7 +113,8 @@ def _with_affected_apps(task: Task, known: Sequence[App], ids: Mapping[str, str]
             run.warnings.put(f"The drain of {host} has killed {listed(killed_jobs)}. {jobs.NO_RERUN}", f"jobs {host}")
         affected[host] = [each for each in tasks if not jobs.among(run, [each])]
     all_affected = {each for tasks in affected.values() for each in tasks}
-    named = {each for each in {each.framework for each in all_affected} if _reuses_names(run, roster, each)}
+    frameworks = {each.framework for each in all_affected}
+    named = {each for each in frameworks if _reuses_names(run, roster, each)}
     for key in sorted({(each.framework, each.name if each.framework in named else "") for each in all_affected}):
         app = apps.get(key, App(*key, count=0, killed={}, since=roster.clock))
         killed = {host: count for host, tasks in affected.items() if (count := len(app.select(tasks)))}
