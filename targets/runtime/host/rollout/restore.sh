@@ -289,7 +289,7 @@ restore_start() {
   end_restore_command
 }
 
-# mesosc_rollout/restore/undo_summary.py bases its advice on the cause.
+# mesosc_rollout/restore/restore_summary.py bases its advice on the cause.
 print_cause() {
   local messages
   messages=$(log_since "$1")

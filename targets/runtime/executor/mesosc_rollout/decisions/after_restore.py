@@ -32,10 +32,8 @@ def mark_late_members(cluster: Cluster, owner: str) -> None:
         members = {host: gathered[host] for host in group.members if host in gathered}
         reports = {host: facts.reports[service] for host, facts in members.items() if service in facts.reports}
         for host in DataOrder(owner, group, reports).late:
-            facts, record = (
-                members[host],
-                cluster.project.former_record(host, service) or cluster.project.record(host, service),
-            )
+            facts = members[host]
+            record = cluster.project.former_record(host, service) or cluster.project.record(host, service)
             marked = replace(
                 facts,
                 missed_restore=facts.missed_restore | {service},

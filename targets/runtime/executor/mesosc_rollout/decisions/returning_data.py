@@ -41,12 +41,10 @@ class ReturningData:
             return steps
         if problem:
             raise RolloutError(self._refusal(problem))
-        result = [
-            replace(step, hosts=tuple(host for host in step.hosts if host not in group.voters))
-            if index in own
-            else step
-            for index, step in enumerate(steps)
-        ]
+        result = list(steps)
+        for index in own:
+            observers = tuple(host for host in steps[index].hosts if host not in group.voters)
+            result[index] = replace(steps[index], hosts=observers)
         result[first] = self._first_start(steps[first])
         if late := [host for host in group.voters if host not in self._holders]:
             free = next((index for index in own if index > first and not result[index].hosts), len(result))
@@ -88,9 +86,7 @@ class ReturningData:
         return DataOrder(self.cluster.ownership.owner, self.group, reports)
 
     def _first_start(self, planned: Step) -> Step:
-        hosts = tuple(
-            host for host in self._holders if self.cluster.facts[host].files.get(self.group.service) != "same"
-        )
+        hosts = tuple(each.host for each in self.cluster.members(self.group, self._holders) if each.files != "same")
         is_as_planned = planned.wait == "together" and set(planned.hosts) == set(hosts)
         return replace(
             planned,
@@ -196,7 +192,7 @@ class ReturningData:
             if report.data in ("unmounted", "unknown"):
                 cause = f"{report.data_detail} is not mounted" if report.data == "unmounted" else report.data_detail
                 return f"its data on {host} can't be checked: {cause or report.describe(host)}. Correct that, and [[again]]"
-            if report.status not in NOT_RUNNING and service not in self.cluster.facts[host].pending:
+            if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending:
                 return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
         if not self._copies:
             directory = next(iter(self._former.values())).data_detail
@@ -214,20 +210,14 @@ class ReturningData:
 
     def _former_quorum(self) -> int:
         """Without a record, every host that had the service counts as a voter, as does every host that has left since."""
-        service = self.group.service
-        recorded = [quorum for host in self._former if (quorum := self.cluster.facts[host].ended.get(service))]
+        service, plan, facts = self.group.service, self.cluster.plan, self.cluster.facts
+        recorded = [quorum for host in self._former if (quorum := facts[host].ended.get(service))]
         if recorded:
             return max(recorded)
-        ended = {
-            self.cluster.plan.address(host)
-            for host, each in self.cluster.facts.items()
-            if each.ended.get(service, 0) is None
-        }
-        lists = [each for host in self._former for each in self.cluster.facts[host].hosts.items()]
-        known = {
-            address for owner, each in lists if owner.split(" ")[0] == self.cluster.plan.cluster for address in each
-        }
-        return len(ended | (known - set(self.cluster.plan.nodes.values()))) // 2 + 1
+        ended = {plan.address(host) for host in facts if facts[host].ended.get(service, 0) is None}
+        lists = [each for host in self._former for each in facts[host].hosts.items()]
+        known = {address for owner, each in lists if owner.split(" ")[0] == plan.cluster for address in each}
+        return len(ended | (known - set(plan.nodes.values()))) // 2 + 1
 
     def _is_used_elsewhere(self) -> bool:
         """Then the copies are outdated ones of an ensemble that still runs."""

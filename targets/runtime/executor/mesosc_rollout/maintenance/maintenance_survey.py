@@ -189,9 +189,8 @@ class _Survey:
             actions += ["run the command"] if command else []
             actions.append("reboot" if reboots else "restart the services")
             details = [f"runs as root: {command}"] if command else []
-            details += [
-                f"{h} has rebooted, and is only verified" for h in hosts if restart_progress.has_rebooted(self.run, h)
-            ]
+            rebooted = [host for host in hosts if restart_progress.has_rebooted(self.run, host)]
+            details += [f"{host} has rebooted, and is only verified" for host in rebooted]
             text = f"{listed(hosts)}: {', '.join(actions)}{self._order(own)}"
             reasons = [*self._downtimes(own), *self._unknown_services(hosts)]
             self._add("reboot" if reboots else "run", text, own, reasons, details, self._data_losses(hosts))
@@ -213,9 +212,8 @@ class _Survey:
 
     def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
         """A group that is too small to spare a member requires all others."""
-        running = (
-            [] if group.is_batched else [h for h in group.members if not self.cluster.report(h, group.service).stop]
-        )
+        halted = stopped.members(self.run, group)
+        running = [] if group.is_batched else [host for host in group.members if host not in halted]
         peers = group.voters or tuple(running)
         count = max(0, min(group.quorum, len(peers) - 1))
         step = Step(action, service=group.service, group=group.name, hosts=tuple(hosts), settles=True)
@@ -305,12 +303,10 @@ class _Survey:
             raise RolloutError(
                 f"No rollout has finished deploying {service} on {listed(undeployed)}.", next_step=DEPLOY_FIRST
             )
-        leaving = [
-            h for h, name in self.cluster.ownership.own if name == service and not self.run.project.record(h, name)
-        ]
-        if group.voters and (
-            leaving or any(each.changes_membership for each in plan.steps if each.group == group.name)
-        ):
+        deployed = [host for host, name in self.cluster.ownership.own if name == service]
+        has_leavers = any(each.planned is None for each in self.cluster.members(group, deployed))
+        is_changing = any(each.changes_membership for each in plan.steps if each.group == group.name)
+        if group.voters and (has_leavers or is_changing):
             raise RolloutError(
                 f"The members of {service} in the cluster file aren't the deployed ones, so its quorum is unknown.",
                 next_step=DEPLOY_FIRST,

@@ -41,15 +41,13 @@ class OldServers:
         foreign = {host for host, record in self.records if (host, record.name) in self.ownership.foreign}
         hosts = dict.fromkeys([*self.plan.services, *(host for host, _ in self.records)])
         hosts.update(dict.fromkeys(host for host in named if host not in self._retired))
-        return [
-            host for host in hosts if (host not in self.facts or host in foreign) and not self.cluster.is_gone(host)
-        ]
+        unstoppable = [host for host in hosts if host not in self.facts or host in foreign]
+        return [host for host in unstoppable if not self.cluster.is_gone(host)]
 
     def require_known(self) -> None:
         """Without any record, the servers that wrote the backup could be running anywhere. A clone has no such servers."""
-        if not (
-            self.records or self._retired or self._is_clone or self._was_removed() or self.cluster.is_gone(UNKNOWN)
-        ):
+        are_known = self.records or self._retired or self._was_removed()
+        if not (are_known or self._is_clone or self.cluster.is_gone(UNKNOWN)):
             raise RolloutError(
                 f"Neither the hosts nor the state file lists the old servers of {self.plan.ensemble}, so the restore can't "
                 "stop them. If you have a state file that lists them, put it back. If no old server "
@@ -141,7 +139,7 @@ class OldServers:
 
     def _voters(self, record: Record) -> list[str]:
         """The hosts of the voters in a server's configuration. Servers can talk to each other at other addresses than SSH."""
-        hosts = {_own_entry(each): host for host, each in self.records}
+        hosts = {(each.server_key, each.server_address(each.server_key)): host for host, each in self.records}
         voters = _voter_entries(record)
         return [hosts.get((name, address), self._nodes.get(address, address)) for name, address in voters]
 
@@ -155,13 +153,4 @@ def _role(record: Record) -> str:
 
 
 def _voter_entries(record: Record) -> list[tuple[str, str]]:
-    return sorted((name, _address(value)) for name, value in record.voters.items())
-
-
-def _own_entry(record: Record) -> tuple[str, str]:
-    name = f"server.{record.service.get('id')}"
-    return name, _address(record.options.get(name))
-
-
-def _address(entry: object) -> str:
-    return str(entry.get("host") if isinstance(entry, dict) else entry)
+    return sorted((key, record.server_address(key)) for key in record.voters)

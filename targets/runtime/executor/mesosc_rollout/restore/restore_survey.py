@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.store import Table
 from ..base.wording import listed
 from ..cluster.data_order import restored_data_id
 from ..decisions.bundles import BundleChange, bundle_changes
@@ -19,7 +18,7 @@ from ..inputs.records import differences
 from ..inputs.types_generated import Consent
 from ..run import history, preflight, review, stopped
 from ..run.preflight import Preflight
-from ..run.run import Rollout, Run
+from ..run.run import Rollout, Run, RunTable
 from ..run.task import Result, Task
 from ..stages.gather import gather
 from ..stages.survey import departed_warnings, rollout_of
@@ -31,6 +30,8 @@ NO_DATA = ("lost", "none")
 BEFORE_UNDONE = ("retired", "withdrawn", "reverting", "reverted")
 EPOCH_MARGIN = 100
 """For the elections that the hosts of this run haven't seen."""
+
+restores: RunTable[Restore] = RunTable("restore")
 
 
 @dataclass(frozen=True)
@@ -68,6 +69,10 @@ class Restore:
         """The flag names the restore to supersede, so a command that is repeated doesn't discard data twice."""
         return offer("restore_again", self.epoch)
 
+    def words(self, command: str, *more: str) -> tuple[str, ...]:
+        """Each command on a host names the restore that it belongs to."""
+        return (command, self.archive.digest, str(self.epoch), *more)
+
     def services_on(self, host: str) -> set[str]:
         return {*self.former.get(host, ()), *filter(None, [self.plan.services.get(host)])}
 
@@ -79,10 +84,6 @@ class Restore:
         if action == "retire":
             return list(self.former)
         return self.before("finished" if action in ("start", "finish") else "started")
-
-
-def restores(run: Run) -> Table[Restore]:
-    return Table(run.store, "restore")
 
 
 def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
@@ -296,18 +297,14 @@ class RestoreSurvey:
         # This step is only recorded at the end. Without a service name, it would hold back the removal of those hosts' bundles.
         steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
         for group in run.plan.groups:
-            hosts = tuple(
-                host for host in changing if host in group.members and self.plan.services[host] == group.service
-            )
+            members = [host for host in changing if host in group.members]
+            hosts = tuple(host for host in members if self.plan.services[host] == group.service)
             steps.append(Step("replace", service=group.service, group=group.name, hosts=hosts, may_install=True))
         # Old and new servers never run together, so no step needs more than each host's own rules.
         firewalls = FirewallSurvey(run.cluster, ())
         changes = firewalls.staged(bundle_changes(run.cluster))
-        bundles = [
-            each
-            for each in changes
-            if self._belongs_to(restore, each) or (each.is_early and each.host in restore.servers)
-        ]
+        opening = [each for each in changes if each.is_early and each.host in restore.servers]
+        bundles = [each for each in changes if self._belongs_to(restore, each) or each in opening]
         # No play takes this step. It keeps the records and the hosts that only a rollout may remove.
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))

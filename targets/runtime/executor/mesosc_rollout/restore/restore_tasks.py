@@ -8,14 +8,14 @@ from dataclasses import replace
 
 from ..base.errors import RolloutError, UnreachableError
 from ..base.store import Table
-from ..base.wording import START_AT_THE_TOP, listed
+from ..base.wording import listed
 from ..cluster.data_order import restored_data_id
 from ..decisions.gate import MAX_AGE, Permit
 from ..facts.report import Report, words_after
 from ..inputs.scripts import ANY_SERVICE
 from ..rollout import host_records
 from ..run.connection import UNHEALTHY, Command
-from ..run.run import Done, Run
+from ..run.run import Done, Run, RunTable
 from ..run.task import Result, Task
 from ..steps import software_tasks
 from ..steps.step_tasks import MOVE_SECONDS, STOP_SECONDS
@@ -32,6 +32,10 @@ OUTCOMES = {
 """The outcome of `finish` is the server's health."""
 SUMMARIZED = ("swap", "finish")
 """The steps whose messages are left to the summary."""
+
+moved_aside: RunTable[list[str]] = RunTable("restore-aside")
+"""The directories with each server's previous data."""
+final_reports: RunTable[Report] = RunTable("restore-health")
 
 
 def hosts(run: Run, index: int) -> list[str]:
@@ -74,19 +78,8 @@ def is_abandoned(run: Run, restore: Restore) -> bool:
     return restore.is_new and (not is_staged or bool(run.interrupted.get()))
 
 
-def moved_aside(run: Run) -> Table[list[str]]:
-    """The directories with each server's previous data."""
-    return Table(run.store, "restore-aside")
-
-
-def final_reports(run: Run) -> Table[Report]:
-    return Table(run.store, "restore-health")
-
-
 def act(task: Task) -> Result:
-    run, restore = task.run, restores(task.run).get()
-    if restore is None:
-        raise RolloutError(START_AT_THE_TOP)
+    run, restore = task.run, restores(task.run).require()
     action = restore.plan.steps[task.step]["action"]
     if is_halted(run) or (action == "finish" and not _can_be_healthy(run, restore, task.host.name)):
         return {}
@@ -113,35 +106,31 @@ def require_earlier_steps(run: Run, restore: Restore, index: int) -> None:
 
 def close(task: Task) -> list[str]:
     """Retired servers stay in the state file until the restore has succeeded, so that a rerun can tell that they are stopped."""
-    restore = restores(task.run).get()
-    if restore and restore.is_undoing and not task.run.has_failed:
-        task.run.fail(
-            task.host.name, RolloutError("In an earlier run, no server started with the restored data."), None
-        )
-    for host in () if task.run.has_failed else finished(task.run, "retire").names():
-        _record(task.run, 0, host)
-    _discard(task)
-    _forget_retired(task)
+    run, restore = task.run, restores(task.run).get()
+    if restore is None:
+        return host_records.close(task)
+    if restore.is_undoing and not run.has_failed:
+        run.fail(task.host.name, RolloutError("In an earlier run, no server started with the restored data."), None)
+    for host in () if run.has_failed else finished(run, "retire").names():
+        _record(run, 0, host)
+    _discard(task, restore)
+    if not run.has_failed and restore.before("finished"):
+        _forget_retired(task, restore)
     return host_records.close(task)
 
 
-def _discard(task: Task) -> None:
+def _discard(task: Task, restore: Restore) -> None:
     """If a new restore fails before the first stop, its unpacked copy would only fill the server's disk."""
-    run, restore = task.run, restores(task.run).get()
-    staged = finished(run, "stage").names()
-    if restore and task.host.name in staged and is_abandoned(run, restore):
+    if task.host.name in finished(task.run, "stage").names() and is_abandoned(task.run, restore):
         with suppress(UnreachableError):
-            service = restore.plan.services[task.host.name]
-            task.host.call(service, "restore_discard", restore.archive.digest, str(restore.epoch))
+            task.host.call(restore.plan.services[task.host.name], *restore.words("restore_discard"))
 
 
-def _forget_retired(task: Task) -> None:
-    run, name, restore = task.run, task.host.name, restores(task.run).get()
-    if restore is None or run.has_failed or not restore.before("finished"):
-        return
+def _forget_retired(task: Task, restore: Restore) -> None:
+    name = task.host.name
     for service in dict.fromkeys([*restore.in_phases("retired").get(name, ()), *restore.former.get(name, ())]):
         with suppress(UnreachableError):
-            task.host.call("", "restore_forget", restore.archive.digest, str(restore.epoch), service)
+            task.host.call("", *restore.words("restore_forget", service))
 
 
 def permit_for(task: Task, service: str, seconds: int = MAX_AGE) -> Permit:
@@ -172,16 +161,14 @@ def run_command(task: Task, permit: Permit, command: Command) -> list[str]:
 
 def on_server(task: Task, restore: Restore, name: str, *words: str, **variables: str) -> list[str]:
     service, seconds = restore.plan.services[task.host.name], STOP_SECONDS + task.run.options.timeout
-    arguments = (name, restore.archive.digest, str(restore.epoch), *words)
-    return run_command(
-        task, permit_for(task, service), Command(task.host.script(service), arguments, variables, seconds)
-    )
+    command = Command(task.host.script(service), restore.words(name, *words), variables, seconds)
+    return run_command(task, permit_for(task, service), command)
 
 
 def _stage(task: Task, restore: Restore) -> list[str]:
     service, archive = restore.plan.services[task.host.name], restore.archive
     sizes = {"snapshot_bytes": str(archive.snapshot_bytes), "log_bytes": str(archive.log_bytes)}
-    words = ("restore_stage", archive.digest, str(restore.epoch))
+    words = restore.words("restore_stage")
     command = Command(task.host.script(service), words, sizes, MOVE_SECONDS, upload=restore.plan.path)
     # The upload comes between the probe and the command.
     return run_command(task, permit_for(task, service, MOVE_SECONDS), command)
@@ -204,9 +191,8 @@ def _swap(task: Task, restore: Restore) -> list[str]:
     if host.name in restore.before("swapped") and software_tasks.is_due_in_step(replace(task, step=steps[0])):
         # The record doesn't show the installed version: a failed upgrade rolls back the files, but not the package.
         software_tasks.install_in_step(replace(task, step=steps[0]), permit_for(task, service))
-    lines = on_server(
-        task, restore, "restore_swap", run.cluster.ownership.owner, data_id=restored_data_id(restore.epoch)
-    )
+    owner = run.cluster.ownership.owner
+    lines = on_server(task, restore, "restore_swap", owner, data_id=restored_data_id(restore.epoch))
     for index in steps:
         _record(run, index, host.name)
     return host.note_replaced(service, lines)

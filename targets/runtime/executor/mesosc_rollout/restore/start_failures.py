@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
-from ..base.store import Table
 from ..facts.report import words_after
-from ..run.run import Run
+from ..run.run import Run, RunTable
 
 HEAP, DATA = "heap", "data"
 Origin = Literal["restored", "previous"]
+
+_failures: RunTable[StartFailure] = RunTable("restore-start-failures")
 
 
 class StartFailure(NamedTuple):
@@ -40,7 +41,3 @@ def describe(run: Run) -> list[str]:
         title = f"The first errors on {host} with the {data} data:"
         excerpts.setdefault((data, cause), [title, *(f"  {line}" for line in logged)])
     return [line for lines in excerpts.values() for line in lines]
-
-
-def _failures(run: Run) -> Table[StartFailure]:
-    return Table(run.store, "restore-start-failures")

@@ -11,12 +11,11 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ..base.errors import RolloutError
-from ..base.store import Table
-from ..base.wording import START_AT_THE_TOP, listed
+from ..base.wording import listed
 from ..decisions.gate import relapse
 from ..facts.report import NOT_RUNNING, Report, words_after
 from ..run.connection import Command
-from ..run.run import Run
+from ..run.run import Run, RunTable
 from ..run.task import Result, Task
 from ..steps.step_tasks import STOP_SECONDS
 from . import start_failures
@@ -28,6 +27,13 @@ OBSTACLES = {
     "unkept": "no longer has all of its previous data and files",
 }
 
+reports: RunTable[Report] = RunTable("undo-reports")
+"""Of the restored servers: the latest before the decision."""
+health: RunTable[Report] = RunTable("undo-health")
+"""Of the servers that have their previous data again, by host and service."""
+causes: RunTable[list[str]] = RunTable("undo-causes")
+"""Why each server didn't start, as its host has recorded it."""
+
 
 def hosts(run: Run, index: int) -> list[str]:
     """Usually none."""
@@ -38,28 +44,11 @@ def hosts(run: Run, index: int) -> list[str]:
 
 
 def act(task: Task) -> Result:
-    run, restore, step = task.run, restores(task.run).get(), STEPS[task.step]
-    if restore is None:
-        raise RolloutError(START_AT_THE_TOP)
+    run, restore, step = task.run, restores(task.run).require(), STEPS[task.step]
     run.may_have_changed.put(True)
     lines = step.act(task, restore)
     finished(run, step.name).put(lines, task.host.name)
     return {"changed": True, "msg": [step.result, *lines]}
-
-
-def reports(run: Run) -> Table[Report]:
-    """Of the restored servers: the latest before the decision."""
-    return Table(run.store, "undo-reports")
-
-
-def health(run: Run) -> Table[Report]:
-    """Of the servers that have their previous data again, by host and service."""
-    return Table(run.store, "undo-health")
-
-
-def causes(run: Run) -> Table[list[str]]:
-    """Why each server didn't start, as its host has recorded it."""
-    return Table(run.store, "undo-causes")
 
 
 def obstacle(run: Run, restore: Restore) -> str | None:
@@ -162,8 +151,8 @@ def _withdraw(task: Task, restore: Restore) -> list[str]:
 
 def _command(task: Task, restore: Restore, name: str, service: str) -> list[str]:
     timeout = task.run.options.timeout
-    words, variables = (name, restore.archive.digest, str(restore.epoch), service), {"expects": "runs"}
-    command = Command(task.host.script(service), words, {**variables, "tries": str(timeout)}, STOP_SECONDS + timeout)
+    variables = {"expects": "runs", "tries": str(timeout)}
+    command = Command(task.host.script(service), restore.words(name, service), variables, STOP_SECONDS + timeout)
     return run_command(task, permit_for(task, service), command)
 
 
@@ -206,9 +195,8 @@ def _update_facts(task: Task) -> None:
 
 def _verify(task: Task, restore: Restore) -> list[str]:
     run, host = task.run, task.host
-    stable_seconds = max(
-        each.stable_seconds for each in run.plan.groups if each.service in restore.plan.services.values()
-    )
+    groups = [each for each in run.plan.groups if each.service in restore.plan.services.values()]
+    stable_seconds = max(each.stable_seconds for each in groups)
     for service in reverted(run, restore)[host.name]:
         first = report = host.probe(service, run.options.timeout)
         if first.is_serving:

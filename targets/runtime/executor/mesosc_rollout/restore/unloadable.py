@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from ..base.store import Table
-from ..run.run import Run
+from ..run.run import Run, RunTable
+
+_candidates: RunTable[list[Candidate]] = RunTable("restore-candidates")
 
 
 class Candidate(NamedTuple):
@@ -67,9 +68,8 @@ def _archives_in(host: str, catalog: Sequence[str], rejected: set[str]) -> Itera
         try:
             _parse(archive["time"])
             location = f"{host}:{head['to']}/{archive['archive']}"
-            loadable = (
-                "no" if f"{archive['node']} {archive['time']}" in rejected else archive.get("loadable", "unknown")
-            )
+            is_rejected = f"{archive['node']} {archive['time']}" in rejected
+            loadable = "no" if is_rejected else archive.get("loadable", "unknown")
             yield Candidate(location, archive["time"], archive["node"], loadable)
         except (KeyError, ValueError):
             continue
@@ -77,7 +77,3 @@ def _archives_in(host: str, catalog: Sequence[str], rejected: set[str]) -> Itera
 
 def _parse(time: str) -> datetime:
     return datetime.strptime(time, "%Y-%m-%dT%H:%M:%S%z")
-
-
-def _candidates(run: Run) -> Table[list[Candidate]]:
-    return Table(run.store, "restore-candidates")
