@@ -221,8 +221,10 @@ def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
 
 
 def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:
+    """Without a limit, that includes the departed hosts, which aren't nodes."""
     selected = set(run.rollout.selected)
-    return tuple(host for host in hosts if host in selected or len(selected) == len(run.plan.nodes))
+    is_unlimited = len(selected) == len(run.plan.nodes)
+    return tuple(host for host in hosts if is_unlimited or host in selected)
 
 
 def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:

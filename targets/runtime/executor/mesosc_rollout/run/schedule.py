@@ -10,6 +10,8 @@ from . import clients, removals
 from .preflight import Preflight
 from .run import ROLLBACK, Run
 
+STOPS_TOGETHER, DOWN, RESYNCS, NOT_READY, UNKNOWN, HEALTHY, LEADS = range(7)
+"""The order of the hosts in a step. One that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts."""
 MAX_DRAINS = 5
 """How many agents are drained at the same time by default, if that is at most a tenth of their group."""
 
@@ -29,14 +31,20 @@ def in_order(run: Run, index: int) -> list[str]:
     step, verdicts = run.step(index), Preflight(run, run.rollout)
     together = removals.stopping_together(run, step)
 
-    def rank(host: str) -> float:
+    def rank(host: str) -> int:
         if host in together:
-            return -1
-        report = run.cluster.report(host, step.service)
-        health = {False: 0, None: 1, True: 2}[report.is_serving] + report.is_leader
-        # A host that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts.
-        own = 0.5 if verdicts.blockers(step, host) else health
-        return min(own, 0.25) if host in step.resync else own
+            return STOPS_TOGETHER
+        report, is_ready = run.cluster.report(host, step.service), not verdicts.blockers(step, host)
+        if is_ready and report.is_serving is False:
+            return DOWN
+        if host in step.resync:
+            return RESYNCS
+        if not is_ready:
+            return NOT_READY
+        if report.is_serving:
+            return LEADS if report.is_leader else HEALTHY
+        # A leader may still run after `mesosc stop`.
+        return HEALTHY if report.is_leader else UNKNOWN
 
     return sorted(dict.fromkeys(step.hosts), key=rank)
 
