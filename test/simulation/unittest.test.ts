@@ -3,7 +3,9 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { lacks } from "../helpers/needs.ts";
 
-test.skipIf(lacks("python3")).each(["advice_test", "plan_test", "reports_test", "unloadable_test"])(
+test
+  .skipIf(lacks("python3"))
+  .each(["advice_test", "after_restore_test", "plan_test", "reports_test", "unloadable_test"])(
   "%s.py passes",
   (name) => {
     const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };

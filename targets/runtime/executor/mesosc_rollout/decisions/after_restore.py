@@ -11,14 +11,20 @@ from ..cluster.data_order import DataOrder
 
 def require_finished_restores(cluster: Cluster) -> None:
     """Once a restore has ended elsewhere, a rollout can repair a server that was started, or remove any server."""
-    facts = cluster.facts
+    facts, foreign = cluster.facts, cluster.ownership.foreign
     restores = {(host, service): each for host in facts for service, each in facts[host].restores.items()}
-    finished = max((each.epoch for each in restores.values() if each.has_reached("undone")), default=0)
-    unfinished = [key for key, each in restores.items() if each.has_reached("stopped") and each.epoch > finished]
-    members = [(host, group.service) for group in cluster.plan.groups for host in group.members if host in facts]
-    held = [(host, service) for host, service in members if service in facts[host].held]
+    roles = {(host, group.service): group.role for group in cluster.plan.groups for host in group.members}
+    ended = {key: each.epoch for key, each in restores.items() if each.has_reached("undone") and key not in foreign}
+
+    def has_ended(key: tuple[str, str]) -> bool:
+        """A former server may have belonged to any ensemble."""
+        peers = [each for each in ended if key not in roles or each not in roles or roles[each] == roles[key]]
+        return any(ended[each] >= restores[key].epoch for each in peers)
+
+    unfinished = [key for key, each in restores.items() if each.is_unfinished and not has_ended(key)]
+    held = [(host, service) for host, service in roles if host in facts and service in facts[host].held]
     for host, service in [*unfinished, *held]:
-        if (host, service) not in cluster.ownership.foreign:
+        if (host, service) not in foreign:
             raise RolloutError(
                 f"A restore of {service} is unfinished on {host}, so a rollout could mix old and restored data. "
                 "Run the same `mesosc restore` command again to finish it."
