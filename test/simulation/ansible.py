@@ -33,6 +33,8 @@ from .world import World
 FORK_SECONDS = 0.1
 """How long Ansible takes to start a worker. Most tasks are over by then, and need no thread."""
 ACTION = "mesosc"
+INHERITED_TAG = "site"
+"""The tag of a playbook that imports rollout.yml, which all plays inherit."""
 Variables = Mapping[str, Any]
 
 
@@ -215,7 +217,7 @@ class Invocation:
             host for host in self._lookup(play["hosts"], variables) if host in (self.flags.limit or self.inventory)
         ]
         sizes = self._lookup(play["serial"], variables) if "serial" in play else [len(hosts)]
-        if self.flags.tags and not set(self.flags.tags) & set(play["tags"]):
+        if self.flags.tags and not set(self.flags.tags) & {*play["tags"], INHERITED_TAG}:
             return
         for batch in _batches(tuple(hosts), sizes):
             for task in play["tasks"]:

@@ -759,7 +759,15 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, { hosts: { z2: { disabled: ["zookeeper"] } } }],
     { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },
   ],
-  "a dry run only lists that": [
+  "the tag of an importing playbook selects all services": [
+    [{ source: managed() }, { tags: ["site"], hosts: { z2: { disabled: ["zookeeper"] } } }],
+    { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },
+  ],
+  "and their software": [
+    [{ source: managed(), tags: ["site"], hosts: { z2: broken } }],
+    { ...restarted, ...saying("Installed on z2: zookeeper.") },
+  ],
+  "a dry run only lists the services to enable": [
     [deployed, { hosts: { z2: { disabled: ["zookeeper"] } }, check: true }, { check: true }],
     { ...unchanged, ...saying("Would do: zookeeper: enable at boot on z2, without a restart") },
   ],

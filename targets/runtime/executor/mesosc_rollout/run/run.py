@@ -199,6 +199,16 @@ class Run:
     def has_work_left(self) -> bool:
         return any(self.remaining(index) for index in range(len(self.rollout.steps))) or bool(self.remaining_bundles())
 
+    def is_tagged(self, rollout: Rollout, *names: str) -> bool:
+        """Whether --tags selects one of these services or bundles. Ignores the tags of a playbook that imports this one."""
+        tags, plan = set(self.scope.tags), self.plan
+        if tags & {"all", *names}:
+            return True
+        if tags & {*(group.service for group in plan.groups), *(step.service for step in plan.steps)}:
+            return False
+        bundles = {str(each.service["name"]) for host in plan.nodes for each in self.project.bundles(host).values()}
+        return not tags & {*bundles, *(each.name for each in rollout.bundles)}
+
     def polls(self, seconds: float) -> Iterator[float]:
         """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
         began, interval = self.controller.now(), 0.5

@@ -23,13 +23,11 @@ def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
     missing = _missing(run, host)
     if not missing:
         return []
-    services = {group.service for group in run.plan.groups}
+    services = {group.service for group in run.plan.groups if run.is_tagged(rollout, group.service)}
     if run.scope.is_restore:
         services = {step.service for step in rollout.steps if host in step.host_set}
         if not services:
             return []
-    elif "all" not in run.scope.tags:
-        services &= set(run.scope.tags)
     return [each for each in missing if each.service in ("", *services) and not _needs_permit(run, host, each)]
 
 

@@ -86,7 +86,7 @@ def _is_due(run: Run, change: BundleChange) -> bool:
     """The files describe the state after the steps: those of their service on the host, or else all steps."""
     if change.is_early:
         services = {step.service for step in run.rollout.steps if step.hosts}
-        return _is_tagged(run, change) or not services.isdisjoint(run.scope.tags)
+        return run.is_tagged(run.rollout, change.name, change.service) or not services.isdisjoint(run.scope.tags)
     if change.action == "close" and run.unopened_hosts:
         return False
     if not change.service and clients.awaited(run):
@@ -97,14 +97,4 @@ def _is_due(run: Run, change: BundleChange) -> bool:
             return False
         if not change.service and run.remaining(index):
             return False
-    return _is_tagged(run, change)
-
-
-def _is_tagged(run: Run, change: BundleChange) -> bool:
-    """Ignores the tags of a playbook that imports this one."""
-    tags = set(run.scope.tags)
-    if "all" in tags or tags & {change.name, change.service}:
-        return True
-    services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}
-    bundles = {str(each.service["name"]) for host in run.plan.nodes for each in run.project.bundles(host).values()}
-    return not tags & {*services, *bundles, *(each.name for each in run.rollout.bundles)}
+    return run.is_tagged(run.rollout, change.name, change.service)
