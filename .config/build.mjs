@@ -30,6 +30,8 @@ const lazyFunctions = {
   "fast-glob": ["sync"],
   "tar-stream": ["pack", "extract"],
   "node:child_process": ["spawn", "spawnSync"],
+  "node:os": ["homedir", "tmpdir"],
+  "node:zlib": ["createGunzip", "gzipSync"],
   "node:module": ["createRequire"],
   "certificate-issuer.ts": ["issuerKeyOf"],
 };

@@ -10,7 +10,7 @@ export function isIPv4(text: string): boolean {
 /** Uses the URL parser, which has the same rules except that it rejects a `%zone` suffix. */
 export function isIPv6(text: string): boolean {
   const [address = ""] = /^[\dA-Fa-f:.]+(?=(?:%[\dA-Za-z.:-]+)?$)/.exec(text) ?? [];
-  return URL.canParse(`http://[${address}]`);
+  return address.includes(":") && URL.canParse(`http://[${address}]`);
 }
 
 /** The first address of the network that contains a valid address: `10.0.0.0` for `10.0.0.7` and 24 bits. */

@@ -95,5 +95,7 @@ export function fileDigestsOf(cluster: CheckedCluster, node: Node, form?: "inlin
 }
 
 export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {
-  return { ...node, services: node.services.map((service) => ({ ...service, files: digests.get(service.name) })) };
+  // In Node 20, a spread that adds a property gives each result its own hidden class, which slows down every reader.
+  const services = node.services.map((service) => Object.assign({}, service, { files: digests.get(service.name) }));
+  return { ...node, services };
 }

@@ -70,7 +70,7 @@ function optionMeets(member: Member, option: string, condition: Condition): bool
   if (facts === undefined) return isNameSet(member, option);
   if (isInvalid(member, facts)) return undefined;
   const setting = settingOf(member, option);
-  if ([like, unlike, lacking, below, powerOfTwo].some((each) => each !== undefined)) {
+  if ((like ?? unlike ?? lacking ?? below ?? powerOfTwo) !== undefined) {
     return setting !== undefined && settingMeets(setting, condition);
   }
   // A variable sets the option to a value that is not checked here.

@@ -33,6 +33,7 @@ export function hasValue(member: Member, name: string, wanted: string): boolean 
 
 /** Whether the option has a value that was rejected. For `group.N`, that is any option such as `group.1`. */
 export function isInvalid({ invalidOptions }: Member, { name }: OptionFacts): boolean {
+  if (invalidOptions.size === 0) return false;
   return invalidOptions.has(name) || [...invalidOptions].some((key) => familyOf(key) === name);
 }
 

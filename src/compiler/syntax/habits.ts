@@ -104,8 +104,8 @@ function semicolonComment(scan: Scan, token: Token): boolean {
 
 /** `[a; b]`. */
 function semicolonInList(scan: Scan, token: Token): boolean {
-  const [before, next] = [scan.output.at(-1), peek(scan, 1)];
   if (token.image !== ";" || scan.open.at(-1)?.kind !== "values" || scan.open.at(-1)?.edits !== undefined) return false;
+  const [before, next] = [scan.output.at(-1), peek(scan, 1)];
   if (
     !(isOf(before, t.Word) || isOf(before, t.Text)) ||
     !/\s/.test(scan.source.text.charAt(endOf(token))) ||
@@ -141,8 +141,9 @@ function compoundAssignment(scan: Scan, token: Token): boolean {
 
 /** `agents as big`. Only frameworks and clients have a product before their name. */
 function nameAfterAs(scan: Scan, token: Token): boolean {
+  if (scan.open.length > 0 || !isOf(token, t.As)) return false;
   const [keyword, name] = [peek(scan, -1), peek(scan, 1)];
-  if (!isOf(token, t.As) || scan.open.length > 0 || keyword === undefined || name === undefined) return false;
+  if (keyword === undefined || name === undefined) return false;
   const startsDeclaration = keyword === scan.leader || isOf(peek(scan, -2), t.Modifier);
   if (!startsDeclaration || !(isOf(keyword, t.Agents) || isOf(keyword, t.Ensemble)) || !isOf(name, t.Bare))
     return false;

@@ -151,10 +151,10 @@ export function callInString(scan: Scan, token: Token): boolean {
 
 /** `ops@bastion:2222`, `~/keys` or `CORP\me`. Text with a password before `@` is already one word. */
 export function unquotedText(scan: Scan, token: Token): boolean {
+  if (!isOf(token, t.Junk) && !isOf(peek(scan, 1), t.Junk)) return false;
   const before = scan.output.at(-1);
   const isItem = scan.open.at(-1)?.kind === "values" && ["[", ",", ":"].includes(before?.image ?? "");
-  const startsText = isOf(token, t.Junk) || isOf(peek(scan, 1), t.Junk);
-  if (!(isItem || isOf(before, t.Equals)) || !startsText) return false;
+  if (!isItem && !isOf(before, t.Equals)) return false;
   const [written = ""] = /^[^\s"'`;#$,()[\]{}]+(?=[\s,)\]}]|$)/.exec(textAt(scan, token)) ?? [];
   const at = written.search(/[@~\\&|^!]/);
   if (at < 0 || !/\w/.test(written) || /[^ -~]/.test(written)) return false;

@@ -4,7 +4,10 @@ import type { FileSyntax, Syntax } from "./syntax.ts";
 
 /** In source order, which is the order of the fields. */
 export function childrenOf(syntax: Syntax): readonly Syntax[] {
-  return syntax.kind === "file" ? syntax.declarations : Object.values(syntax).flatMap(heldIn);
+  if (syntax.kind === "file") return syntax.declarations;
+  const children: Syntax[] = [];
+  for (const held of Object.values(syntax) as Held[]) for (const child of heldIn(held)) children.push(child);
+  return children;
 }
 
 export function namedChildren(syntax: Syntax): readonly (readonly [field: string, child: Syntax])[] {

@@ -84,9 +84,8 @@ function problemWith(
   master: Member,
 ): Problem | undefined {
   // Without authentication, principals and secrets are not compared.
-  if (missingAbility(member, "authentication") !== undefined) return undefined;
   const own = ownCredential(member);
-  if (own === undefined) return undefined;
+  if (own === undefined || missingAbility(member, "authentication") !== undefined) return undefined;
   const difference = known === undefined ? undefined : differenceFrom(known, own, member, master);
   return difference ?? missingSecret(member, own.setting);
 }
@@ -140,7 +139,7 @@ function ownCredential(member: Member): OwnCredential | undefined {
   const { credential, principal, secrets = [] } = member.role.target.contracts.registration ?? {};
   if (credential !== undefined) {
     const setting = settingOf(member, credential);
-    const [pair] = credentialsIn(contentOf(setting) ?? "");
+    const pair = setting && credentialsIn(contentOf(setting) ?? "")[0];
     return setting === undefined || pair === undefined ? undefined : { setting, ...pair };
   }
   const setting = principal === undefined ? undefined : settingOf(member, principal);

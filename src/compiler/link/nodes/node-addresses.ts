@@ -200,7 +200,7 @@ function expandAddress(datum: Datum, report: Report): readonly AddressText[] | u
 export function readAddress(address: AddressText, report: Report): Address | typeof invalid {
   const { text, span } = address;
   const reading = classifyAddress(text);
-  if ("kind" in reading) return { ...address, kind: reading.kind };
+  if ("kind" in reading) return { kind: reading.kind, ...address };
   const hint = hints[reading.fault];
   const found = text === "" ? "an empty string" : `\`${text}\``;
   const data = { key: "at", expected: "an IP address or host name", found, ...(hint === undefined ? {} : { hint }) };

@@ -141,7 +141,7 @@ function makeNode(
   const head = viewOfHead(name, address === invalid ? invalid : address?.text);
   const { settings, invalidKeys } = readSettings(head);
   const view: NodeView = {
-    ...head,
+    name,
     keys: () => [...head.keys(), ...settings.keys()],
     lookUp: (key) => head.lookUp(key) ?? settings.get(key)?.text,
     itemsOf: (key) => settings.get(key)?.items,

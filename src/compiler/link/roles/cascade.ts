@@ -186,7 +186,7 @@ function mergeLayers(
       else if (!isMerged && outer !== undefined) reportReplaced(inSection(outer), inSection(section), report);
       const entries = new Map(isMerged ? outer?.entries : []);
       for (const entry of section.entries.values()) set(entries, entry, depth);
-      sections.set(section.area, { ...section, depth, entries });
+      sections.set(section.area, { depth, ...section, entries });
     }
   }
   return { settings, sections };
