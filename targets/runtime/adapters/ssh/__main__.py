@@ -9,6 +9,7 @@ import base64
 import itertools
 import json
 import os
+import py_compile
 import secrets
 import signal
 import sys
@@ -18,11 +19,20 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from importlib.util import cache_from_source
 from pathlib import Path
 from queue import SimpleQueue
 from shlex import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
+
+# Compiling takes most of the start. Python's usual cache compares file times, which are the same in all npm archives.
+with suppress(OSError):
+    for source in map(str, Path(sys.path[0]).rglob("*.py")):
+        if not Path(cache_from_source(source)).exists():
+            py_compile.compile(source, invalidation_mode=py_compile.PycInvalidationMode.CHECKED_HASH)
+    # An import replaces an outdated file with one of the same kind.
+    sys.dont_write_bytecode = False
 
 from mesosc_rollout.base.errors import RolloutError, UnreachableError
 from mesosc_rollout.base.store import MemoryStore
