@@ -71,8 +71,8 @@ upload() {
   head -c "$1" >"$file" && [ "$(stat -c %s "$file")" = "$1" ] || exit 1
   reply "$file"
 }
-unpack() { cat; }
-gzip -V &>/dev/null && unpack() { gzip -dc; } && echo '${gzipMarker}'
+unpack() { exec cat; }
+gzip -V &>/dev/null && unpack() { exec gzip -dc; } && echo '${gzipMarker}'
 echo '${startMarker}'
 `;
 
@@ -170,8 +170,11 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
       // An idle connection may be dead. Trying another one is safe if the command is repeatable, or hasn't been sent.
       const awaitsReady = reused !== undefined && request.isRepeatable !== true;
       ssh.stderr = "";
+      // After a separate write, TCP can delay the input until the host has acknowledged the call.
+      ssh.input.cork();
       ssh.input.write(`${name} ${size}\n`);
       if (!awaitsReady) send(ssh.input);
+      ssh.input.uncork();
       const ready = await session.nextReply(reused ? Math.min(request.seconds, staleAfter) : request.seconds);
       if (typeof ready !== "string") return reused ? await call(request, prepare) : ready;
       if (awaitsReady) send(ssh.input);
