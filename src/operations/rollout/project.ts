@@ -102,7 +102,7 @@ export class Project {
     const output = ansibleOutput(treesOf(cluster), parts);
     for (const tree of output.trees.nodes()) {
       const { outputs } = await output.format(tree, this.#digest);
-      this.#writeFiles(outputs.filter(({ path }) => /^[^/]+\/(\.services|etc\/mesosc)\//.test(path)));
+      this.#writeFiles(outputs.filter(({ path }) => /^[^/]+\/(\.services\/|etc\/mesosc\/.*backup\.sh$)/.test(path)));
     }
   }
 
