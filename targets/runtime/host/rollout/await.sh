@@ -8,7 +8,7 @@ await() {
   local first now polls=0 started=$SECONDS
   first=$(daemon_process)
   while :; do
-    if [ $((polls += 1)) -le 10 ]; then sleep 0.1; else sleep 0.3; fi
+    if [ $((polls += 1)) -le 40 ]; then sleep 0.1; else sleep 0.3; fi
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
     if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi

@@ -87,7 +87,7 @@ describe_beginning() {
 read_beginning() {
   { read -r began; read -r before; read -r who; read -r joined; } <"$work/began"
   # An agent that was retired doesn't get its ID back.
-  if [ -n "${drain_seconds-}" ]; then who=; else who=$(bare_identity "$who"); fi
+  if [ -n "${drain_seconds-}" ]; then who=; elif [ -n "$who" ]; then who=$(bare_identity "$who"); fi
 }
 
 # Refuses to discard the data of a running service. A resumed change has already passed this check.

@@ -116,8 +116,9 @@ gather() {
 }
 
 # The script has its own shell, because its functions and variables have names that these scripts use too.
+# `bash -s` would read it from the pipe one byte at a time.
 preflight() {
-  bash -s
+  bash -c 'eval "$(cat)"'
 }
 
 compare_with_project() {

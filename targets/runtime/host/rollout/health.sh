@@ -102,8 +102,9 @@ is_sole() {
 # The ID of a running agent.
 identity() {
   local page found
-  found=$(for page in ${identity_pages-}; do query "$page" | grep -oE -e "${identity-}"; done | sed -n 1p)
-  if [ -n "$found" ]; then bare_identity "$found"; elif [ -n "${identity_pages-}" ] && is_daemon_running; then stored_identity; fi
+  [ -n "${identity_pages-}" ] || return 0
+  found=$(for page in $identity_pages; do query "$page" | grep -oE -e "${identity-}"; done | sed -n 1p)
+  if [ -n "$found" ]; then bare_identity "$found"; elif is_daemon_running; then stored_identity; fi
 }
 
 # Removes the JSON around an ID.

@@ -81,7 +81,7 @@ released_holders() {
 
 # Whether another process is changing a service. Waits up to $1 seconds for its end.
 is_busy() {
-  [ -e "$records/lock" ] && ! flock_if_installed -s -w "$1" "$records/lock" true
+  [ -e "$records/lock" ] && ! flock_if_installed -s -w "$1" 0 <"$records/lock"
 }
 
 # The host's boot ID, and its uptime in seconds.

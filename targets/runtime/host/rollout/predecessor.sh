@@ -61,7 +61,7 @@ predecessor_pid() {
 # The same as `process` and `is_running`, but until its handover, the imported daemon counts as the service.
 daemon_process() {
   local pid
-  if pid=$(predecessor_pid); then echo "running ${pid%%$'\n'*}"; else process; fi
+  if is_imported && pid=$(predecessor_pid); then echo "running ${pid%%$'\n'*}"; else process; fi
 }
 
 is_daemon_running() {

@@ -52,8 +52,9 @@ report_host() {
 # After an interrupted change, the service runs with the deployed files or with the new ones.
 current_state() {
   local deployed pending work=$records/$service.change
+  if [ ! -e "$work/former.tar" ]; then as_deployed state; return 0; fi
   deployed=$(as_deployed state)
-  if ! is_healthy "$deployed" && [ -e "$work/former.tar" ] && pending=$(with_facts "$work/facts" state) && is_healthy "$pending"; then
+  if ! is_healthy "$deployed" && pending=$(with_facts "$work/facts" state) && is_healthy "$pending"; then
     echo "$pending"
   else
     echo "$deployed"
