@@ -258,7 +258,8 @@ export function tokenize(text: string): Tokens {
 
 /** Whether a token has a type or belongs to a category. */
 export function isOf(token: Token | undefined, type: TokenType): boolean {
-  return token !== undefined && tokenMatcher(token, type);
+  if (token === undefined) return false;
+  return type.isParent === true ? tokenMatcher(token, type) : token.tokenTypeIdx === type.tokenTypeIdx;
 }
 
 /** The UTF-16 offset after a token. */
