@@ -53,6 +53,34 @@ const lazyModules = {
   },
 };
 
+/** Equivalent code for two slow parts of Chevrotain's start, by file. */
+const chevrotainEdits = {
+  // Computes an entry when it is needed, instead of a table of 65,536.
+  "lexer.js": [
+    ["initCharCodeToOptimizedIndexMap();", ""],
+    ["charCodeToOptimizedIdxMap[charCode]", "255 + ~~(charCode / 255)"],
+  ],
+  // Recording the grammar adds and deletes 89 properties. After `toFastProperties`, each of these changes rebuilds the object.
+  "parser.js": [
+    ["toFastProperties(this);", ""],
+    ["this.disableRecording();", "this.disableRecording(); toFastProperties(this);"],
+  ],
+};
+
+const fasterChevrotain = {
+  name: "faster Chevrotain",
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]chevrotain[\\/]lib[\\/].*[\\/](lexer|parser)\.js$/ }, ({ path }) => {
+      let contents = readFileSync(path, "utf8");
+      for (const [before, after] of chevrotainEdits[basename(path)]) {
+        if (contents.split(before).length !== 2) throw new Error(`${path} has changed: review \`chevrotainEdits\``);
+        contents = contents.replace(before, after);
+      }
+      return { contents };
+    });
+  },
+};
+
 /** Editors and Git hooks run `check` on every change, and it starts faster without the other commands and `--fix`. */
 const onlyCheck = {
   name: "only check",
@@ -70,7 +98,7 @@ async function bundleCommands(name, ...plugins) {
     minify: true,
     entryPoints: ["src/surfaces/cli/mesosc.ts"],
     format: "cjs",
-    plugins: [...plugins, lazyModules, compiledTargets, precompiledTemplates],
+    plugins: [...plugins, lazyModules, fasterChevrotain, compiledTargets, precompiledTemplates],
     define: { "import.meta.dirname": "__dirname" },
     // The wrapper that Node puts around a CommonJS module, for the launcher.
     banner: { js: "(function (exports, require, module, __filename, __dirname) {" },
