@@ -90,9 +90,8 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
   const { host, port, tls } = endpoint;
   const agent = new (tls === undefined ? Agent : TlsAgent)({ keepAlive: true, maxSockets: 1 });
   const secure = tls === undefined ? {} : tlsOptions(host, tls, certificate);
-  let reached: string | undefined;
+  const state = { reached: undefined as string | undefined, hasConnected: false, wasChallenged: false };
   let credentials = "";
-  let wasChallenged = false;
   // Credentials are sent only to a service whose certificate is verified.
   const options = (): ConnectionOptions => ({
     host,
@@ -101,9 +100,8 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
     rejectUnauthorized: credentials !== "",
   });
 
-  let hasConnected = false;
   const watch = (socket: Socket, limits: Limits, settle: Settle): void => {
-    if (socket.connecting) socket.once("connect", () => (hasConnected = true));
+    if (socket.connecting) socket.once("connect", () => (state.hasConnected = true));
     expectConnection(socket, host, limits, settle);
   };
 
@@ -113,7 +111,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       if (credentials !== "") headers["Authorization"] = `Basic ${credentials}`;
       const send = tls === undefined ? requestHttp : requestHttps;
       const request = send({ ...options(), path, agent, headers }, (response: IncomingMessage) => {
-        reached ??= response.socket.remoteAddress;
+        state.reached ??= response.socket.remoteAddress;
         collectHttp(response, limits, settle);
       });
       request.on("error", (error: Error) => settle(reasonOf(error, limits)));
@@ -127,7 +125,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       const socket = tls === undefined ? connect({ host, port }) : connectTls(options());
       const result = (body: Buffer): void => settle({ status: 200, body, location: undefined });
       socket.once(tls === undefined ? "connect" : "secureConnect", () => {
-        reached ??= socket.remoteAddress;
+        state.reached ??= socket.remoteAddress;
         if (bytes.length > 0) socket.write(bytes);
         else result(bytes);
       });
@@ -137,31 +135,20 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       return socket;
     });
 
-  return {
-    async ask(request, limits) {
-      if (!request.startsWith("/")) return exchange(bytesOf(request), limits);
-      const result = await get(request, limits);
-      const requiresCredentials = "status" in result && result.status === 401;
-      wasChallenged ||= requiresCredentials;
-      const hasUntriedCredentials = credentials === "" && endpoint.credentials !== "";
-      if (!requiresCredentials || !hasUntriedCredentials) return result;
-      credentials = Buffer.from(reveal(endpoint.credentials)).toString("base64");
-      const retried = await get(request, limits);
-      return "why" in retried && retried.proves === "tls server"
-        ? { ...retried, why: `it requires credentials, and its certificate can't be verified (${retried.why})` }
-        : retried;
-    },
-    get reached(): string | undefined {
-      return reached;
-    },
-    get hasConnected(): boolean {
-      return hasConnected;
-    },
-    get wasChallenged(): boolean {
-      return wasChallenged;
-    },
-    close: (): void => agent.destroy(),
+  const ask: Connection["ask"] = async (request, limits) => {
+    if (!request.startsWith("/")) return exchange(bytesOf(request), limits);
+    const result = await get(request, limits);
+    const requiresCredentials = "status" in result && result.status === 401;
+    state.wasChallenged ||= requiresCredentials;
+    const hasUntriedCredentials = credentials === "" && endpoint.credentials !== "";
+    if (!requiresCredentials || !hasUntriedCredentials) return result;
+    credentials = Buffer.from(reveal(endpoint.credentials)).toString("base64");
+    const retried = await get(request, limits);
+    return "why" in retried && retried.proves === "tls server"
+      ? { ...retried, why: `it requires credentials, and its certificate can't be verified (${retried.why})` }
+      : retried;
   };
+  return Object.assign(state, { ask, close: (): void => agent.destroy() });
 }
 
 /** The certificates that a server presents, starting with its own. They aren't verified, and nothing is sent afterward. */

@@ -1,6 +1,7 @@
 // Probes all services of a cluster concurrently, and compares the results with the cluster file.
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { compareServices } from "../../compiler/record/compare.ts";
+import { Slots } from "../../support/slots.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { probeCertificates } from "./presented-certificates.ts";
 import { probeService } from "./probe-service.ts";
@@ -8,7 +9,7 @@ import { divergedServers } from "./diverged-servers.ts";
 import { findProblems } from "./find-problems.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
 import { runningService } from "./running-record.ts";
-import { hostNameIn, servicesOf, type TlsIdentity } from "./service.ts";
+import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
 import { tlsDifference } from "./tls-mode.ts";
@@ -28,28 +29,23 @@ export async function probeCluster(
 ): Promise<ClusterStatus> {
   const hostName = hostNameIn(cluster);
   const services = servicesOf(cluster, identity).filter(({ node }) => nodes?.has(node.name) ?? true);
-  const found: ServiceStatus[] = [];
-  // All workers take their next service from this one iterator.
-  const waiting = services.entries();
   const missing = new Set<string>();
   const noteMissing = (error: unknown): undefined => {
     if (!(error instanceof TextUnknown)) throw error;
     for (const name of error.missing) missing.add(name);
   };
-  const work = async (): Promise<void> => {
-    for (const [index, service] of waiting) {
-      const probe = await probeService(service, milliseconds).catch(noteMissing);
-      if (probe === undefined) continue;
-      const { record, notKnown } = runningService(service, probe);
-      const { changes } = compareServices(record, service.desired, service.member.role.target, hostName);
-      const certificates = await probeCertificates(service, probe, milliseconds);
-      const tls = await tlsDifference(service, probe, milliseconds);
-      found[index] = { service, probe, record, changes, notKnown, certificates, tlsDifference: tls };
-    }
+  const inspect = async (service: LiveService): Promise<ServiceStatus> => {
+    const probe = await probeService(service, milliseconds);
+    const { record, notKnown } = runningService(service, probe);
+    const { changes } = compareServices(record, service.desired, service.member.role.target, hostName);
+    const certificates = await probeCertificates(service, probe, milliseconds);
+    const tls = await tlsDifference(service, probe, milliseconds);
+    return { service, probe, record, changes, notKnown, certificates, tlsDifference: tls };
   };
-  await Promise.all(Array.from({ length: maxConcurrency }, work));
+  const slots = new Slots(maxConcurrency);
+  const found = await Promise.all(services.map((service) => slots.run(() => inspect(service)).catch(noteMissing)));
   if (missing.size > 0) throw new TextUnknown([...missing]);
-  const all = withRegisteredLeaders(withSilentLeaders(found));
+  const all = withRegisteredLeaders(withSilentLeaders(found.filter((each) => each !== undefined)));
   const { problems, agents } = findProblems(cluster, all);
   const diverged = await divergedServers(all, milliseconds);
   return { cluster, from: "programs", services: all, problems: [...problems, ...diverged], agents };
