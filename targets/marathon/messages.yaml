@@ -231,6 +231,7 @@ messages:
 
   - text: "Warning: Migration is already in progress"
     since: 1.11.24
+    inconclusive: true
     cause: a migration of Marathon's state was interrupted, and is being repeated
     help: Harmless, unless another instance is migrating the state at the same time
 
@@ -573,6 +574,7 @@ messages:
     help: Correct the value. A ZooKeeper URL has the form `zk://m1:2181,m2:2181/mesos`
 
   - text: Framework failed over
+    inconclusive: true
     cause: another instance of Marathon has registered with the same framework ID
     codes: [upgrade-unsafe]
     help: >-

@@ -672,6 +672,7 @@ messages:
     codes: [address-loopback]
 
   - text: No credentials provided. Attempting to register without authentication
+    inconclusive: true
     cause: the agent has no credentials
     help: Harmless, unless the masters require them
 
@@ -802,6 +803,7 @@ messages:
 
   - text: "Falling back to recover as a new agent due to error: …"
     since: 1.4.0
+    inconclusive: true
     cause: the agent's settings changed across a reboot
     codes: [identity-changed]
     help: "Harmless: the agent gets a new ID"
@@ -979,6 +981,7 @@ messages:
 
   - text: Required functionality `Delegate` was introduced in Version `…`. Your system may not function properly
     since: 0.25.0
+    inconclusive: true
     cause: systemd is older than 218
     help: Harmless on systems that have backported `Delegate` to their older systemd, such as RHEL 7
 
@@ -1092,6 +1095,7 @@ messages:
     help: Remove `posix/disk`
 
   - text: The '…' isolation flag is deprecated, please update your flags to '--isolation=…'
+    inconclusive: true
     cause: "`isolation` contains an old name"
     help: "Harmless: the agent uses the new names in the message"
 
@@ -1846,6 +1850,7 @@ messages:
   - text: >-
       Copying instead of extracting resource from URI with 'extract' flag, because it does not seem to be an archive: …
     since: 0.23.0
+    inconclusive: true
     cause: the file name doesn't have an archive extension
     help: "Harmless: the file is copied to the sandbox unchanged"
 
@@ -1855,6 +1860,7 @@ messages:
 
   - text: Reverting to fetching directly into the sandbox for '…', due to failure to fetch through the cache
     since: 0.23.0
+    inconclusive: true
     cause: the file doesn't fit into the cache, or its size is unknown
     help: Harmless, but slower. Increase `fetcher_cache_size` if the line reports insufficient space
 
@@ -2222,6 +2228,7 @@ messages:
       address is reachable from other hosts
 
   - text: Master disconnected! Waiting for a new master to be elected
+    inconclusive: true
     cause: the connection to the leading master was lost, usually because the master stopped
     help: "Harmless if another master is elected soon: tasks keep running"
 
@@ -2234,6 +2241,7 @@ messages:
 
   - text: "Failed to link to '…', connect: …"
     since: 1.6.0
+    inconclusive: true
     cause: the agent can't reach a master or an executor at its address
     help: >-
       Harmless if the peer has stopped. Otherwise, open its port to the agents, and make sure that its address isn't a
@@ -2274,6 +2282,7 @@ messages:
 
   - text: "Failed to create '…' backend: …"
     since: 0.25.0
+    inconclusive: true
     cause: the agent can't use one of the image provisioner backends, usually because it doesn't run as root
     help: Harmless, unless `image_provisioner_backend` selects that backend
 

@@ -592,6 +592,7 @@ messages:
     help: Correct `USER:PASSWORD@` in `zk`
 
   - text: "ZOO_WARN@zookeeper_interest@…: Exceeded deadline by …ms"
+    inconclusive: true
     cause: the master serviced its ZooKeeper connection late, because the host was busy
     help: Harmless, unless the delay approaches the session timeout (`zk_session_timeout`, 10 seconds by default)
 
@@ -1180,6 +1181,7 @@ messages:
 
   - text: No credentials provided, authentication requests will be refused
     since: 0.23.0
+    inconclusive: true
     cause: the masters have no `credentials`
     codes: [credentials-missing]
     help: Harmless, unless agents or frameworks authenticate
@@ -1358,6 +1360,7 @@ messages:
 
   - text: "Failed to link to '…', connect: …"
     since: 1.6.0
+    inconclusive: true
     cause: the master can't reach an agent, a framework or another master at its address
     codes: [address-loopback]
     help: >-
@@ -1372,6 +1375,7 @@ messages:
       Add the nodes to `/etc/hosts`. Since 1.9.0, `LIBPROCESS_SSL_HOSTNAME_VALIDATION_SCHEME=openssl` avoids the lookup
 
   - text: Lost candidacy as a follower... Contend again
+    inconclusive: true
     cause: a non-leading master lost its ZooKeeper session, and rejoins the election
     help: Harmless. If this recurs, check the master and ZooKeeper for long pauses
 

@@ -235,6 +235,7 @@ messages:
     codes: [ensemble-even]
 
   - text: Peer type from servers list (…) doesn't match peerType (…). Defaulting to servers list.
+    inconclusive: true
     cause: "`peerType` contradicts the role in this server's `server.N` line, which takes precedence"
     codes: [option-managed]
     help: This is harmless. To silence it, set `peerType = observer` on the observers only
@@ -414,7 +415,7 @@ messages:
   - text: Exception while listening to address …
     since: 3.8.0
     cause: >-
-      the election port is already in use, or the address in this server's `server.N` line doesn't belong to this host
+      the election port is already in use, or `myid` selects a `server.N` line whose address doesn't belong to this host
     codes: [port-clash, address-duplicate]
     help: If the address is correct but belongs to a router or a container's host, set `quorumListenOnAllIPs`
 
@@ -475,6 +476,7 @@ messages:
     prevented: mesosc generates the server lines from the nodes
 
   - text: Cannot open channel to … at election address …
+    inconclusive: true
     cause: >-
       the server cannot reach another member's election port, because that member is down or its address or port is
       wrong
@@ -795,20 +797,24 @@ messages:
 
   - text: Unable to read additional data from client sessionid …, likely client has closed socket
     until: 3.5.10
+    inconclusive: true
     cause: a client closed its connection without ending the session
     help: This is harmless. Monitoring that only connects to the port causes it on every check
 
   - text: "Unable to read additional data from client, it probably closed the socket: address = …, session = …"
     since: 3.6.0
+    inconclusive: true
     cause: a client closed its connection without ending the session
     help: This is harmless. Monitoring that only connects to the port causes it on every check
 
   - text: ZooKeeperServer not running
+    inconclusive: true
     cause: the server isn't connected to a leader, so it rejects clients
     help: >-
       Start a majority of the servers. If they are running, check their logs for the reason that no leader is elected
 
   - text: Connection request from old client …; will be dropped if server is in r-o mode
+    inconclusive: true
     cause: the client uses the ZooKeeper 3.3 client library, or an equivalent one
     help: This is harmless
 
@@ -830,6 +836,7 @@ messages:
       was copied manually), or isn't in the same ensemble as the client's other servers
 
   - text: Exception when following the leader
+    inconclusive: true
     cause: the follower lost its connection to the leader, because the leader has stopped or lost its quorum
     help: >-
       The servers elect a new leader. If the error recurs without a restart, check the leader's log at the same time
@@ -864,6 +871,7 @@ messages:
     help: *raise-limit
 
   - text: Have smaller server identifier, so dropping the connection
+    inconclusive: true
     cause: >-
       the server with the higher ID opens the connection between two servers, so this server closes its own connection
       and waits
@@ -875,6 +883,7 @@ messages:
     help: Start the other servers, and open the election port (3888) between them
 
   - text: Unable to load database on disk
+    inconclusive: true
     cause: a file in the data directory can't be read
     help: >-
       The exception that follows shows the reason. `EOFException` means that a full disk left the newest
@@ -922,12 +931,14 @@ messages:
     help: The adjacent exception in the log shows the reason. You can also pass that line to `mesosc explain`
 
   - text: Unexpected exception, exiting abnormally
+    inconclusive: true
     cause: ZooKeeper failed during startup
     help: >-
       The exception that follows shows the reason, and `mesosc explain` recognizes the common ones. `EOFException` means
       that a full disk left the newest `version-2/log.*` empty (up to 3.9.2): delete the file if its size is 0
 
   - text: Unable to run quorum server
+    inconclusive: true
     cause: a server in an ensemble can't read its data
     help: The exception that follows shows the reason, and `mesosc explain` recognizes the common ones
     recovery: *resync
@@ -938,6 +949,7 @@ messages:
     help: Check that the service's user owns them. In the log, the next exception names the directory
 
   - text: Severe unrecoverable error, …
+    inconclusive: true
     cause: the server stopped because one of its components failed, usually while writing to disk
     help: >-
       The exception that follows shows the reason. If the disk is full, free some space and start the server. Set
@@ -981,10 +993,12 @@ messages:
   - text: >-
       SASL configuration failed… Will continue connection to Zookeeper server without SASL authentication, if Zookeeper
       server allows it
+    inconclusive: true
     cause: the client's JAAS file is unreadable or has no `Client` section, or the client can't obtain a Kerberos ticket
     help: This is harmless if the ensemble has no users. Otherwise, correct the JAAS file
 
   - text: Will not attempt to authenticate using SASL …
+    inconclusive: true
     cause: the client has no credentials
     help: This is harmless, unless the ensemble requires authentication
 
@@ -1009,6 +1023,7 @@ messages:
     help: Restart applications whose client library doesn't start a new session automatically
 
   - text: Expiring session …, timeout of … exceeded
+    inconclusive: true
     cause: the server received no heartbeat from a client within its session timeout
     help: This is expected if the client was killed. Otherwise, check the client for long pauses
 
@@ -1018,6 +1033,7 @@ messages:
     help: Add the user to `users`, or correct the client's JAAS file
 
   - text: Connection broken for id …, my id = …
+    inconclusive: true
     cause: another server in the ensemble closed its connection, usually because it is restarting
     help: This is harmless if that server reconnects
 
@@ -1032,6 +1048,7 @@ messages:
     since: 3.4.9
     until: 3.5.3
     absentIn: [3.4.12, 3.4.13, 3.4.14, 3.5.0, 3.5.1, 3.5.2]
+    inconclusive: true
     cause: a server in an ensemble is starting
     help: This is harmless
 
@@ -1042,6 +1059,7 @@ messages:
     help: Connect without a proxy, and upgrade the client library
 
   - text: "Exception causing close of session …: Connection reset by peer"
+    inconclusive: true
     cause: a client or a load balancer closed its connection abruptly
     help: This is harmless for session 0x0, which is usually a health check that only connects to the port
 
@@ -1050,6 +1068,7 @@ messages:
     help: Move the data to a faster disk, or raise `snapCount`
 
   - text: "******* GOODBYE … ********"
+    inconclusive: true
     cause: a follower disconnected from the leader
     help: This is expected if the follower is restarting. Otherwise, check its log for the reason
 
@@ -1061,11 +1080,13 @@ messages:
 
   - text: Closing socket connection. Attempting reconnect except it is a SessionExpiredException
     since: 3.6.0
+    inconclusive: true
     cause: the client lost its connection and is trying the next server
     help: This is expected while a server restarts. Otherwise, check the addresses in the client's connection string
 
   - text: unexpected error, closing socket connection and attempting reconnect
     until: 3.5.10
+    inconclusive: true
     cause: the client can't connect or lost its connection, and is trying the next server
     help: This is expected while a server restarts. Otherwise, check the addresses in the client's connection string
 
@@ -1146,6 +1167,10 @@ messages:
   - text: Could not reserve enough space for … object heap
     cause: the JVM heap is larger than the memory available on the host or in the container
     help: Lower `jvm { heap }` or `-Xmx`
+
+  - text: "NoClassDefFoundError: org/apache/…"
+    cause: a JAR file that ZooKeeper requires is missing, unreadable, or from a different version
+    help: Reinstall ZooKeeper and its libraries, which are in the package `libzookeeper-java` on Debian and Ubuntu
 
   - text: "Error: Could not find or load main class …"
     cause: >-
@@ -1289,6 +1314,7 @@ messages:
 
   - text: Unable to load jetty, not starting JettyAdminServer
     since: 3.5.0
+    inconclusive: true
     cause: the Jetty jars are missing, so the admin server doesn't start
     help: This is harmless. To silence it, set `admin.enableServer = false`
 
@@ -1321,6 +1347,7 @@ messages:
     recovery: *resync
 
   - text: Last transaction was partial.
+    inconclusive: true
     cause: a transaction log has an incomplete or corrupt record, so ZooKeeper ignores the rest of that file
     help: >-
       This is harmless after a crash or a power failure, which can interrupt the last write. Otherwise, the server may
@@ -1329,6 +1356,7 @@ messages:
 
   - text: "Delete empty tail log file to recover from corruption file: …"
     since: 3.9.3
+    inconclusive: true
     cause: a full disk or a crash left the newest transaction log empty, so ZooKeeper deletes it
     help: This is harmless, but check that the disk has space
 
@@ -1380,6 +1408,7 @@ messages:
     help: Configure the same `server.N` lines on all servers, and perform a rolling restart
 
   - text: Exception when observing the leader
+    inconclusive: true
     cause: >-
       the observer can't reach the leader or lost its connection, because the leader has stopped, is overloaded, or is
       blocked by a firewall
@@ -1488,6 +1517,7 @@ messages:
     help: Restart the follower. It resyncs the missing data
 
   - text: zxid lower 32 bits have rolled over, forcing re-election, and therefore new epoch start
+    inconclusive: true
     cause: the ensemble elects a new leader after four billion transactions under the same leader
     help: This is harmless. Clients reconnect automatically
 
@@ -1507,12 +1537,14 @@ messages:
   - text: Initial message parsing error!
     since: 3.5.8
     absentIn: [3.6.0]
+    inconclusive: true
     cause: >-
       something other than a ZooKeeper server connected to the election port, such as a port scanner or a health check
     help: This is harmless, unless the connection came from one of the servers. In that case, compare their versions
 
   - text: Got unrecognized protocol version …
     since: 3.5.1
+    inconclusive: true
     cause: >-
       something other than a ZooKeeper server, such as a port scanner, connected to the election port, or a newer server
       connected with `multiAddress.enabled` set
@@ -1943,15 +1975,18 @@ messages:
     help: Specify the value in kilobytes, without a unit
 
   - text: Interrupted while waiting for message on queue
+    inconclusive: true
     cause: the connection to another server in the ensemble was replaced or closed
     help: This is harmless if that server reconnects
 
   - text: Interrupting SendWorker
+    inconclusive: true
     cause: the connection to another server in the ensemble was closed, usually because that server is restarting
     help: This is harmless if that server reconnects
 
   - text: Unexpected exception causing shutdown while sock still open
     until: 3.6.4
+    inconclusive: true
     cause: the leader lost its connection to a follower or an observer
     help: This is expected if that server is restarting. Otherwise, check its log for the reason
 
@@ -1967,6 +2002,7 @@ messages:
 
   - text: "Unexpected exception in LearnerHandler: …"
     since: 3.7.0
+    inconclusive: true
     cause: the leader lost its connection to a follower or an observer
     help: This is expected if that server is restarting. Otherwise, check its log for the reason
 
@@ -1981,6 +2017,7 @@ messages:
       `syncLimit`
 
   - text: First packet … is not FOLLOWERINFO or OBSERVERINFO!
+    inconclusive: true
     cause: >-
       something other than a ZooKeeper server connected to the leader's peer port, such as a port scanner or a health
       check
@@ -1999,11 +2036,13 @@ messages:
     help: Run it with `-n 3` or more
 
   - text: Connected to an old server; r-o mode will be unavailable
+    inconclusive: true
     cause: the client connected to a ZooKeeper 3.3 server, or to something that responds like one
     help: This is harmless
 
   - text: Problems while registering log4j … jmx beans!
     since: 3.5.2
+    inconclusive: true
     cause: ZooKeeper can't expose its log levels over JMX, because parts of Log4j are missing
     help: This is harmless. To silence it, set `jmx.log4j.disable = true`
 
@@ -2066,6 +2105,7 @@ messages:
 
   - text: Exiting JVM with code …
     since: 3.6.0
+    inconclusive: true
     cause: the ZooKeeper server or `zkCli.sh` is exiting
     help: >-
       Code 0 means success, even if it is logged as an error. For other codes, the preceding lines show the reason: 1 is
@@ -2074,6 +2114,7 @@ messages:
 
   - text: maxCnxns is not configured, using default value …
     since: 3.6.0
+    inconclusive: true
     cause: the total number of client connections is unlimited
     help: This is harmless
 
@@ -2150,6 +2191,7 @@ messages:
   - text: Using DIGEST-MD5 for quorum authorization
     since: 3.7.2
     absentIn: [3.8.0, 3.8.1, 3.8.2, 3.9.0]
+    inconclusive: true
     cause: servers authenticate to each other with passwords
     help: This is harmless, but Kerberos or TLS (`sslQuorum`) is more secure
 
@@ -2280,14 +2322,17 @@ messages:
       current ticket
 
   - text: Send worker leaving thread id … my id = …
+    inconclusive: true
     cause: the connection to another server in the ensemble was closed, usually because that server is restarting
     help: This is harmless if that server reconnects
 
   - text: Got zxid … expected …
+    inconclusive: true
     cause: a follower received its first transaction from a new leader
     help: This is harmless if `expected` is followed by `0x1`
 
   - text: JLine support is disabled
+    inconclusive: true
     cause: the JLine jars are missing, so `zkCli.sh` has no command history or completion
     help: This is harmless
 
@@ -2301,6 +2346,7 @@ messages:
   - text: "Unreasonable buffer length: …"
     since: 3.4.7
     absentIn: [3.5.0]
+    inconclusive: true
     cause: >-
       something other than a ZooKeeper server connected to the election port, such as a port scanner or a health check
     help: This is harmless, unless the connection came from one of the servers. In that case, compare their versions

@@ -14,6 +14,8 @@ export interface MessageFacts extends VersionRange {
   readonly clues?: Distinct<NonEmptyString>;
   /** The cause, in one sentence. */
   readonly cause: NonEmptyString;
+  /** The message is routine, or only accompanies another error, so a diagnosis never names it as the cause. */
+  readonly inconclusive?: true;
   /** The diagnostic codes with which mesosc reports the same problem. */
   readonly codes?: Distinct<NonEmptyString>;
   /** Why the error cannot occur with files that mesosc generates. */

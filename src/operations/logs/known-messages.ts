@@ -19,7 +19,7 @@ export function firstKnownMessage(
   const found = lines.flatMap((line) => {
     const literal = possible.filter(({ facts }) => contains(line, facts.text));
     const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
-    return likelyCauses(longestFirst, text).map(({ facts }) => ({ line, facts }));
+    return likelyCauses(longestFirst, text).flatMap(({ facts }) => (facts.inconclusive ? [] : { line, facts }));
   });
   return found.find(({ facts }) => facts.help !== undefined) ?? found[0];
 }
