@@ -27,7 +27,11 @@ export function certainHosts(
   serverNames: readonly ServerName[],
 ): CertainHosts {
   const known = createKnownHosts(nodes);
-  known.add(nodes.flatMap(namesOfNode));
+  // With a wrong `myid`, a server's own line has the address of another node.
+  const addresses = new Set(nodes.map(({ address }) => address));
+  known.add(
+    nodes.flatMap((node) => namesOfNode(node).filter(([host]) => host === node.address || !addresses.has(host))),
+  );
   known.add(nodes.flatMap(({ name, addresses }) => addresses.map((address): KnownHost => [address, name])));
 
   const differing = differingNames(serverNames, known.nodes);

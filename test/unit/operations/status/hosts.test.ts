@@ -85,6 +85,14 @@ test("reports a foreign ZooKeeper server in a server list", async () => {
   ]);
 });
 
+test("a wrong `myid` doesn't affect the server lists", async () => {
+  const { write, run } = await deployed();
+  write("m1/etc/zookeeper/conf/myid", "2\n");
+  expect(details(await run("status", "c.mesos", "--from", "nodes"))).toEqual([
+    "m1 zookeeper id 2, not 1 (derived by mesosc) c.mesos:4",
+  ]);
+});
+
 test("reports drift", async () => {
   const { folder, write, run } = await deployed();
   appendFileSync(join(folder, "nodes/m1/etc/zookeeper/conf/zoo.cfg"), "tickTime=9999\n");
