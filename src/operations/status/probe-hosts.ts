@@ -1,12 +1,14 @@
 // Adds health and leaders to the status from the hosts' files, by probing each service from its own host.
 import type { Node } from "../../compiler/model/cluster.ts";
+import { compareServices } from "../../compiler/record/compare.ts";
 import { Slots } from "../../support/slots.ts";
 import { divergedServers } from "./diverged-servers.ts";
-import { healthProblems, roleProblems } from "./find-problems.ts";
+import { differencesIn, healthProblems, roleProblems } from "./find-problems.ts";
 import { openHostConnection, type Relay } from "./host-connection.ts";
 import { maxConcurrency } from "./probe-cluster.ts";
 import { probeService } from "./probe-service.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
+import { runningService } from "./running-record.ts";
 import type { LiveService } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
 import { withServices, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
@@ -28,17 +30,29 @@ export async function probeHosts(
     };
     // The files have all settings.
     const asks = member.role.target.status.asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
-    return { ...status, service, probe: await probeService(service, milliseconds, asks) };
+    return withReportedVersion({ ...status, service, probe: await probeService(service, milliseconds, asks) });
   };
   const slots = new Slots(maxConcurrency);
   const probed = await Promise.all(inspected.services.map((status) => slots.run(() => probe(status))));
   const services = withRegisteredLeaders(withSilentLeaders(probed));
 
-  const problems: Problem[] = services
-    .filter(({ service }) => service.connectOnHost !== undefined)
-    .flatMap((status) => healthProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const problems: Problem[] = [];
+  for (const status of services.filter(({ service }) => service.connectOnHost !== undefined)) {
+    const found = [...healthProblems(status), ...differencesIn({ ...status, next: undefined })];
+    problems.push(...found.map((diagnostic) => ({ status, diagnostic })));
+  }
   const { cluster, problems: drift } = withServices(inspected, services);
   const { problems: ofRoles, agents } = roleProblems(cluster, services);
   problems.push(...drift, ...ofRoles, ...(await divergedServers(services, milliseconds)));
   return { cluster, from: "both", services, problems, agents };
+}
+
+/** No package or JAR file shows the version of a container. `changes` omits those in the files, which are reported already. */
+function withReportedVersion(status: ServiceStatus): ServiceStatus {
+  const { service, probe } = status;
+  const reported = runningService(service, { ...probe, options: [] });
+  if (!status.notKnown.includes("release") || reported.notKnown.includes("release")) return { ...status, changes: [] };
+  const { changes } = compareServices(reported.record, service.desired, service.member.role.target, (host) => host);
+  const notKnown = status.notKnown.filter((name) => name !== "release");
+  return { ...status, record: { ...status.record, release: reported.record.release }, notKnown, changes };
 }
