@@ -11,7 +11,7 @@ import { destinationOf } from "./run-scripts.ts";
 import type { Sessions } from "./sessions.ts";
 import { diagnosisOf } from "../status/diagnosis.ts";
 import { parseReport, type HostReport } from "../status/host-report.ts";
-import { runsIn, unfinishedIn } from "../status/runs.ts";
+import { historyIn, lastChangeIn, unfinishedIn } from "../status/runs.ts";
 import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
 
 interface Request {
@@ -53,9 +53,13 @@ export async function explainStatus(
       member.role.kind === "agents" ? [] : (byRole.get(member.role) ?? []).filter((other) => other !== each);
     return report === undefined ? each : { ...each, diagnosis: diagnosisOf(each, peers, report) };
   });
-  const runs = runsIn(reports, cluster.name);
+  const entries = historyIn(reports, cluster.name);
+  const runs = entries.map(({ run }) => run);
+  // A few hosts may have missed the last change.
+  const lastChange = reports.size > cluster.nodes.length / 2 ? lastChangeIn(entries) : undefined;
+  const history = request.hasHistory ? runs : undefined;
   const unfinished = unfinishedIn(reports, runs, Date.now());
-  return { ...withServices(status, explained), unreported, unfinished, history: request.hasHistory ? runs : undefined };
+  return { ...withServices(status, explained), unreported, unfinished, lastChange, history };
 }
 
 /** The script's last line runs its arguments. The host hides the secrets that it has deployed, and these. */
@@ -70,7 +74,9 @@ function reportRequest(
     // No daemon logs its keys, and sudo may record this input.
     const secrets = known.filter((each) => !each.includes("PRIVATE KEY"));
     const variables = `secrets=${quoteShell(secrets.join("\n"))} log_noise=${quoteShell(healthOf(member)?.log_noise ?? "")}`;
-    return `${variables} diagnose ${quoteShell(desired.name)} ${isHealthy(status) === true ? "healthy" : "unhealthy"}`;
+    const servers = member.role.kind === "ensemble" ? member.role.servers : [];
+    const ports = servers.map(({ host, peerPort }) => `${host} ${peerPort}`).join("\n");
+    return `${variables} leader_ports=${quoteShell(ports)} diagnose ${quoteShell(desired.name)} ${isHealthy(status) === true ? "healthy" : "unhealthy"}`;
   });
   const body = [...calls, `describe_host ${hasAllHistory ? "all" : ""}`].join("\n");
   return [Buffer.from(`{\nrequest() {\n${body}\n}\nset -- request\n`), script, Buffer.from("} </dev/null\n")];

@@ -27,19 +27,46 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
   const isLooping = events.at(-1)?.isCrash === true && (uptimeSeconds ?? 0) < loopSeconds;
   const isFailing = isHealthy(status) !== true && status.service.endpoint !== undefined;
   const ended = (isDown ? events.at(-1) : isLooping || !isFailing ? crashes.at(-1) : undefined) ?? null;
-  const errors = [...(ended?.isCrash === true ? facts("crash-error") : []), ...facts("error")];
   const known = { uptimeSeconds, crashes: crashes.length, ended, log, error: null, hasLostData: false };
   const isNew = isDown && events.length === 0 && status.next === undefined;
   const isIntended = isNew || status.stop !== undefined || facts("paused").length > 0;
   if (isIntended || (!isDown && !isFailing && ended === null)) return { ...known, cause: null, remedy: null };
   const waiting = missingPeers(status, peers, facts);
   if (waiting !== undefined) return { ...known, ...waiting, ended: null };
-  const finding =
-    hostProblem(status, facts) ??
-    (ended === null ? undefined : endProblem(ended, status)) ??
-    loggedProblem(errors, status) ??
-    unknownProblem(ended, errors, status);
-  return { ...known, ...finding };
+  const shown = isDown || isFailing ? (hostProblem(status, facts) ?? wrongId(status)) : undefined;
+  if (shown !== undefined) return { ...known, ...shown };
+  // The errors of a running process outweigh those of an earlier one, whose fault may have been repaired.
+  const current = isDown ? undefined : loggedProblem(facts("error"), status);
+  if (current !== undefined) return { ...known, ...withDrift(current, status), ended: null };
+  const errors = errorsBefore(ended, facts);
+  const finding = endProblem(ended, status) ?? loggedProblem(errors, status) ?? unknownProblem(ended, errors, status);
+  if (isDown || isFailing) return { ...known, ...withDrift(finding, status) };
+  // A restart doesn't repair a lack of memory, or whatever has killed the process, but a later rollout can.
+  const canRecur = ended?.kind !== "status" || errors.some(isOutOfMemory);
+  const wasChanged = report.now - Number(facts("deployed")[0]) < (ended?.ageSeconds ?? 0);
+  return { ...known, ...finding, remedy: canRecur && !wasChanged ? finding.remedy : null };
+}
+
+const isOutOfMemory = (line: string): boolean => line.includes("OutOfMemoryError");
+
+/** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
+function errorsBefore(ended: RunEnd | null, facts: Facts): readonly string[] {
+  if (ended?.isCrash !== true) return facts("error");
+  const errors = [...facts("crash-error"), ...facts("error")];
+  return ended.how === "killed by SIGKILL" ? errors.filter(isOutOfMemory) : errors;
+}
+
+function wrongId({ record: { id }, service: { desired }, drifted = [] }: ServiceStatus): Finding | undefined {
+  const file = drifted.find((path) => path.endsWith("/myid"));
+  if (file === undefined || id === undefined || id === desired.id) return undefined;
+  return { cause: `${file} has the ID ${id}, not ${desired.id}`, remedy: "Run `mesosc apply` to correct it" };
+}
+
+/** Drift doesn't prove a cause, but the usual remedies assume the generated files. */
+function withDrift(finding: Finding, { drifted = [] }: ServiceStatus): Finding {
+  if (drifted.length === 0 || finding.cause === null) return finding;
+  const first = `Run \`mesosc apply\` to undo the changes to ${formatList(drifted)}`;
+  return { ...finding, remedy: finding.remedy === null ? first : `${first}. If that doesn't help: ${finding.remedy}` };
 }
 
 /** See `list_ends` in diagnose.sh. */
@@ -84,7 +111,7 @@ function hostProblem({ service, hasLoggedCorruption }: ServiceStatus, facts: Fac
   if (hasLoggedCorruption === true)
     return {
       cause: "it can't load its data",
-      remedy: "Check the disk",
+      remedy: "Check the disk before you replace the data",
       error: facts("crash-error")[0] ?? null,
       hasLostData: true,
     };
@@ -102,7 +129,8 @@ function missingPeers({ probe }: ServiceStatus, peers: readonly ServiceStatus[],
   const unreached = new Map(facts("unreached").map((line) => firstWords([line])));
   const missing = peers.filter(({ service }) => unreached.has(service.node.name));
   const { length: voters } = [...peers, undefined].filter((peer) => peer?.service.member.observer !== true);
-  if (probe.state !== "starting" || voters - missing.length >= majority(voters)) return undefined;
+  const canJoin = voters - missing.length >= majority(voters) && !missing.some((peer) => peer.probe.leads);
+  if (probe.state !== "starting" || canJoin) return undefined;
   const namesOf = (own: readonly ServiceStatus[]): string => formatList(own.map(({ service }) => service.node.name));
   const running = missing.filter((peer) => peer.probe.state === "working" || peer.probe.state === "starting");
   if (running.length === 0) return { cause: `it has no quorum without ${namesOf(missing)}`, remedy: null };
@@ -114,9 +142,9 @@ function missingPeers({ probe }: ServiceStatus, peers: readonly ServiceStatus[],
   };
 }
 
-function endProblem({ kind }: RunEnd, { service }: ServiceStatus): Finding | undefined {
-  if (kind === "stopped") return { cause: "it was stopped on its host, without `mesosc stop`", remedy: null };
-  if (kind !== "oom") return undefined;
+function endProblem(ended: RunEnd | null, { service }: ServiceStatus): Finding | undefined {
+  if (ended?.kind === "stopped") return { cause: "it was stopped on its host, without `mesosc stop`", remedy: null };
+  if (ended?.kind !== "oom") return undefined;
   const heap = service.member.role.target.java.length === 0 ? "" : ", or lower `jvm { heap }`";
   return {
     cause: "the host, or the service's control group, ran out of memory",
@@ -137,7 +165,8 @@ function unknownProblem(ended: RunEnd | null, [error]: readonly string[], { prob
   if (ended === null && probe.state === "closed") return { cause: null, remedy: null };
   const sentences = ["Read its log"];
   if (ended?.kind === "signal") sentences.push("`dmesg` shows whether the kernel has killed it");
-  if (ended === null && probe.state !== "down")
+  if (probe.state === "starting") sentences.push("It may be waiting for other services, so repair those first");
+  else if (ended === null && probe.state !== "down")
     sentences.push(`If it hangs, run \`mesosc restart ${service.desired.name} ${service.node.name}\``);
   return { error: error ?? null, cause: "unknown", remedy: sentences.join(". ") };
 }

@@ -47,9 +47,7 @@ export function inspectHosts(
   const services = desired
     .filter(({ node }) => appliesTo(node))
     .map((service) => withBackups(inspectService(service, files, hostName), cluster, hosts))
-    .map((status) => withCorruption(status, hosts))
-    .map((status) => withCertificates(status, hosts))
-    .map((status) => withStop(status, hosts));
+    .map((status) => withHostFacts(status, hosts.get(status.service.node.name)));
 
   const problems: Problem[] = [];
   for (const status of services) {
@@ -133,20 +131,17 @@ function withBackups(status: ServiceStatus, cluster: Cluster, hosts: CollectedHo
   return knownBackups(result) === undefined ? { ...result, notKnown: [...status.notKnown, "backups"] } : result;
 }
 
-function withCorruption(status: ServiceStatus, hosts: CollectedHosts["hosts"]): ServiceStatus {
-  const { node, desired, member } = status.service;
-  const isCorrupt = member.role.kind === "ensemble" && hosts.get(node.name)?.corrupt.has(desired.name) === true;
-  return isCorrupt ? { ...status, hasLoggedCorruption: true } : status;
-}
-
-function withCertificates(status: ServiceStatus, hosts: CollectedHosts["hosts"]): ServiceStatus {
-  const { service, probe } = status;
-  return { ...status, certificates: collectedCertificates(service, probe, hosts.get(service.node.name)?.chains) };
-}
-
-function withStop(status: ServiceStatus, hosts: CollectedHosts["hosts"]): ServiceStatus {
-  const { node, desired } = status.service;
-  return { ...status, stop: hosts.get(node.name)?.stops.get(desired.name) };
+function withHostFacts(status: ServiceStatus, host: CollectedHost | undefined): ServiceStatus {
+  const { desired, member } = status.service;
+  const marker = host?.stops.get(desired.name);
+  const [, time = null, by = null, reason = null] = /^(\S+Z) (\S+)(?: (.+))?/.exec(marker ?? "") ?? [];
+  return {
+    ...status,
+    hasLoggedCorruption: member.role.kind === "ensemble" && host?.corrupt.has(desired.name) === true,
+    certificates: collectedCertificates(status.service, status.probe, host?.chains),
+    stop: marker === undefined ? undefined : { by, time, reason },
+    drifted: host?.drifted.filter(({ service }) => service === desired.name).map(({ path }) => path),
+  };
 }
 
 function describeStop({ by, time, reason }: Stop): string {
@@ -162,7 +157,7 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost | string): Itera
     yield diagnose(serviceDown, node.span, { ...names, at: undefined, why: host });
     return;
   }
-  if (host.restoring.has(desired.name)) {
+  if (host.paused.get(desired.name)?.trim() === "restore") {
     const why = "an unfinished restore has stopped it; run the same `mesosc restore` again";
     yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
   } else if (status.stop !== undefined) {

@@ -32,9 +32,9 @@ export function diagnosisParagraphs(services: readonly ServiceStatus[], palette:
   });
 }
 
-function groupOf(status: ServiceStatus, { cause, ended, error }: Diagnosis): string {
+function groupOf(status: ServiceStatus, { cause, remedy, ended, error }: Diagnosis): string {
   const evidence = cause === "unknown" ? error?.replaceAll(/\d+/g, "") : "";
-  return [status.service.desired.name, isHealthy(status) === true, cause, ended?.how, evidence].join("\n");
+  return [status.service.desired.name, isHealthy(status) === true, cause, remedy, ended?.how, evidence].join("\n");
 }
 
 function detailsOf(diagnosis: Diagnosis, node: string): Readonly<Record<string, string | null>> {
@@ -66,15 +66,19 @@ export function repairAdvice(members: readonly ServiceStatus[]): readonly string
     const command = role.kind === "ensemble" ? "run `mesosc restore`" : "see `mesosc explain restore-masters`";
     return [`Too few members of ${role.name} have usable data for a quorum. If that can't be undone, ${command}.`];
   }
-  const isAllDown = members.length === role.members.length && !members.some(isHealthy);
+  const isAllDown = members.length === role.members.length && members.every((each) => isHealthy(each) === false);
   const restart =
     isAllDown && (role.kind === "ensemble" || role.kind === "masters") ? ` --set full_restart=${service}` : "";
   const resync = lost.map((each) => `${each.service.node.name}:${service}`).join(",");
-  const advice = [
-    `After a repair on the hosts, run \`mesosc start ${service}\`. After a change of the cluster file, run \`mesosc apply${restart}\`.`,
-    `If the data is lost, copy it from a healthy majority with \`mesosc apply --set resync=${resync}\`.`,
-  ];
-  return advice.slice(lost.length === failing.length ? 1 : 0, lost.length === 0 ? 1 : 2);
+  const advice: string[] = [];
+  if (lost.length < failing.length)
+    advice.push(
+      `After a repair on the hosts, run \`mesosc start ${service}\`. To deploy a change or correct drift, run \`mesosc apply${restart}\`.`,
+    );
+  // The line about corrupt data has this command already.
+  if (lost.some((each) => each.hasLoggedCorruption !== true))
+    advice.push(`If the data is lost, copy it from a healthy majority with \`mesosc apply --set resync=${resync}\`.`);
+  return advice;
 }
 
 export function printHistory(runs: readonly RecordedRun[], palette: Palette): string {

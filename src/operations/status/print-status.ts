@@ -208,8 +208,11 @@ function servicesWith(problems: readonly Problem[]): ReadonlySet<ServiceStatus> 
 
 /** Nodes with the same problem share a line. */
 function detailRows(open: readonly Problem[]): readonly (readonly string[])[] {
-  const described = open.map(({ diagnostic }) => {
-    const { label, message } = describe(diagnostic);
+  const described = open.map(({ status, diagnostic }) => {
+    // The remedy for a failed probe is a guess, which a known cause replaces.
+    const hasCause = status?.probe.state === "unknown" && (status.diagnosis?.cause ?? "unknown") !== "unknown";
+    const data = hasCause ? { ...(diagnostic.data as object), remedy: undefined } : diagnostic.data;
+    const { label, message } = describe({ ...diagnostic, data });
     const { source, start } = diagnostic.span;
     const { node, service } = diagnostic.data as Partial<DifferenceData>;
     const text = node === undefined ? message : (label ?? message);

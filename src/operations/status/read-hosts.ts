@@ -21,19 +21,18 @@ import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
 import { collectedDigests, driftedOn, uncomparedServices, type DriftedFile } from "./compare-files.ts";
 import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
 import { collectedChains, type CollectedChains } from "./presented-certificates.ts";
-import type { Stop } from "./status.ts";
 import { hasAllProcesses } from "../hosts/processes/stopped-daemons.ts";
 
 /** Facts about a host that aren't part of its record. */
 export interface CollectedHost {
   /** The target names of the daemons that are known not to be running. */
   readonly stopped: ReadonlySet<string>;
-  /** The services that an unfinished restore has stopped. */
-  readonly restoring: ReadonlySet<string>;
+  /** The kind of the unfinished run that has stopped a service, such as `restore`, by service. */
+  readonly paused: ReadonlyMap<string, string>;
   /** The services that are down, and have logged that their data is corrupt. */
   readonly corrupt: ReadonlySet<string>;
-  /** The services that are out of service. */
-  readonly stops: ReadonlyMap<string, Stop>;
+  /** The record of `mesosc stop`, by service. */
+  readonly stops: ReadonlyMap<string, string>;
   /** Why the start guard refuses to start a service, by service. */
   readonly refusals: ReadonlyMap<string, string>;
   /** Files that have changed since a service read them. */
@@ -101,9 +100,9 @@ export async function readHosts(
     const overridden = [...winning, ...drifted].map(({ service }) => service);
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
-      restoring: restoringServices(files),
+      paused: markersIn(files, ".paused"),
       corrupt: new Set(files.read("/mesosc/corrupt")?.split("\n")),
-      stops: stopsIn(files),
+      stops: markersIn(files, ".stopped"),
       refusals: guardRefusals(files),
       outdated: outdatedFiles(host),
       winning,
@@ -140,20 +139,10 @@ function addressOf(host: ImportedNode, files: NodeFiles, node: Node | undefined)
 
 const records = "/var/lib/mesosc";
 
-function stopsIn(files: NodeFiles): CollectedHost["stops"] {
-  const services = files.list(records).flatMap((name) => /^(.+)\.stopped$/.exec(name)?.[1] ?? []);
-  return new Map(
-    services.map((service) => {
-      const marker = files.read(`${records}/${service}.stopped`) ?? "";
-      const [, time = null, by = null, reason = null] = /^(\S+Z) (\S+)(?: (.+))?/.exec(marker) ?? [];
-      return [service, { by, time, reason }];
-    }),
-  );
-}
-
-function restoringServices(files: NodeFiles): ReadonlySet<string> {
-  const paused = files.list(records).flatMap((name) => /^(.+)\.paused$/.exec(name)?.[1] ?? []);
-  return new Set(paused.filter((service) => files.read(`${records}/${service}.paused`)?.trim() === "restore"));
+/** The contents of the records with this suffix, by service. */
+function markersIn(files: NodeFiles, suffix: string): ReadonlyMap<string, string> {
+  const names = files.list(records).filter((name) => name.endsWith(suffix));
+  return new Map(names.map((name) => [name.slice(0, -suffix.length), files.read(`${records}/${name}`) ?? ""]));
 }
 
 function guardRefusals(files: NodeFiles): CollectedHost["refusals"] {

@@ -4,8 +4,9 @@ import { groupBy } from "../../support/group-by.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { isObject, parseJson } from "../../support/json.ts";
 import { formatAgo } from "../backup/amounts.ts";
+import { queryWorkTree } from "../hosts/stores/work-tree.ts";
 import type { HostReport } from "./host-report.ts";
-import type { RecordedRun, Unfinished } from "./status.ts";
+import type { HistoryEntry, RecordedRun, Unfinished } from "./status.ts";
 
 /** As in the executor: after these times, a lock has expired, and a restart isn't resumed. */
 const [leaseSeconds, resumeSeconds] = [600, 6 * 24 * 3600];
@@ -13,16 +14,16 @@ const [leaseSeconds, resumeSeconds] = [600, 6 * 24 * 3600];
 type Reports = ReadonlyMap<string, HostReport>;
 
 /** Oldest first. Only some hosts may have recorded the end of a run. */
-export function runsIn(reports: Reports, cluster: string): readonly RecordedRun[] {
+export function historyIn(reports: Reports, cluster: string): readonly HistoryEntry[] {
   const lines = new Set([...reports.values()].flatMap((report) => report.after("history")));
-  const runs = new Map<string, RecordedRun>();
+  const runs = new Map<string, HistoryEntry>();
   for (const line of lines) {
     const [, owner, maintenance, id = "", result = "", json = ""] =
       /^1 (\S+?)(?:-[0-9a-f]{8})?(\.maintenance)? (\S+) (\w+) (.*)$/.exec(line) ?? [];
     const fields = parseJson(json);
     if (owner !== cluster || !isObject(fields) || (result === "started" && runs.has(id))) continue;
     const text = (name: string): string => (typeof fields[name] === "string" ? fields[name] : "");
-    runs.set(id, {
+    const run = {
       time: formatInstant(1000 * (Number(fields["time"]) || 0)),
       by: text("by"),
       commit: text("commit") || null,
@@ -30,9 +31,27 @@ export function runsIn(reports: Reports, cluster: string): readonly RecordedRun[
       result,
       changes: text("changes").split("\t").filter(Boolean),
       steps: text("steps"),
-    });
+    };
+    runs.set(id, { run, number: Number(fields["number"]), goal: text("goal"), wasCommitted: !text("uncommitted") });
   }
-  return [...runs.values()].toSorted((left, right) => left.time.localeCompare(right.time));
+  return [...runs.values()].toSorted((left, right) => left.run.time.localeCompare(right.run.time));
+}
+
+export function lastChangeIn(history: readonly HistoryEntry[]): HistoryEntry | undefined {
+  const changes = history.filter(({ run }) => !run.isMaintenance && run.result !== "undone");
+  return changes.toSorted((left, right) => left.number - right.number).at(-1);
+}
+
+/** Only on evidence: `seen` from the state file, or else a complete Git history. A pipeline needn't commit its state file. */
+export function isStale(directory: string, seen: string | undefined, last: HistoryEntry): boolean {
+  const commit = /^[0-9a-f]+$/.exec(last.run.commit ?? "")?.[0];
+  const hasCommit =
+    commit !== undefined && queryWorkTree(directory, ["rev-list", "--count", `HEAD..${commit}`]) === "0\n";
+  if (hasCommit && last.wasCommitted) return false;
+  // The rest of a goal depends on the checkout's key.
+  if (seen !== undefined) return seen.split(".")[0] !== last.goal.split(".")[0];
+  if (commit === undefined || hasCommit) return false;
+  return queryWorkTree(directory, ["rev-parse", "--is-shallow-repository"]) === "false\n";
 }
 
 export function unfinishedIn(reports: Reports, runs: readonly RecordedRun[], now: number): readonly Unfinished[] {

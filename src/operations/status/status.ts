@@ -24,6 +24,8 @@ export interface ServiceStatus {
   readonly backups?: BackupListing | UnknownListing | undefined;
   /** Set for a ZooKeeper server that is down, and has logged that its data is corrupt. */
   readonly hasLoggedCorruption?: boolean;
+  /** The files that differ from the last rollout. */
+  readonly drifted?: readonly string[] | undefined;
   /** One entry for each TLS port. */
   readonly certificates?: readonly PresentedCertificate[];
   readonly tlsDifference?: TlsDifference | undefined;
@@ -44,6 +46,7 @@ export interface Diagnosis {
   readonly error: string | null;
   /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if mesosc has stopped it or never started it. */
   readonly cause: string | null;
+  /** Null if there is nothing to do on this host, or the fault has been repaired. */
   readonly remedy: string | null;
   /** Whether its data is known to be missing or unreadable. */
   readonly hasLostData: boolean;
@@ -74,6 +77,16 @@ export interface RecordedRun {
   /** The changed settings, with one item for each service. mesosc 0.6 didn't record them. */
   readonly changes: readonly string[];
   readonly steps: string;
+}
+
+/** With the fields that show whether a checkout includes the run. */
+export interface HistoryEntry {
+  readonly run: RecordedRun;
+  /** Orders the rollouts, because the controllers' clocks can differ. */
+  readonly number: number;
+  /** The digest of the configuration, which the state file has as `seen`. */
+  readonly goal: string;
+  readonly wasCommitted: boolean;
 }
 
 export interface Unfinished {
@@ -109,6 +122,7 @@ export interface ClusterStatus {
   /** With `--ssh`: why a reachable host has no diagnoses and no runs, by node. */
   readonly unreported?: ReadonlyMap<string, string>;
   readonly unfinished?: readonly Unfinished[];
+  readonly lastChange?: HistoryEntry | undefined;
   /** With `--history`; oldest first. */
   readonly history?: readonly RecordedRun[] | undefined;
 }

@@ -1,13 +1,13 @@
 // `mesosc status`: checks the running services for health problems and drift from the cluster file.
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Option } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
+import { readState, updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
 import { allowProblems, type AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
@@ -19,6 +19,9 @@ import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/status/print-status.ts";
 import { withStatus } from "../../../operations/status/save-status.ts";
+import { formatTime, isStale } from "../../../operations/status/runs.ts";
+import { readLineFields } from "../../../compiler/record/readers.generated.ts";
+import { tryTo } from "../../../support/try-to.ts";
 import { statusJson } from "../../../operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/status/status.ts";
 import { statusMetrics, withCounters } from "../../../operations/status/monitoring/status-metrics.ts";
@@ -130,16 +133,9 @@ const conflicts = [
 ] as const;
 
 function rejectConflicts(flags: Flags): void {
-  const isGiven = {
-    "--watch": flags["watch"] === true,
-    "--from": "from" in flags,
-    "--ssh": flags["ssh"] === true,
-    "--save": "save" in flags,
-    "--format json": single(flags, "format") === "json",
-    "--format prometheus": single(flags, "format") === "prometheus",
-  };
+  const isGiven = (flag: string): boolean => flag === `--format ${single(flags, "format")}` || flag.slice(2) in flags;
   for (const [first, second] of conflicts) {
-    if (isGiven[first] && isGiven[second])
+    if (isGiven(first) && isGiven(second))
       throw new UsageError(`${first} and ${second} can't be used together`, "remove one of them");
   }
 }
@@ -153,6 +149,7 @@ function report(
   scope: "cluster" | "nodes",
 ): ExitCode {
   const { results, messages } = shell;
+  messages.write(printStaleness(found, shell, dirname(file)));
   if (scope === "cluster") messages.write(printText(unused, messages.palette));
   if (single(flags, "format") === "json") {
     results.write(`${JSON.stringify(statusJson(found), undefined, 2)}\n`);
@@ -170,6 +167,19 @@ function report(
   messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
   if (output !== undefined) save(shell, output, file, found);
   return openProblems(found).every(isAdvisory) ? 0 : 1;
+}
+
+/** A stale checkout is the likely cause of any problem that follows. */
+function printStaleness(found: ClusterStatus, shell: Shell, directory: string): string {
+  if (found.lastChange === undefined) return "";
+  const lines = tryTo(() => readState(locationOf(shell, join(directory, defaultOutputDirectory)))) ?? [];
+  const own = lines.filter(({ cluster }) => cluster === found.cluster.name);
+  const seen = own.map(({ text }) => readLineFields(JSON.parse(text), "").seen).find(Boolean);
+  if (openProblems(found).every(isAdvisory) || !isStale(resolve(shell.folder, directory), seen, found.lastChange))
+    return "";
+  const { by, time } = found.lastChange.run;
+  const advice = "Update the cluster file and the state file, for example with `git pull`.";
+  return `This checkout is stale: it lacks the last change (${visible(by)}, ${formatTime(time)}). ${advice}\n\n`;
 }
 
 function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analysis, messages: Stream): void {

@@ -1,4 +1,5 @@
 # Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/host-report.ts reads the lines.
+#: environment leader_ports
 #: reads data peers port records
 #: sets service work
 
@@ -20,6 +21,7 @@ describe_host() {
 #   uptime SECONDS
 #   ended TIME HOW       for its last runs, oldest first; see `list_ends`
 #   crash-error LINE     the first errors of the last run that has crashed
+#   deployed TIME        of the last rollout that has changed its files
 #   log COMMAND
 #
 # For an unhealthy service, it adds `data` and `intruder` as in probe.sh, and:
@@ -36,6 +38,7 @@ diagnose() {
   [[ $now != "running "?* ]] || report_fact uptime "$(uptime_of "${now#* }")"
   report_each ended <<<"$ends"
   [ -z "$crash" ] || log_of_run "$crash" | errors_in 0 | report_each crash-error
+  stat -c %Z "$records/$service.tar" 2>/dev/null | report_each deployed
   report_fact log "$(log_command)"
   [ "$2" = unhealthy ] || return 0
   [ ! -e "$records/$service.paused" ] || report_fact paused yes
@@ -90,14 +93,16 @@ ends_in_log() {
 
 # The last messages of the current run, or of the run that crashed at the time $1.
 log_of_run() {
-  local log
+  local log skips=${1-} boundary=' ended with status [0-9]+$'
   if has_journal; then
     timeout 20 journalctl --no-pager --quiet --output=cat --unit="$service" --reverse --lines=300 ${1:+"--until=@$(($1 + 1))"} |
       awk -v is_done=$(($# == 0)) '/process exited, code=/ { is_done = 1 } is_done && /^Start(ed|ing) / { exit } { print }'
   else
+    # Upstart marks no ends in the log, so its runs are separated by the first message of zkServer.sh or Mesos.
+    if has_job; then boundary='^Using config: |main.cpp:[0-9]+. Build: ' && is_running || skips=""; fi
     for log in $(log_files); do [ ! -s "$log" ] || tail -c 20000000 "$log"; done | tac |
-      awk -v skips="$(! has_job && echo "${1-}")" '
-        / ended with status [0-9]+$/ { if (!skips) exit; if ($NF != 143) skips = ""; next }
+      awk -v skips="$skips" -v boundary="$boundary" '
+        $0 ~ boundary { if (!skips) exit; if ($NF != 143) skips = ""; next }
         !skips { print; if (++count == 300) exit }'
   fi | tac
 }
@@ -109,9 +114,18 @@ report_surroundings() {
   report_data
   each_part report_disk "$(data_directories)" "$(data_directories)"
   while read -r node host peer_port; do
-    { [ -z "$node" ] || [ "$(connection "$host" "$peer_port")" = accepted ] || report_fact unreached "$node" "$peer_port"; } </dev/null &
+    [ -z "$node" ] || report_unreached "$node" "$host" "$peer_port" </dev/null &
   done <<<"${peers-}"
   wait
+}
+
+# $leader_ports has a line for each server: its host, and a port that refuses connections unless that server is the leader.
+report_unreached() {
+  local other
+  other=$(awk -v host="$2" '$1 == host { print $2; exit }' <<<"${leader_ports-}")
+  if [ "$(connection "$2" "$3")" != accepted ]; then report_fact unreached "$1" "$3"
+  elif [ -n "$other" ] && [ "$(connection "$2" "$other")" = unknown ]; then report_fact unreached "$1" "$other"
+  fi
 }
 
 # A file system without inodes reports 0 for their total too.

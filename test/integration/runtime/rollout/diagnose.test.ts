@@ -37,6 +37,25 @@ echo '${syslog}' >/var/log/syslog; echo 'Failed to load unknown flag' >/var/log/
     );
   });
 
+  test.each([
+    ["start/post-stop", "third"],
+    ["start/running, process 1", "second"],
+  ])("separates the runs in the log of an upstart job that is %s", async (state, crashed) => {
+    const steps = `${stub("initctl", `echo a ${state}`)}; mkdir -p /etc/init /var/log/upstart; touch /etc/init/a.conf
+echo 'Dec 29 11:00:00 m1 init: a main process (79) terminated with status 1' >/var/log/syslog
+printf 'Using config: zoo.cfg\\nERROR %s\\n' first second third >/var/log/upstart/a.log; ${diagnose} | grep ERROR`;
+    expect(await printedBy(steps)).toBe(`crash-error ERROR ${crashed}\nerror ERROR third`);
+  });
+
+  test.each([
+    ["echo Connection refused", ""],
+    ["exit 124", "report a unreached z2 2888"],
+  ])("reports a leader's port only if it drops connections: %s", async (result, expected) => {
+    const timeout = stub("timeout", `case $* in *3888) echo accepted ;; *) ${result} ;; esac`);
+    const call = "service=a leader_ports='127.0.0.2 2888' bash /node.sh report_unreached z2 127.0.0.2 3888";
+    expect(await printedBy(`${timeout}; ${call}`)).toBe(expected);
+  });
+
   test("dates the kernel's OOM kills by its own clock", async () => {
     const dmesg = 'echo "[$(cut -d " " -f 1 /proc/uptime)] Out of memory: Killed process 7 (java) total-vm:1kB"';
     const output = await printedBy(`${stub("dmesg", dmesg)}; bash /node.sh describe_host | cut -d ' ' -f 2`);

@@ -10,6 +10,8 @@ import { printStatus } from "../../../../src/operations/status/print-status.ts";
 import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
+import type { ServiceStatus } from "../../../../src/operations/status/status.ts";
+import type { ServiceRecord } from "../../../../src/compiler/record/record.ts";
 import schema from "../../../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { analysisOf } from "../../../helpers/analyze.ts";
 
@@ -26,13 +28,24 @@ const waiting = (...peers: readonly string[]): Host => [
 const crashed = (error: string, how = "status 1"): Host => ["down", ended(20, how), fact(`crash-error ${error}`)];
 const withoutData: Host = ["down", ended(20, "status 1"), fact("data lost /var/lib/zookeeper/version-2")];
 
-async function statusOf(...hosts: readonly Host[]) {
+const statusOf = (...hosts: readonly Host[]) => statusWith(() => ({}), hosts);
+
+/** `inFiles` returns what the files of z1 add to its status. */
+async function statusWith(inFiles: (desired: ServiceRecord) => Partial<ServiceStatus>, hosts: readonly Host[]) {
   const cluster =
     analysisOf("cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*").checked ??
     expect.unreachable();
   const services = servicesOf(cluster).map((service, index) => {
     const probe = { ...emptyProbeResult, state: hosts[index]?.[0] ?? "working", leads: index === 2 };
-    return { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
+    return {
+      service,
+      probe,
+      record: service.desired,
+      notKnown: [],
+      changes: [],
+      next: [],
+      ...(index === 0 && inFiles(service.desired)),
+    };
   });
   const run: Sessions["run"] = ({ name }) => {
     const [, ...lines] = hosts[Number(name.slice(1)) - 1] ?? healthy;
@@ -69,6 +82,7 @@ test.each<[string, Host, string]>([
   ["a missing mount", ["down", fact("data unmounted /data")], "Mount /data"],
   ["a taken port", ["down", fact("intruder port 2181 is held by PID 7 (nc)")], "held by PID 7 (nc)"],
   ["a missing Java", crashed("zkServer.sh: line 193: /usr/bin/java: No such file or directory"), "Java"],
+  ["a missing library", crashed("java.lang.NoClassDefFoundError: org/apache/jute/Record"), "Reinstall"],
   ["a manual stop", ["down", ended(900, "status 1"), ended(60, "stopped")], "1m ago, stopped\n"],
   ["an unknown error", crashed("ERROR something new"), "error   ERROR something new\n  cause   unknown"],
   ["a power failure", ["down", ended(900, "started")], "nothing has recorded its end"],
@@ -97,6 +111,65 @@ test("shows the uptime and the recent crashes of healthy services", async () => 
     /up 30s +in sync[^]*zookeeper on z1, healthy again:\n {2}ended {3}40s ago[^]*; 1 recently crashed\n/,
   );
   expect(status.problems).toEqual([]);
+});
+
+test("blames the network if only the leader is unreachable", async () => {
+  expect((await statusOf(["starting", fact("unreached z3 2888")])).text).toContain("can't connect to port 2888 of z3");
+});
+
+test("names a wrong `myid`, unless the cluster file has changed the ID", async () => {
+  const host = crashed("ERROR QuorumCnxManager: Exception while listening to address /10.0.0.2:3888");
+  const textWith = async (...drifted: string[]): Promise<string> =>
+    (await statusWith((desired) => ({ record: { ...desired, id: 2 }, drifted }), [host])).text;
+  expect(await textWith("/etc/myid")).toMatch(/cause +\/etc\/myid has the ID 2, not 1\n +remedy +Run `mesosc apply`/);
+  expect(await textWith()).not.toContain("has the ID");
+});
+
+test.each<Host>([crashed("Unrecognized VM option 'X'"), ["down", ended(5, "stopped")]])(
+  "advises correcting drift first: %#",
+  async (...host) => {
+    const { text } = await statusWith(() => ({ drifted: ["/etc/a"] }), [host]);
+    expect(text).toContain("remedy  Run `mesosc apply` to undo the changes to /etc/a.");
+  },
+);
+
+test("prefers the error of the running process to an earlier crash", async () => {
+  const [, ...earlier] = crashed("chown: Read-only file system");
+  const { text } = await statusOf(["unknown", fact("uptime 15"), ...earlier, fact("error Too many open files")]);
+  expect(text).toContain("limit of open files");
+  expect(text).not.toMatch(/read-only|ended/i);
+});
+
+test.each<[string, Host]>([
+  ["a routine message", ["starting", fact("error ERROR Unexpected exception in LearnerHandler: ")]],
+  ["an error before a SIGKILL", crashed("WARN Too many connections from /10.0.0.9 - max is 60", "signal KILL")],
+])("doesn't take %s for the cause", async (_, host) => {
+  const { text } = await statusOf(host);
+  expect(text).toContain("cause   unknown");
+  expect(text).not.toContain("mesosc restart");
+});
+
+test("has only one remedy for a frozen server, and for corrupt data", async () => {
+  const probe = { ...emptyProbeResult, state: "unknown", remedy: "raise `--timeout`" } as const;
+  const { text } = await statusWith(() => ({ probe }), [["unknown", fact("suspended 7")]]);
+  expect(text).toContain("kill -CONT 7");
+  expect(text).not.toContain("--timeout");
+  const corrupt = await statusWith(() => ({ hasLoggedCorruption: true }), [crashed("CRC check failed")]);
+  expect(corrupt.text).not.toContain("If the data is lost");
+});
+
+test("advises no full restart while servers may be healthy", async () => {
+  expect((await statusOf(outOfMemory, ["unknown"], ["unknown"])).text).not.toContain("full_restart");
+});
+
+test.each<[string, Host, number, boolean]>([
+  ["a failed start", crashed("Unrecognized VM option 'X'"), 900, false],
+  ["a full heap", outOfMemory, 900, true],
+  ["a full heap before the last rollout", outOfMemory, 10, false],
+])("keeps the remedy for %s only if it can recur", async (_, [, ...lines], secondsAgo, hasRemedy) => {
+  const { text } = await statusOf(["working", ...lines, fact(`deployed ${now - secondsAgo}`)]);
+  expect(text).toMatch(/healthy again[^]*cause/);
+  expect(text.includes("remedy")).toBe(hasRemedy);
 });
 
 test("leaves a service that a rollout has paused to that rollout", async () => {
@@ -141,4 +214,12 @@ test("merges the hosts' histories, without those of other clusters", async () =>
   expect(printHistory(status.history ?? [], plain)).toMatch(
     /^TIME .*\n.* ann@pc +- +finished +a step\n.* 41c9e07 +finished +zookeeper on z\[1\.\.3]: tickTime 2000 → 3000\n +backup on z1: keep 2 → 4\n\n$/,
   );
+});
+
+test("finds the last change by its number, whatever the controllers' clocks", async () => {
+  const { status } = await statusOf(
+    ["working", run("c", "a", "finished", 5, { number: 1 }), run("c.maintenance", "m", "finished", 1, { number: 3 })],
+    ["working", run("c", "b", "finished", 60, { number: 2, goal: "new" })],
+  );
+  expect(status.lastChange?.goal).toBe("new");
 });
