@@ -99,6 +99,16 @@ ensemble main on zk* { jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1",
     await untilModes(lab, all, ["leader", "follower", "follower"]);
   });
 
+  it("names the error of the last crash, and a remedy that works", async () => {
+    const edit = "echo JVMFLAGS=-XX:+Gone >>/etc/zookeeper/conf/environment; service zookeeper restart";
+    await nodes.zk1.run("sh", "-c", `${edit}; until grep -q 'status 1$' /var/log/zookeeper.log; do sleep 1; done`);
+    expect(await mesosc("status --ssh", false)).toMatch(
+      /Unrecognized VM option 'Gone'\n.*\n +remedy +Run `mesosc apply`/,
+    );
+    await mesosc("apply --yes");
+    expect(await mesosc("status --ssh")).not.toContain("remedy");
+  });
+
   it("refuses an init system that the hosts don't run", async () => {
     write("maxClientCnxns = 99", "systemd");
     expect(await mesosc("apply --dry-run", false)).toContain("the host runs sysvinit, not systemd");

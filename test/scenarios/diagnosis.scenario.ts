@@ -5,6 +5,7 @@ import { assert } from "vitest";
 import { ownMemoryGroup } from "../helpers/cgroups.ts";
 import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
+import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile } from "./harness/cluster-files.ts";
 import { isListening, shell, waitFor, within } from "./harness/hosts.ts";
@@ -26,7 +27,7 @@ async function statusWith({ checkout }: Scenario, expected: RegExp): Promise<str
 /** Runs the first command in the status that starts with these words. */
 async function follow(run: Scenario, status: string, words: string): Promise<void> {
   const [command] = new RegExp(`${words}[^\`]*`).exec(status) ?? assert.fail(`no \`${words}\` in:\n${status}`);
-  const consents = words === "mesosc apply" ? "--allow downtime" : "";
+  const consents = words.startsWith("mesosc apply") ? "--allow downtime" : "";
   const { exit, output } = await run.checkout.run(`${command} --yes ${consents} ${ssh}`);
   // The init system may have started the service meanwhile.
   assert.isTrue(exit === 0 || output.includes("have changed since the plan"), output);
@@ -50,17 +51,25 @@ scenario(
     const larger = baseline.replace("64MB", "256MB");
     // The servers can recover and crash again at any time, so a rolling restart might be refused.
     assertSucceeded(await run.checkout.rollOut(larger, "--set full_restart=zookeeper"));
-    await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/);
+    assert.notInclude(await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/), "remedy");
 
     await overload(run, "session");
-    // A server only fails when it reads the transaction, from the leader or from a log that no snapshot covers.
-    await Promise.all(run.servers.map((host) => shell(host, "systemctl restart zookeeper")));
-    const limited = await statusWith(run, /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*full_restart/);
+    // Only the leader logs the transaction. The next leader repeats it when the session expires, which ends the quorum.
+    const logsError = async (host: Node): Promise<boolean> =>
+      (await shell(host, "journalctl -u zookeeper | grep -c 'Unable to load database' || true")) !== "0";
+    await waitFor("two servers that can't load their data", async () => {
+      const failed = await Promise.all(run.servers.map(logsError));
+      return failed.filter(Boolean).length >= 2;
+    });
+    const limited = await statusWith(
+      run,
+      /Unreasonable length[^]*remedy.*jute\.maxbuffer[^]*`mesosc apply --set full_restart/,
+    );
     const { output } = await run.checkout.run(`mesosc restore ${ssh}`);
     assert.include(output, "A restore can't help");
     assert.notInclude(output, ", damaged");
     run.checkout.write("prod.mesos", larger.replace("backup {", "jute.maxbuffer = 6MB  backup {"));
-    await follow(run, limited, "mesosc apply");
+    await follow(run, limited, "mesosc apply --set");
     const history = await run.checkout.run(`mesosc status --history ${ssh}`);
     assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
   },
@@ -107,7 +116,6 @@ const outages: readonly (readonly [cause: string, shown: RegExp, repair: string]
     /port 2181 is held by PID \d+ \(python3\)\n.*Stop that process/,
     "systemctl stop other",
   ],
-  ["pkill -STOP java", /a signal has suspended its process\n.*kill -CONT \d+/, "pkill -CONT java"],
   [restarted(`mv ${java} /java`), /status 127.*\n.*java: No such file.*\n.*cause .*Java/, `mv /java ${java}`],
   [
     restarted(`cp -a /var/lib/zookeeper /data; mount -t tmpfs -o size=1m full /var/lib/zookeeper; chown zookeeper /var/lib/zookeeper
@@ -130,6 +138,38 @@ scenario("a server has a taken port, no Java, a full disk, and then no network",
     await follow(run, status, "mesosc start");
   }
 });
+
+scenario("the leader freezes, its port is blocked, and a server gets a wrong myid", { baseline }, async (run) => {
+  const leader = await leaderOf(run.lab, run.servers);
+  await shell(leader, "systemctl kill --signal=STOP zookeeper");
+  const frozen = await statusWith(run, /a signal has suspended its process/);
+  await shell(leader, /kill -CONT \d+/.exec(frozen)?.[0] ?? "false");
+  await untilServing(run, run.servers);
+
+  const block = "nft 'table inet cut { chain input { type filter hook input priority 0; tcp dport 2888 drop; }; }'";
+  for (const host of run.servers) await shell(host, block);
+  await statusWith(run, /(the network: it can't connect to port 2888[^]*){3}/);
+  for (const host of run.servers) await shell(host, "nft delete table inet cut");
+  await untilServing(run, run.servers);
+
+  await shell(run.hosts.z1, restarted("echo 2 >/etc/zookeeper/conf/myid"));
+  await follow(run, await statusWith(run, /myid has the ID 2, not 1/), "mesosc apply");
+});
+
+scenario(
+  "a SysV script under systemd loses its server and its supervisor",
+  { baseline: baseline.replace("os = debian12", "os = debian12  init = sysv") },
+  async (run) => {
+    const { z1 } = run.hosts;
+    await shell(z1, "kill -KILL $(cut -d ' ' -f 1 /run/zookeeper.pid /run/zookeeper.program)");
+    await statusWith(run, /1 down[^]*cause +unknown[^]*tail -n 200/);
+    assert.equal(await shell(z1, "systemctl is-active zookeeper"), "active");
+    assert.equal((await z1.run("/etc/init.d/zookeeper", "status")).status, 1);
+    // The init functions only pass a command on to systemd if its parent isn't PID 1.
+    await shell(z1, "/etc/init.d/zookeeper start; true");
+    await untilServing(run, run.servers);
+  },
+);
 
 scenario("a server loses its disk, and runs are left unfinished", { baseline }, async (run) => {
   const { checkout, hosts } = run;

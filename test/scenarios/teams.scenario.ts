@@ -40,6 +40,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   assertSucceeded(await alice.run(`${apply} && ${commit}`, { container: "laptop" }));
   for (const script of [apply, `mesosc compile --format ansible && ${playbook}`])
     await assertReports(bob, script, /stale.*@laptop,.*commit.*zookeeper-backup/s);
+  await assertReports(bob, `mesosc status --ssh ${ssh}`, /^This checkout is stale.*@laptop,/);
   assertSucceeded(await bob.run(`git diff --exit-code && git pull -q ../operator && ${apply}`));
 
   for (const [index, release] of releases.entries()) {
@@ -52,7 +53,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   assert.include(await shell(hosts.z1, "ls /etc/mesosc"), "zookeeper-backup.sh");
 
   await shell(hosts.z1, "rm /etc/mesosc/zookeeper-guard.sh");
-  await assertReports(bob, `mesosc status --ssh ${ssh}`, /zookeeper-guard\.sh is missing.*1 of 3/s);
+  await assertReports(bob, `mesosc status --ssh ${ssh}`, /^z.*zookeeper-guard\.sh is missing.*1 of 3/s);
   await assertUntouched(servers, before);
   assertNoOutage(run);
 });
