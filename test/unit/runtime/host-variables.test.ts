@@ -82,7 +82,9 @@ test("the declarations match the code", () => {
 test("a caller supplies each variable from the environment", () => {
   const executor = [...sourcesIn("executor", ".py").values()].filter((text) => /\bCommand\b|\.probe\(/.test(text));
   const listing = readFileSync(join(import.meta.dirname, "../../../src/surfaces/cli/commands/backups.ts"), "utf8");
+  const status = readFileSync(join(import.meta.dirname, "../../../src/operations/ssh/host-reports.ts"), "utf8");
   const isSupplied = ({ file, name }: Declaration): boolean => {
+    if (file === "rollout/diagnose.sh") return status.includes(` ${name}=`);
     const callers = file.startsWith("backup/") ? [sources.get("rollout/backup.sh") ?? "", listing] : executor;
     return callers.some((text) => new RegExp(`"${name}"(:|\\] =) |\\b${name}=`).test(text));
   };

@@ -125,13 +125,13 @@ test("names a wrong `myid`, unless the cluster file has changed the ID", async (
   expect(await textWith()).not.toContain("has the ID");
 });
 
-test.each<Host>([crashed("Unrecognized VM option 'X'"), ["down", ended(5, "stopped")]])(
-  "advises correcting drift first: %#",
-  async (...host) => {
-    const { text } = await statusWith(() => ({ drifted: ["/etc/a"] }), [host]);
-    expect(text).toContain("remedy  Run `mesosc apply` to undo the changes to /etc/a.");
-  },
-);
+test.each<[string, Host]>([
+  ["a crash", crashed("Unrecognized VM option 'X'")],
+  ["a stop", ["down", ended(5, "stopped")]],
+])("advises correcting drift first after %s", async (_, host) => {
+  const { text } = await statusWith(() => ({ drifted: ["/etc/a"] }), [host]);
+  expect(text).toContain("remedy  Run `mesosc apply` to undo the changes to /etc/a.");
+});
 
 test("prefers the error of the running process to an earlier crash", async () => {
   const [, ...earlier] = crashed("chown: Read-only file system");
