@@ -45,10 +45,10 @@ async function expectNoFailures(title: string, request: object): Promise<void> {
 }
 
 /** As one test, CI's sample can exceed the timeout on a busy machine. In larger ones, `-t` can select a change. */
-const batches =
+const batches: readonly (readonly [string, typeof typicalRollouts])[] =
   scale === 1
-    ? [1, 2, 3].map((part) => [`part ${part}`, typicalRollouts.filter((_, index) => index % 3 === part - 1)] as const)
-    : typicalRollouts.map((change) => [change.name, [change]] as const);
+    ? [1, 2, 3].map((part) => [`part ${part}`, typicalRollouts.filter((_, index) => index % 3 === part - 1)])
+    : typicalRollouts.map((change) => [change.name, [change]]);
 
 // The largest runs take longer than any timeout.
 describe.skipIf(lacks("python3"))("the executor", scale > 1 ? { timeout: 0 } : {}, () => {
