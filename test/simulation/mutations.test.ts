@@ -17,6 +17,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "backup_is_kept": "backup replaced",
         "checkpoint": "false success",
         "consent": "no consent",
+        "current_data_remains": "foreign data, endless downtime, false success, unrecovered write",
         "data_is_in_place": "lost write",
         "dead_agents": "blamed",
         "departed_masters": "readmitted",

@@ -132,6 +132,13 @@ export const regressions: readonly Regression[] = [
       "servers: 1 stay, 2 join, 0 leave / plan / leader 0 / j1 serves-foreign-data after the change on j2 in the start of zookeeper / revert",
     ],
   },
+  // The servers with the ensemble's data were removed, and one with foreign data remained.
+  {
+    fix: "foreign_stayer",
+    scenarios: [
+      "servers: 1 stay, 2 join, 0 leave / resync with apply / leader 13 / s1 serves-foreign-data before the release on s1 / revert",
+    ],
+  },
   // A step began that needed the vote of a damaged member.
   {
     fix: "damaged_voter",

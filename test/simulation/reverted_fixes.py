@@ -77,6 +77,7 @@ FIXES: dict[str, Disable] = {
     "expired_peers": _edited(gate.host_can_rejoin, "expired if is_new", "[] if is_new"),
     "interrupted_host_in_revert": returning(Survey, "_require_interrupted_hosts"),
     "foreign_leaver": _edited(gate._is_expendable, " or is_outsider", ""),
+    "foreign_stayer": _edited(gate.current_data_remains, "wrong.issuperset(staying)"),
     "damaged_voter": _all_of(
         _edited(gate.membership_change_reaches_all, "absent and step.changes_membership and ends_downtime"),
         _edited(gate.downtime_will_end, "set(turn.upcoming).intersection(turn.damaged)"),

@@ -299,6 +299,20 @@ def _awaiting_sources(turn: Turn) -> list[str]:
     return []
 
 
+def current_data_remains(turn: Turn) -> str | None:
+    """The voters that stay can agree with each other, and still have the wrong data."""
+    order = DataOrder(turn.owner, turn.group, turn.reports)
+    staying = [host for host in turn.group.voters if host not in turn.joining]
+    wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
+    serving = turn.healthy(order.hosts("current"))
+    if not turn.step.kind.shrinks or not serving or not staying or not wrong.issuperset(staying):
+        return None
+    return (
+        f"{turn.step.service} on {listed(serving)} serves the current data, but only the different data on "
+        f"{listed(staying)} would remain. {turn.present.advice(turn.group)}"
+    )
+
+
 def membership_change_reaches_all(turn: Turn) -> str | None:
     """Members that miss a change of the voters could form a quorum of their own."""
     step = turn.step
@@ -461,6 +475,7 @@ RULES: list[Callable[[Turn], str | None]] = [
     port_is_owned,
     data_is_in_place,
     members_share_one_history,
+    current_data_remains,
     no_empty_majority,
     quorum_remains,
     downtime_will_end,

@@ -84,6 +84,7 @@ class Batch:
     def probe(self, host: Host) -> Report:
         is_own_turn = host.name in self.hosts
         rejoin = is_own_turn and self.step.connects_to_peers
+        is_leaving = is_own_turn and self.step.kind.shrinks
         # For the step that removes leftovers, any of them shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
         report = host.probe(
@@ -92,11 +93,11 @@ class Batch:
             # A new member has no deployed files that show how it connects in this phase.
             self.step.files if rejoin and self.step.kind.grows else "",
             rejoin=rejoin,
+            retained=is_leaving and bool(self.group.voters),
             **self.identity_variables(host.name),
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
-        is_discarded = host.name in self.joining or (is_own_turn and self.step.kind.shrinks)
-        return replace(report, position=None) if is_discarded else report
+        return replace(report, position=None) if is_leaving or host.name in self.joining else report
 
     def facts(self, host: str, own: Report | None = None) -> Turn:
         """`own` is a probe of the host that is newer than those of the calls."""
