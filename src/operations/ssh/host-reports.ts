@@ -54,11 +54,10 @@ export async function explainStatus(
     return report === undefined ? each : { ...each, diagnosis: diagnosisOf(each, peers, report) };
   });
   const entries = historyIn(reports, cluster.name);
-  const runs = entries.map(({ run }) => run);
   // A few hosts may have missed the last change.
   const lastChange = reports.size > cluster.nodes.length / 2 ? lastChangeIn(entries) : undefined;
-  const history = request.hasHistory ? runs : undefined;
-  const unfinished = unfinishedIn(reports, runs, Date.now());
+  const history = request.hasHistory ? entries.map(({ run }) => run) : undefined;
+  const unfinished = unfinishedIn(reports, entries, Date.now());
   return { ...withServices(status, explained), unreported, unfinished, lastChange, history };
 }
 

@@ -6,7 +6,7 @@ import { isObject, parseJson } from "../../support/json.ts";
 import { formatAgo } from "../backup/amounts.ts";
 import { queryWorkTree } from "../hosts/stores/work-tree.ts";
 import type { HostReport } from "./host-report.ts";
-import type { HistoryEntry, RecordedRun, Unfinished } from "./status.ts";
+import type { HistoryEntry, Unfinished } from "./status.ts";
 
 /** As in the executor: after these times, a lock has expired, and a restart isn't resumed. */
 const [leaseSeconds, resumeSeconds] = [600, 6 * 24 * 3600];
@@ -32,7 +32,8 @@ export function historyIn(reports: Reports, cluster: string): readonly HistoryEn
       changes: text("changes").split("\t").filter(Boolean),
       steps: text("steps"),
     };
-    runs.set(id, { run, number: Number(fields["number"]), goal: text("goal"), wasCommitted: !text("uncommitted") });
+    const [number, wasCommitted] = [Number(fields["number"]), !text("uncommitted")];
+    runs.set(id, { run, number, goal: text("goal"), wasCommitted, command: text("command") });
   }
   return [...runs.values()].toSorted((left, right) => left.run.time.localeCompare(right.run.time));
 }
@@ -54,7 +55,7 @@ export function isStale(directory: string, seen: string | undefined, last: Histo
   return queryWorkTree(directory, ["rev-parse", "--is-shallow-repository"]) === "false\n";
 }
 
-export function unfinishedIn(reports: Reports, runs: readonly RecordedRun[], now: number): readonly Unfinished[] {
+export function unfinishedIn(reports: Reports, history: readonly HistoryEntry[], now: number): readonly Unfinished[] {
   const linesOf = (keyword: string): readonly { readonly node: string; readonly line: string }[] =>
     [...reports].flatMap(([node, report]) => report.after(keyword).map((line) => ({ node, line })));
   const commands = linesOf("busy").map(({ node, line }): Unfinished => ({
@@ -78,18 +79,21 @@ export function unfinishedIn(reports: Reports, runs: readonly RecordedRun[], now
     };
   });
   const open = [false, true].flatMap((isMaintenance): readonly Unfinished[] => {
-    const last = runs.findLast((run) => run.isMaintenance === isMaintenance && run.result !== "undone");
-    if (last === undefined || last.result === "finished") return [];
-    if (isMaintenance && now - Date.parse(last.time) > 1000 * resumeSeconds) return [];
+    // A stop or a start leaves nothing to resume: the services show its result. It doesn't end an unfinished restart either.
+    const resumable = history.filter(({ command }) => command !== "stop" && command !== "start");
+    const last = resumable.findLast(({ run }) => run.isMaintenance === isMaintenance && run.result !== "undone");
+    if (last === undefined || last.run.result === "finished") return [];
+    if (isMaintenance && now - Date.parse(last.run.time) > 1000 * resumeSeconds) return [];
     return [{ kind: "run", message: describeOpenRun(last, held.length > 0) }];
   });
   return [...held, ...commands, ...open];
 }
 
-function describeOpenRun({ isMaintenance, by, time, result, steps }: RecordedRun, isLocked: boolean): string {
-  const state = result !== "started" ? `has ${result}` : isLocked ? "hasn't ended" : "was interrupted";
-  const command = isMaintenance ? "The same command resumes it." : "`mesosc apply` shows what is left.";
-  return `The ${isMaintenance ? "maintenance" : "rollout"} of ${formatTime(time)} by ${by} ${state} (${steps}). ${command}`;
+function describeOpenRun({ run, command }: HistoryEntry, isLocked: boolean): string {
+  const state = run.result !== "started" ? `has ${run.result}` : isLocked ? "hasn't ended" : "was interrupted";
+  const name = command || (run.isMaintenance ? "maintenance" : "rollout");
+  const advice = run.isMaintenance ? "The same command resumes it." : "`mesosc apply` shows what is left.";
+  return `The ${name} of ${formatTime(run.time)} by ${run.by} ${state} (${run.steps}). ${advice}`;
 }
 
 /** `2026-12-21 14:05 UTC` */

@@ -87,6 +87,8 @@ export interface HistoryEntry {
   /** The digest of the configuration, which the state file has as `seen`. */
   readonly goal: string;
   readonly wasCommitted: boolean;
+  /** `restart`, `stop` or `start`. Empty for a rollout, and in the records of 0.6. */
+  readonly command: string;
 }
 
 export interface Unfinished {

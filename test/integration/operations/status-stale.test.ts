@@ -24,7 +24,7 @@ test.skipIf(lacks("git")).each([
   const folder = temporaryFolder({});
   const commit = run("sh", ["-c", script, folder]).stdout.trim();
   const last = { time: "", by: "", commit, isMaintenance: false, result: "finished", changes: [], steps: "" };
-  expect(isStale(`${folder}/${name}`, seen, { run: last, number: 2, goal: "b.key.secrets", wasCommitted })).toBe(
-    expected,
-  );
+  expect(
+    isStale(`${folder}/${name}`, seen, { run: last, number: 2, goal: "b.key.secrets", wasCommitted, command: "" }),
+  ).toBe(expected);
 });

@@ -73,7 +73,8 @@ def inspect(run: Run, state: State) -> None:
     if latest and stale and run.scope.operation != "rollout":
         stale = f"This checkout is stale: it lacks the last change ({latest.describe()})."
     if run.scope.maintenance:
-        result = Standing(own._replace(cluster=cluster + MAINTENANCE), latest, state.seen)
+        own = own._replace(cluster=cluster + MAINTENANCE, command=run.maintenance["command"])
+        result = Standing(own, latest, state.seen)
     elif stale and run.scope.is_restore:
         # The recovery from an outage must not depend on a colleague's checkout.
         result = result._replace(reverts="", warnings=(result.reverts,))
