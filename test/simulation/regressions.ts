@@ -182,6 +182,13 @@ export const regressions: readonly Regression[] = [
       "masters: 3 stay, 0 join, 0 leave / plan / leader 11 / s3 has-foreign-data after the gather on z1 / s3 reboots after the gather on z3 / stale-revert",
     ],
   },
+  // A run without steps compared the data only if a member had been unhealthy.
+  {
+    fix: "healthy_foreign_data",
+    scenarios: [
+      "a setting with TLS: 3 stay, 0 join, 0 leave / plan / leader 9 / s3 loses-mount before the probe of zookeeper on s3 in the check after the restart of zookeeper / s3 has-foreign-data before the gather on s2 in the reaction / recompile",
+    ],
+  },
   // A reinstalled server repeated a phase that all others had left.
   {
     fix: "reinstalled_server",

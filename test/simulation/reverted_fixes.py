@@ -85,6 +85,7 @@ FIXES: dict[str, Disable] = {
     "missing_leavers": returning(gate, "_missing_leavers"),
     "crash_loop": _edited(checkpoint.Checkpoint._final_checks, "settles=settles", "settles=0"),
     "own_data": returning(checkpoint, "_require_own_data"),
+    "healthy_foreign_data": _edited(checkpoint.Checkpoint._final_checks, "len(data_ids) > 1"),
     "reinstalled_server": _edited(Survey._to_change, "len(group.members) > 2"),
     "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
     "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),

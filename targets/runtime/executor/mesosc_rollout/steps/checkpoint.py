@@ -193,7 +193,9 @@ class Checkpoint:
         for group in schedule.finished_groups(run):
             reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in selected}
             reports = {host: each for host, each in reports.items() if not (each and each.stop)}
-            is_split = sum(each is not None and each.is_leader for each in reports.values()) > 1
+            probed = [each for each in reports.values() if each]
+            data_ids = {each.data_id for each in probed if each.data_id and group.voters}
+            is_split = sum(each.is_leader for each in probed) > 1 or len(data_ids) > 1
             for host, report in reports.items():
                 if report is None or is_split or _problem(host, Check(group.service), report):
                     settles = group.stable_seconds if report and report.status == "restarting" else 0
