@@ -6,10 +6,12 @@ import json
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import patch
 
 from mesosc_rollout.cluster.data_order import DataOrder, first_data_id
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Group
+from mesosc_rollout.run import clients
 from mesosc_rollout.run.review import health_lines
 from mesosc_rollout.run.run import Scope
 
@@ -42,6 +44,12 @@ class Reports(unittest.TestCase):
         reports = {"a": Report("leading", data_id="restore-9", epoch=10), "b": Report("working", data_id="x", epoch=10)}
         self.assertEqual(order_of(reports).caught_up, ["b"])
         self.assertEqual(order_of({**reports, "c": Report("stopped", data_id="restore-20", epoch=21)}).caught_up, [])
+
+    def test_advice_cites_no_step_that_the_review_omits(self) -> None:
+        plan = SimpleNamespace(outline=[{"text": "stop z1"}, {"text": "start z4"}, {"text": "restart"}])
+        run = SimpleNamespace(plan=plan, scope=SimpleNamespace(has_review=True))
+        with patch.object(clients, "planned_numbers", lambda _: SimpleNamespace(get=lambda: [2, 3, 3])):
+            self.assertEqual(clients.citations(run, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
         group = SimpleNamespace(service="zookeeper", members=("a", "b"), before=(), retained="")

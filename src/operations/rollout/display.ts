@@ -27,6 +27,8 @@ export class TextDisplay implements Display {
   #widths: readonly number[] = [];
   /** The summary doesn't repeat the plan's warnings. */
   #warnings: readonly string[] = [];
+  /** It repeats the advice for clients only if progress has followed the plan. */
+  #advice: readonly string[] = [];
   #names = new Map<string, string>();
   #needsGap = false;
   #hasLiveLine = false;
@@ -59,6 +61,7 @@ export class TextDisplay implements Display {
     const hosts = steps.flatMap((step) => step.hosts).map((host) => this.#names.get(host) ?? host);
     this.#widths = [String(steps.length).length, widest([...subjects, ...this.#services, "cluster"]), widest(hosts)];
     this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
+    this.#advice = steps.length === 0 ? [] : plan.clients;
     this.status("");
     this.#stream.write(printReview(plan, this.#stream.palette));
   }
@@ -69,6 +72,7 @@ export class TextDisplay implements Display {
     // The summary has the details of a failure.
     const details = state === "failed" ? [] : event.details.map((line) => visible(line.trim()));
     this.#needsGap = true;
+    this.#advice = [];
     const key = [phase, step, subject, host].join(" ");
     if (!this.#isLive) return this.#log(key, event, details);
     if (state === "started") this.#running.set(key, { event, since: Date.now() });
@@ -101,7 +105,8 @@ export class TextDisplay implements Display {
   #showEnd({ summary, repeated }: EndEvent): void {
     this.status("");
     this.#running.clear();
-    const lines = summary.filter((line) => !this.#warnings.includes(line) && !repeated.includes(line));
+    const shown = new Set([...this.#warnings, ...this.#advice, ...repeated]);
+    const lines = summary.filter((line) => !shown.has(line));
     // Stack traces in the hosts' logs are indented with tabs.
     this.#print([...(this.#needsGap ? [""] : []), ...lines.map((line) => visible(line.replaceAll("\t", "  ")))]);
     this.#needsGap = false;

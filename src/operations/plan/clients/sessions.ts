@@ -140,7 +140,7 @@ function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly Fin
     ...(first.every((each) => requires(each, "credentials")) ? [] : [undefined]),
   ];
   const credentials = users.flatMap((user) => sessionCredentials(timeline, user, next.user));
-  const action = `the baseline doesn't record its settings; compare them with \`mesosc client-config --for ${next.name}\``;
+  const action = `its settings aren't recorded yet; compare them with \`mesosc client-config --for ${next.name}\``;
   return [
     ...credentials.filter(({ before }) => before !== undefined || !hadUsers).slice(0, 1),
     ...(first.every((server) => bufferOf(server) === bufferOf(last[0])) ? [] : [bufferChange(next, timeline)]),

@@ -193,14 +193,14 @@ authProvider.1 = org.apache.zookeeper.server.auth.SASLAuthenticationProvider`);
   test("unknown earlier clients and a new password", () => {
     expect(advice(zk(users("a"), ""), zk(users("b")))).toMatchInlineSnapshot(`
       "solr may have to change during step 1: update the password of user solr if it changes
-      solr may have to change: the baseline doesn't record its settings; compare them with mesosc client-config --for solr"
+      solr may have to change: its settings aren't recorded yet; compare them with mesosc client-config --for solr"
     `);
   });
 
   test("unknown earlier clients and TLS only", () => {
     expect(advice(zk(tls, ""), zk(`${tls}  clientPort = 0`))).toMatchInlineSnapshot(`
       "solr must change before step 1, or it is cut off: turn TLS on; in its server list, change port 2181 to 2281
-      solr may have to change: the baseline doesn't record its settings; compare them with mesosc client-config --for solr"
+      solr may have to change: its settings aren't recorded yet; compare them with mesosc client-config --for solr"
     `);
   });
 });
@@ -268,7 +268,7 @@ test("a new client's requirement changes the ensemble", () => {
 test("unknown earlier settings are reported, but are no change", () => {
   const plan = planBetween(zk("", ""), zk());
   expect(countChanges(plan)).toBe(0);
-  expect(printPlan(plan, "text")).toContain("solr may have to change: the baseline doesn't record its settings");
+  expect(printPlan(plan, "text")).toContain("solr may have to change: its settings aren't recorded yet");
 });
 
 test("advice about the last server of an earlier list is given to each client once", () => {

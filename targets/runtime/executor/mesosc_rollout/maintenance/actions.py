@@ -43,9 +43,12 @@ def run_command(task: Task) -> Result:
         _disrupt(task, permit, Command(ANY_SERVICE, ("run_command",), variables, timeout, line))
     except UnreachableError as error:
         wait = f"wait until the command has ended on {host.name}, and [[again]]."
+        limit = (
+            " To allow more time, raise [[variable run_timeout]]." if run.controller.now() - began >= timeout else ""
+        )
         raise RolloutError(
             f"The command on {host.name} has no result ({error}), and may still be running. Its output is in "
-            f"/var/lib/mesosc/maintenance.log there. The limit is {timeout} s ([[variable run_timeout]]).",
+            f"/var/lib/mesosc/maintenance.log there.{limit}",
             next_step=USE_REBOOT if may_reboot(run) else wait,
         ) from error
     seconds = run.controller.now() - began

@@ -121,14 +121,17 @@ def final_lines(run: Run) -> list[str]:
     return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
 
 
-def citations(run: Run) -> list[str]:
-    """How to refer to each step of `mesosc plan`. The playbook keeps those numbers, and a review has its own."""
+def citations(run: Run, omitted: str = "") -> list[str]:
+    """How to refer to each step of `mesosc plan`, or to an `omitted` one. Unlike the playbook, a review has its own numbers."""
     outline = run.plan.outline
     shown = (planned_numbers(run).get() or ()) if run.scope.has_review else range(1, len(outline) + 1)
-    return [
-        f"step {shown.index(number) + 1}" if shown.count(number) == 1 else f'the step "{step["text"]}"'
-        for number, step in enumerate(outline, 1)
-    ]
+
+    def cite(number: int, text: str) -> str:
+        if shown.count(number) == 1:
+            return f"step {shown.index(number) + 1}"
+        return omitted if omitted and number not in shown else f'the step "{text}"'
+
+    return [cite(number, step["text"]) for number, step in enumerate(outline, 1)]
 
 
 def _text(run: Run, change: PlannedClientChange) -> str:

@@ -182,7 +182,7 @@ def event(run: Run) -> ReviewEvent:
         clients=clients.planned_lines(run) if run.scope.operation == "rollout" else [],
         warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
         consents=consents,
-        citations=clients.citations(run),
+        citations=clients.citations(run, omitted="the rollout"),
         approval=_approval(run, steps, consents),
     )
 

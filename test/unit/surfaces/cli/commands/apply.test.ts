@@ -230,6 +230,16 @@ test("ends a failure with the state after it, and prints the hosts' text as text
   expect(exitCode).toBe(1);
 });
 
+test("repeats the advice for a client only after progress", async () => {
+  const advice = "Client app should change.";
+  const countAfter = async (...progress: ActionEvent[]) => {
+    const runs = [review({ clients: [advice] }), [...progress, endEvent("finished", advice)]];
+    return (await project().run("apply --yes", runs)).results.split(advice).length - 1;
+  };
+  expect(await countAfter()).toBe(1);
+  expect(await countAfter(action("done", "follower"))).toBe(2);
+});
+
 test("reports a crash of the executor", async () => {
   expect((await project().run("apply --yes", [review()])).results).toMatch(/exit code 3.*the cluster: unknown/s);
 });
