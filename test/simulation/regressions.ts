@@ -189,6 +189,12 @@ export const regressions: readonly Regression[] = [
       "a setting with TLS: 3 stay, 0 join, 0 leave / plan / leader 9 / s3 loses-mount before the probe of zookeeper on s3 in the check after the restart of zookeeper / s3 has-foreign-data before the gather on s2 in the reaction / recompile",
     ],
   },
+  // A dry run that refused to resume an upgrade didn't name its backup.
+  {
+    scenarios: [
+      "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave / limit with apply / leader 7 / s3 lacks-software at the start / check",
+    ],
+  },
   // A reinstalled server repeated a phase that all others had left.
   {
     fix: "reinstalled_server",
