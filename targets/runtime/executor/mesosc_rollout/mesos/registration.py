@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..base.advice import offer
+from ..base.advice import offer, placeholder
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import lost_majority
@@ -59,8 +59,13 @@ def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster
 
 def _recoveries(run: Run) -> list[str]:
     """The masters can't lead without ZooKeeper, so its advice comes first."""
-    groups = [group for group in run.plan.groups if run.cluster.lacks_quorum(group)]
-    return [lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)) for group in groups[:1]]
+    group = next(filter(run.cluster.lacks_quorum, run.plan.groups), None)
+    if group is None:
+        return []
+    reports, current = run.cluster.voter_reports(group), run.cluster.data_order(group).hosts("current")
+    stopped = [host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stop]
+    start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
+    return [*start, lost_majority.advice_without_quorum(group, reports)]
 
 
 def read_clock(task: Task) -> None:
