@@ -184,12 +184,15 @@ class Deployment(Apply):
         """`plan` compiles with the current state file."""
         super().__init__(name, world, project, holder, replace(flags, is_reviewed=True))
         self.plan = plan
+        self.backups: list[str] = []
 
     def _execute(self) -> None:
         """The command works on a copy of the state file, and discards it unless a step has begun or the run has succeeded."""
         state = self.project.state
         try:
             super()._execute()
+            if self.status == 2 and "backups" not in self.events[-1]:
+                self.output = "\n".join([self.output, *self.backups])
         finally:
             if self.status != 0 and not any(each.get("phase") == "step" for each in self.events):
                 self.project.state_file.write_text(state)
@@ -200,6 +203,7 @@ class Deployment(Apply):
             state = self.project.state
             error = self._plan()
             self._review(count)
+            self.backups = self.events[-1].get("backups", self.backups)
             is_in_sync = self.status == 0 and not self.events[0]["steps"]
             if is_in_sync or self.project.state == state:
                 break

@@ -195,6 +195,18 @@ export const regressions: readonly Regression[] = [
       "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave / limit with apply / leader 7 / s3 lacks-software at the start / check",
     ],
   },
+  // A run that couldn't read the host of a backup didn't name it, although its review had found it.
+  {
+    scenarios: [
+      "backup, a data move: 1 stay, 0 join, 0 leave / plan with apply / leader 2 / s1 fills-disk during the change on s1 (files saved) in the restart of zookeeper / check",
+    ],
+  },
+  // A step for agents waited for a stopped master, and didn't advise starting it.
+  {
+    scenarios: [
+      "agents: between two restarts of the masters / plan with apply / leader 3 / m1 is-stopped after the 7th probe of mesos-master on m1 in the check after the restart of mesos-master on m1 / repeat",
+    ],
+  },
   // A reinstalled server repeated a phase that all others had left.
   {
     fix: "reinstalled_server",

@@ -172,6 +172,8 @@ export interface EndEvent {
   readonly causes: readonly string[];
   /** The lines of the summary that only repeat the `action` events. The text output omits them. */
   readonly repeated: readonly string[];
+  /** Lines that name the backups from before this change, and how to restore them. */
+  readonly backups?: readonly string[];
   /** A line for each service, if the cluster was read after a failure, an interruption or a maintenance. */
   readonly health: readonly string[];
   /** What the operator has to do after a failure, or "". */

@@ -109,6 +109,8 @@ class Deployment {
   #planned: (Planned & { readonly state: string }) | undefined;
   #printed: Analysis | undefined;
   #interruptedAt: number | undefined;
+  /** From the latest review that has found any. A later run may be unable to read their hosts. */
+  #backups: readonly string[] = [];
 
   constructor(request: DeployRequest, context: Context) {
     this.#request = request;
@@ -170,6 +172,7 @@ class Deployment {
         const parts = executorProject(cluster, ansibleFiles(), previous, analysis);
         await project.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
         const result = await this.#start();
+        this.#backups = result.end.backups ?? this.#backups;
         const isInSync = result.end.outcome === "finished" && result.review?.steps.length === 0;
         if (isInSync || project.stateText() === state) return result;
       }
@@ -276,7 +279,8 @@ class Deployment {
     const { cause, remedy } = this.#diagnosis(end.logged);
     const next = end.next || `${remedy}, and run the same \`mesosc ${this.#request.command}\` command again.`;
     const state = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`)];
-    return withLines({ ...end, health: [...end.health, ...health], next }, [...state, ...cause, `Next: ${next}`]);
+    const lines = [...(end.backups === undefined ? this.#backups : []), ...state, ...cause, `Next: ${next}`];
+    return withLines({ ...end, health: [...end.health, ...health], next }, lines);
   }
 
   /** The same as in `mesosc status --ssh`. */

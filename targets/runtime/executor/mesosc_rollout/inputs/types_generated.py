@@ -366,6 +366,7 @@ class EndEvent(TypedDict):
     summary: list[str]
     causes: list[str]
     repeated: list[str]
+    backups: NotRequired[list[str]]
     health: list[str]
     next: str
     decisions: list[Decision]

@@ -13,7 +13,7 @@ from ..steps import backup_tasks, boot, software_tasks
 def describe(run: Run) -> Account:
     if run.scope.is_dry_run and not run.has_failed:
         todo = review.lines(run, "Would do")
-        refusal = [*run.rollout.refusal, *backup_tasks.describe(run)] if run.rollout.refusal else []
+        refusal = [*run.rollout.refusal, *backup_tasks.describe(run, is_refused=True)] if run.rollout.refusal else []
         return Account(
             [*(todo or [stopped.deferred(run) or "No changes."]), *clients.planned_lines(run), *refusal],
             would_change=_has_changes(run),

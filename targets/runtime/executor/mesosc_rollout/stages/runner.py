@@ -17,6 +17,7 @@ from ..inputs.types_generated import ActionEvent, ActionEventPhase, Decision, En
 from ..run import history, review
 from ..run.run import ROLLBACK, Run, Scope
 from ..run.task import Call, Result
+from ..steps import backup_tasks
 from .summary import Account, failure_lines, summaries, warning_lines
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
@@ -165,6 +166,8 @@ class Runner:
         )
         if logged := run.logged_errors.get():
             end["logged"] = logged
+        if self.scope.operation == "rollout" and (backups := backup_tasks.describe(run, is_refused=True)):
+            end["backups"] = backups
         self.emit(end)
 
     def _outcome(self, run: Run, *, has_failed: bool) -> EndEventOutcome:

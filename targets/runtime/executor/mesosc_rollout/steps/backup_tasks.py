@@ -104,8 +104,8 @@ def closable(run: Run, host: str) -> list[str]:
     return sorted(own & {each.service for each in backups})
 
 
-def describe(run: Run) -> list[str]:
-    """The backups of this change, oldest first. After a failure, also how to restore them."""
+def describe(run: Run, *, is_refused: bool = False) -> list[str]:
+    """The backups of this change, oldest first. After a failure or a refusal, also how to restore them."""
     by_id = by_key(((each.id, each.service), each) for each in _open(run))
     lines = []
     for first, *others in by_id.values():
@@ -115,7 +115,7 @@ def describe(run: Run) -> list[str]:
         when = "after its stop" if first.change in (WAS_HEALTHY, WAS_NOT_HEALTHY) else f"from {time}, before the {risk}"
         lines.append(f"Backup of {first.service} {when}: {first.location}{also}")
         is_restorable = first.service != run.plan.masters.service and first.reason != "manual"
-        if (run.has_failed or run.rollout.refusal) and is_restorable and not _failed_while_taking(run, first):
+        if (run.has_failed or is_refused) and is_restorable and not _failed_while_taking(run, first):
             command = f"mesosc restore {shlex.quote(first.location)}"
             lines.append(f"  If the change has damaged the data, revert the cluster file, and run: {command}")
     return lines

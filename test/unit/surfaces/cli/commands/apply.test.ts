@@ -240,6 +240,12 @@ test("repeats the advice for a client only after progress", async () => {
   expect(await countAfter(action("done", "follower"))).toBe(2);
 });
 
+test("names the backup that the review has found, if the run can't read its host", async () => {
+  const first = [...review().slice(0, -1), { ...finished, backups: ["Backup: z1:/b.tar"] }];
+  const { results } = await project().run("apply --yes", [first, [endEvent("refused", "No host can be reached.")]]);
+  expect(results).toContain("No host can be reached.\nBackup: z1:/b.tar\n");
+});
+
 test("reports a crash of the executor", async () => {
   expect((await project().run("apply --yes", [review()])).results).toMatch(/exit code 3.*the cluster: unknown/s);
 });
