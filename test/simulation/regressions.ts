@@ -317,6 +317,12 @@ export const regressions: readonly Regression[] = [
       "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / j1 rival-unlocks-all-but before the restart of zookeeper on s1 / stale-revert",
     ],
   },
+  // A standalone server with foreign data was recorded as a removed voter, so `restore` recommended its data.
+  {
+    scenarios: [
+      "removal, servers: 3 stay, 0 join, 0 leave / plan with apply / leader 3 / s2 serves-foreign-data before the check after the backup of zookeeper / s3 is-reinstalled before the probe on s2 in the stop of zookeeper / recompile",
+    ],
+  },
   // While their copies were unknown, a run backed up the foreign data, and `restore` then recommended that backup.
   {
     scenarios: [

@@ -38,6 +38,8 @@ class Permit:
     is_group_down: bool
     status: str
     """The state of the service on that host."""
+    is_stray: bool = False
+    """Whether it serves on its own, with data that has no ID."""
 
 
 @dataclass(frozen=True)
@@ -133,12 +135,14 @@ def permit(turn: Turn, host: str) -> Permit:
         relapsed = [each for each, then in turn.previous.items() if is_known_relapse(each, then, turn.report(each))]
         verb = "was" if len(turn.hosts) == 1 else "were"
         raise RolloutError(f"{refusal}\n{listed(turn.hosts)} {verb} not changed.", relapsed)
-    boot, uptime = turn.report(host).clock
+    report = turn.report(host)
+    boot, uptime = report.clock
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
     data_id = turn.order.current_id or turn.first_data_id
-    return Permit((boot, uptime + seconds), data_id, is_group_down, turn.report(host).status)
+    is_stray = report.status == "sole" and report.data == "present" and not report.data_id
+    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, is_stray)
 
 
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:

@@ -78,10 +78,12 @@ def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
     return [each for each in _abandoned(run, step, host) if is_due_before_removal(run.cluster, host, each)]
 
 
-def last_quorum(run: Run, step: Step, host: str) -> str:
+def last_quorum(run: Run, step: Step, host: str, *, is_stray: bool) -> str:
     """What the host records for decisions/returning_data.py; empty if it is unknown whether the group ends."""
     if step.abandons:
-        return str(step.quorums.get(run.plan.node(host), 0))
+        quorum = step.quorums.get(run.plan.node(host), 0)
+        # Once it is stopped, nothing else shows that its data isn't the ensemble's.
+        return "0" if is_stray and quorum > 1 else str(quorum)
     return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""
 
 

@@ -93,7 +93,7 @@ class Batch:
             # A new member has no deployed files that show how it connects in this phase.
             self.step.files if rejoin and self.step.kind.grows else "",
             rejoin=rejoin,
-            retained=is_leaving and bool(self.group.voters),
+            retained=is_leaving and bool(self.group.voters or self.step.quorums),
             **self.identity_variables(host.name),
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
