@@ -185,7 +185,7 @@ scenario("a server loses its disk, and runs are left unfinished", { baseline }, 
   await restart(hosts.z2, "--run 'sleep 1000' --set run_timeout=5");
   const status = await statusWith(
     run,
-    /still running, as PID \d+ \(sleep\)[^]*maintenance of .* has failed[^]*a run is unfinished/,
+    /still running, as PID \d+ \(sleep\)[^]*restart of .* has failed[^]*a run is unfinished/,
   );
   await shell(hosts.z2, /kill -- -\d+/.exec(status)?.[0] ?? "false");
 

@@ -49,11 +49,13 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
 
 const isOutOfMemory = (line: string): boolean => line.includes("OutOfMemoryError");
 
-/** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
+/** In the formats of Java's loggers and of glog. */
+const isWarning = (line: string): boolean => /(?:^|[ [])WARN[ \]]|^W\d{4} /.test(line) && !isOutOfMemory(line);
+
+/** A process outlives its warnings. SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
 function errorsBefore(ended: RunEnd | null, facts: Facts): readonly string[] {
-  if (ended?.isCrash !== true) return facts("error");
-  const errors = [...facts("crash-error"), ...facts("error")];
-  return ended.how === "killed by SIGKILL" ? errors.filter(isOutOfMemory) : errors;
+  const logged = [...(ended?.isCrash === true ? facts("crash-error") : []), ...facts("error")];
+  return logged.filter((line) => (ended?.how === "killed by SIGKILL" ? isOutOfMemory(line) : !isWarning(line)));
 }
 
 function wrongId({ record: { id }, service: { desired }, drifted = [] }: ServiceStatus): Finding | undefined {

@@ -63,6 +63,21 @@ async function statusWith(inFiles: (desired: ServiceRecord) => Partial<ServiceSt
 
 const outOfMemory = crashed("java.lang.OutOfMemoryError: Java heap space", "signal KILL");
 
+const retry =
+  "00:30:15,945 [LeaderConnector] WARN  Learner: Unexpected exception, tries=0, connecting to /10.0.0.3:2888";
+
+test.each<[string, Host, string]>([
+  ["has crashed", crashed(retry), "unknown"],
+  [
+    "has no recorded end",
+    ["down", fact(`error ${retry}`), fact("error java.net.ConnectException: Connection refused")],
+    "unknown",
+  ],
+  ["is running", ["starting", fact(`error ${retry}`)], "the follower can't reach"],
+])("a warning explains no exit: a server that %s", async (_, host, cause) => {
+  expect((await statusOf(host)).text).toContain(`cause   ${cause}`);
+});
+
 test("names the end, the error, the remedy and the log once for servers with one cause", async () => {
   const { text } = await statusOf(outOfMemory, outOfMemory, waiting("z1", "z2"));
   expect(text).toMatch(
