@@ -28,7 +28,7 @@ export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus
   const isFailing = isHealthy(status) !== true && status.service.endpoint !== undefined;
   const ended = (isDown ? events.at(-1) : isLooping || !isFailing ? crashes.at(-1) : undefined) ?? null;
   const known = { uptimeSeconds, crashes: crashes.length, ended, log, error: null, hasLostData: false };
-  const isNew = isDown && events.length === 0 && status.next === undefined;
+  const isNew = isDown && events.length === 0 && status.next === undefined && facts("deployed").length === 0;
   const isIntended = isNew || status.stop !== undefined || facts("paused").length > 0;
   if (isIntended || (!isDown && !isFailing && ended === null)) return { ...known, cause: null, remedy: null };
   const waiting = missingPeers(status, peers, facts);

@@ -78,6 +78,13 @@ test.each<[string, Host, string]>([
   expect((await statusOf(host)).text).toContain(`cause   ${cause}`);
 });
 
+test("a deployed service isn't new, even if its host has logged no end, and no file starts it", async () => {
+  const down: Host = ["down", fact("error java.lang.OutOfMemoryError: Java heap space")];
+  const textOf = async (host: Host) => (await statusWith(() => ({ next: undefined }), [host])).text;
+  expect(await textOf([...down, fact(`deployed ${now - 9000}`)])).toMatch(/cause .*heap/);
+  expect(await textOf(down)).not.toContain("cause");
+});
+
 test("names the end, the error, the remedy and the log once for servers with one cause", async () => {
   const { text } = await statusOf(outOfMemory, outOfMemory, waiting("z1", "z2"));
   expect(text).toMatch(
