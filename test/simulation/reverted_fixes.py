@@ -89,7 +89,10 @@ FIXES: dict[str, Disable] = {
     "reinstalled_server": _edited(Survey._to_change, "len(group.members) > 2"),
     "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
     "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),
-    "no_start_of_foreign_data": _edited(gate._advice_to_start, "turn.leaving and list(turn.order.ids) == stopped"),
+    "no_start_of_foreign_data": _all_of(
+        _edited(gate._advice_to_start, "turn.leaving and list(turn.order.ids) == stopped"),
+        _edited(gate.current_data_remains, "wrong.issuperset(staying)"),
+    ),
     "only_agent": _edited(checkpoint.Checkpoint._checks_for_step, "own.voters and len(agents) == 1"),
     "paused_master": _edited(Shell.do_pause, "self.service.is_paused = True", "pass"),
     "resync_in_phase": _edited(Survey._with_repairs, "is_full else self._to_resync(group)", "is_full else []"),
