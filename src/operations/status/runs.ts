@@ -50,7 +50,7 @@ export function isStale(directory: string, seen: string | undefined, last: Histo
     commit !== undefined && queryWorkTree(directory, ["rev-list", "--count", `HEAD..${commit}`]) === "0\n";
   if (hasCommit && last.wasCommitted) return false;
   // The rest of a goal depends on the checkout's key.
-  if (seen !== undefined) return seen.split(".")[0] !== last.goal.split(".")[0];
+  if (seen !== undefined && seen !== "unknown") return seen.split(".")[0] !== last.goal.split(".")[0];
   if (commit === undefined || hasCommit) return false;
   return queryWorkTree(directory, ["rev-parse", "--is-shallow-repository"]) === "false\n";
 }

@@ -16,6 +16,8 @@ test.skipIf(lacks("git")).each([
   [".", "a", true, true],
   [".", "b.otherKey.secrets", true, false],
   [".", undefined, true, false],
+  [".", "unknown", true, false],
+  ["old", "unknown", true, true],
   ["old", undefined, true, true],
   ["shallow", undefined, true, false],
   ["new", "a", true, false],

@@ -20,7 +20,7 @@ import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/status/print-status.ts";
 import { withStatus } from "../../../operations/status/save-status.ts";
 import { formatTime, isStale } from "../../../operations/status/runs.ts";
-import { readLineFields } from "../../../compiler/record/readers.generated.ts";
+import { seenIn } from "../../../compiler/record/state-file.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { statusJson } from "../../../operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/status/status.ts";
@@ -171,12 +171,10 @@ function report(
 
 /** A stale checkout is the likely cause of any problem that follows. */
 function printStaleness(found: ClusterStatus, shell: Shell, directory: string): string {
-  if (found.lastChange === undefined) return "";
+  if (found.lastChange === undefined || openProblems(found).every(isAdvisory)) return "";
   const lines = tryTo(() => readState(locationOf(shell, join(directory, defaultOutputDirectory)))) ?? [];
-  const own = lines.filter(({ cluster }) => cluster === found.cluster.name);
-  const seen = own.map(({ text }) => readLineFields(JSON.parse(text), "").seen).find(Boolean);
-  if (openProblems(found).every(isAdvisory) || !isStale(resolve(shell.folder, directory), seen, found.lastChange))
-    return "";
+  const seen = seenIn(lines.filter(({ cluster }) => cluster === found.cluster.name));
+  if (!isStale(resolve(shell.folder, directory), seen, found.lastChange)) return "";
   const { by, time } = found.lastChange.run;
   const advice = "Update the cluster file and the state file, for example with `git pull`.";
   return `This checkout is stale: it lacks the last change (${visible(by)}, ${formatTime(time)}). ${advice}\n\n`;
