@@ -50,15 +50,19 @@ first_errors() {
 # The first errors in the messages on standard input, each after $1 lines of context, or else the last messages. The first error
 # is usually the cause of the others.
 errors_in() {
-  local messages limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
+  local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]{4} '
+  local limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
   # Compose starts each line with an escape sequence and the container's name.
   messages=$(sed -r "s/\x1b.[0-9;]*[Km]//g; s/^${service}[-_][a-z_]*1 +\| //" |
     grep -avE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' \
     -e "^$service\.service: (Main process|Control process|Failed with|Scheduled|Consumed)|^Failed to start $service\.service" | hide_secrets | cut -c 1-300)
   # A running daemon logs many harmless failures. Mesos marks the error that ends it.
   grep -aE -m 2 -e '^F[0-9]{4} |EXIT with status|mesosc: not starting' -e "$limits" -e 'Certificate(Expired|NotYetValid)Exception' <<<"$messages" && return
-  grep -aiE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' \
-    -e 'not found|No such file' -B "$1" --no-group-separator <<<"$messages" || tail -n $((1 + 7 * $1)) <<<"$messages"
+  first=$(grep -aiE -m 8 -e 'error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|^[EF][0-9]{4} ' \
+    -e 'not found|No such file' -B "$1" --no-group-separator <<<"$messages" || tail -n $((1 + 7 * $1)) <<<"$messages")
+  printf '%s\n' "$first"
+  # Warnings can fill that list. Java prints an exception below its message.
+  grep -aqE "$severe" <<<"$first" || grep -aE -m 1 -A 1 "$severe" <<<"$messages" || :
 }
 
 # For a service that was healthy after this run's `change`, and has failed since.

@@ -116,6 +116,12 @@ echo 'ERROR in the file' >/var/log/a.log; bash /programs/a.sh first_errors $'0\\
     expect(await printedBy(steps)).toBe("running 7\nrestarting\nstopped\nERROR in the file");
   });
 
+  test("finds an error after many warnings", async () => {
+    const steps = `pack a port
+printf '%s\\n' 'WARN failed '{1..20} 'ERROR exiting' 'its cause' 'INFO' | bash /programs/a.sh errors_in 0 | tail -n 3`;
+    expect(await printedBy(steps)).toBe("WARN failed 8\nERROR exiting\nits cause");
+  });
+
   test.each([124, 127])(
     "doesn't treat a SysV status command that exits with %i as a stopped service",
     async (status) => {
