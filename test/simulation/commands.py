@@ -790,9 +790,11 @@ class Shell:
         yield Stage("rolled back")
         if self.has_predecessor(service) and attempt.before != "paused":
             service.predecessor.is_disabled = False
-        if attempt.before in HEALTHY:
+        if attempt.before in (*HEALTHY, "unknown", "refused"):
             start = self.start_as_before if self.has_predecessor(service) else self.restart_cleanly
             is_restored = start(service) and (yield from self.await_health(service, attempt.identity)) is not None
+            if not is_restored and attempt.before not in HEALTHY:
+                is_restored = (yield from self.state(service)) == "refused"
         elif attempt.before not in ("new", "stopped", "paused"):
             self.start_as_before(service)
             is_restored = False

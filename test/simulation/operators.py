@@ -26,7 +26,7 @@ REPAIRS = ("resync", "restart", "full_restart", "skip_backup", "clients_updated"
 """The variables that an operator sets on advice. The others override a safety check."""
 LASTING = ("mesosc_resync", "mesosc_skip_backup", "mesosc_unsafe", "mesosc_clients_updated")
 """The advice is to add a variable, so these stay in the command."""
-PROCEDURES = ("start", "former_hosts", "voters", "restore", "restore_log")
+PROCEDURES = ("start", "stop", "former_hosts", "voters", "restore", "restore_log")
 
 
 def holder_for(name: str, world: World) -> Holder:
@@ -113,6 +113,8 @@ class Operator:
         elif term == "start":
             for name in value.split(","):
                 self._start(self.world.host(name).service(argument))
+        elif term == "stop":
+            self.world.host(value).service(argument).stop()
         elif term == "former_hosts" and self.source != history[-1]:
             self.postponed = self.postponed or self.source
             self.compile(history[-1])

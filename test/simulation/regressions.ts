@@ -375,6 +375,24 @@ export const regressions: readonly Regression[] = [
       "masters with agents / plan / leader 4 / s1 loses-data before the 8th roster on s2 in the check after the restart of mesos-master / revert",
     ],
   },
+  // Two servers with the new list couldn't join a leader with the old one, and the refusal named no way out.
+  {
+    scenarios: [
+      "tarball, servers: 3 stay, 2 join, 0 leave / plan / leader 5 / s1 is-stopped before the probe on j1 in the restart of zookeeper on s3 / j1 crashes before the release on s1 / recompile",
+    ],
+  },
+  // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
+  {
+    scenarios: [
+      "agents: between two restarts of the masters / plan / leader 3 / m1 loses-mount after the 3rd probe of mesos-master on m1 in the check after the restart of mesos-master on m1 / m1 corrupts-data before the 40th roster on m1 in the restart of mesos-slave on a1 in the reaction / repeat",
+    ],
+  },
+  // A service of unknown health counted as down, so its rollback was declared a failure without a check.
+  {
+    scenarios: [
+      "a data move: 1 stay, 0 join, 0 leave / full-restart / leader 2 / s1 rejects-probes during the change on s1 (stopped for the move) in the restart of zookeeper / s1 is-overloaded after the lines on s1 in the dry run / check",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

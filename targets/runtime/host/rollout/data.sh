@@ -161,6 +161,7 @@ data_state() {
   fi
   for directory in "${recorded[@]}"; do has_entries "$directory" || { echo "lost $directory"; return; }; done
   for directory in "${current[@]}"; do [ -d "$directory" ] || { echo "none $directory"; return; }; done
+  if [ -e "$first/$stamp" ] && ! cat "$first/$stamp" &>/dev/null; then echo "unknown can't read $first/$stamp"; return; fi
   if has_entries "$first"; then echo present; else echo "none $first"; fi
 }
 

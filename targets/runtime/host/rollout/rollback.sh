@@ -51,12 +51,12 @@ roll_back() {
   for other in $stopped; do service=$other restart; done
   case $before in
     new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;
-    sole | leading | working | forwarding) await_previous || result=1 ;;
-    *)
+    starting | restarting)
       start_as_before
-      echo "Rolled back; the service wasn't known to be healthy before either."
+      echo "Rolled back; the service wasn't healthy before either."
       result=1
       ;;
+    *) await_previous || result=1 ;;
   esac
   forget_attempt
   return $result
@@ -72,6 +72,10 @@ await_previous() {
   since=$(log_position)
   if outcome=$(identifies='' as_deployed start_previous); then
     echo "Rolled back; the service is healthy."
+    return
+  fi
+  if ! is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
+    echo "Rolled back; the service runs, but rejects the health check's credentials, so its health is still unknown."
     return
   fi
   echo "Rolled back, but the service is not healthy with its previous files either. $outcome"

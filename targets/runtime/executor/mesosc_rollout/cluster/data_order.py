@@ -75,7 +75,7 @@ class DataOrder:
         has_ensemble = self.ids or any(
             each.status in ("working", "leading", "starting") for each in self.reports.values()
         )
-        return "foreign" if report.status == "sole" and has_ensemble else "unknown"
+        return "foreign" if report.status == "sole" and report.data != "unknown" and has_ensemble else "unknown"
 
     def hosts(self, standing: Standing) -> list[str]:
         return [host for host in self.reports if self.standing(host) == standing]

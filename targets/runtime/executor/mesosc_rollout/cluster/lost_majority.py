@@ -39,8 +39,8 @@ def lost_logs(group: Group, reports: Mapping[str, Report]) -> str:
 
 
 def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: Collection[str] = ()) -> str:
-    """Members that are only down are no reason to restore. `damaged` has further members whose data is known to be unusable."""
-    unreadable = [host for host, each in reports.items() if not each.is_serving and each.data != "present"]
+    """Members that are only down or lack a mount are no reason to restore. `damaged` has further members whose data is known to be unusable."""
+    unreadable = [host for host, each in reports.items() if not each.is_serving and each.data == "unknown"]
     if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
     if group.is_registrar:
@@ -49,12 +49,11 @@ def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: 
 
 
 def without_data(reports: Mapping[str, Report]) -> list[str]:
-    """After a host was reinstalled, its package may have started a standalone server."""
     has_id = any(each.data_id for each in reports.values())
     return [
         host
         for host, each in reports.items()
-        if each.data in ("lost", "none") or each.is_corrupt or (each.status == "sole" and has_id and not each.data_id)
+        if each.data in ("lost", "none") or each.is_corrupt or (each.is_stray and has_id)
     ]
 
 

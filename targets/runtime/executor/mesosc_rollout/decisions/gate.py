@@ -39,7 +39,6 @@ class Permit:
     status: str
     """The state of the service on that host."""
     is_stray: bool = False
-    """Whether it serves on its own, with data that has no ID."""
 
 
 @dataclass(frozen=True)
@@ -141,8 +140,7 @@ def permit(turn: Turn, host: str) -> Permit:
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
     data_id = turn.order.current_id or turn.first_data_id
-    is_stray = report.status == "sole" and report.data == "present" and not report.data_id
-    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, is_stray)
+    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray)
 
 
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:
@@ -540,11 +538,24 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
     if is_waiting and turn.step.changes_membership:
-        return [FINISH_FIRST]
+        return [_advice_for_election(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
         restart = offer("full_restart", turn.step.service)
         return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
     return []
+
+
+def _advice_for_election(turn: Turn) -> str:
+    """A server only joins a leader that a majority of its own list follows. The leader's older list can have a smaller majority."""
+    step, serving = turn.step, turn.healthy(sorted({*turn.step.needs_of, *turn.hosts}))
+    leaders = [host for host in serving if turn.report(host).status == "leading"]
+    waiting = [host for host in step.needs_of if turn.report(host).status == "starting"]
+    if turn.group.is_registrar or not leaders or not len(serving) < step.needs_count < len(serving) + len(waiting):
+        return ""
+    return (
+        f"Too few servers follow {listed(leaders)} for {listed(waiting)} to join without an election. If `mesosc status --ssh` "
+        f"shows no other cause, {placeholder('stop', step.service, *leaders)}, and [[again]]."
+    )
 
 
 def _describe_damage(turn: Turn) -> str:

@@ -86,6 +86,11 @@ class Report:
         return self.data == "lost" or (self.data == "none" and not self.is_empty)
 
     @property
+    def is_stray(self) -> bool:
+        """Whether it serves on its own, with data that has no ID. A package starts such a server on a reinstalled host."""
+        return self.status == "sole" and self.data == "present" and not self.data_id
+
+    @property
     def is_out_of_service(self) -> bool:
         return bool(self.stop) and self.status == "stopped"
 

@@ -62,7 +62,9 @@ def _recoveries(run: Run) -> list[str]:
     group = next(filter(run.cluster.lacks_quorum, run.plan.groups), None)
     if group is None:
         return []
-    reports, current = run.cluster.voter_reports(group), run.cluster.data_order(group).hosts("current")
+    reports, order = run.cluster.voter_reports(group), run.cluster.data_order(group)
+    # A log that was restored by hand may have no ID.
+    current = order.hosts("current") if order.ids else [host for host in reports if reports[host].data == "present"]
     stopped = [host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stop]
     start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
     return [*start, lost_majority.advice_without_quorum(group, reports)]

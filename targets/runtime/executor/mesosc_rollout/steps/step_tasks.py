@@ -85,7 +85,8 @@ def act(task: Task) -> Result:
     outcome = done.report.describe(host) if done.report else f"{host} {WITHOUT_REPORT.get(step.kind.task, 'is done')}"
     if step.starts_service and step.wait == "each" and not step.kind.undoes:
         run.controller.sleep(run.options.pause)
-    return {"changed": True, "msg": [f"{outcome} after {done.time - began:.1f} s", *lines]}
+    was_needless = step.kind.task == "step_down" and not done.report
+    return {"changed": True, "msg": [outcome if was_needless else f"{outcome} after {done.time - began:.1f} s", *lines]}
 
 
 def install(task: Task, *, probes_host: bool = False) -> Result:
