@@ -29,7 +29,8 @@ const tests = (directory: string, names: string): readonly string[] => filesIn(d
 const scenarios = (names: string): Selection => ({ include: filesIn("scenarios", "scenario", names), isSerial: true });
 
 /** The campaigns of the simulation, whose size `SIMULATE` sets. */
-const campaigns = tests("simulation", "rollout restore maintenance sequences");
+const rolloutCampaigns = tests("simulation", "rollout mesos-rollout");
+const otherCampaigns = tests("simulation", "membership restore maintenance sequences");
 
 const slowSimulations = tests(
   "simulation",
@@ -59,7 +60,7 @@ const slowIntegrationTests = tests(
 
 export const npmTest: Selection = {
   include: ["test/{unit,simulation}/**/*.test.ts"],
-  exclude: [...campaigns, ...slowSimulations, ...slowUnitTests],
+  exclude: [...rolloutCampaigns, ...otherCampaigns, ...slowSimulations, ...slowUnitTests],
 };
 
 /** What `.ci/run` runs after `npm test`. That stage has no Python, so all of the simulation runs here. */
@@ -90,8 +91,15 @@ export const parts: readonly Part[] = [
   },
   {
     name: "simulation",
-    contents: "ten times as many simulated faults as in .ci/run",
-    include: campaigns,
+    contents: "typical rollouts, with ten times as many simulated faults as in .ci/run",
+    include: rolloutCampaigns,
+    environment: { SIMULATE: "10" },
+    isSeeded: true,
+  },
+  {
+    name: "simulation-other",
+    contents: "the same for membership changes, restores, maintenance and sequences of them",
+    include: otherCampaigns,
     environment: { SIMULATE: "10" },
     isSeeded: true,
   },

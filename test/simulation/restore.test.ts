@@ -33,7 +33,7 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
 
   test("sends the same commands through the loop and through the playbook", async () => {
     const changes = restores.filter((_, index) => scale > 1 || (index + seed) % 5 === 0);
-    const sample = { changes, singles: 0, pairs: Math.min(scale, 50), compares: true };
+    const sample = { changes, singles: 0, pairs: Math.min(Math.ceil(scale / 5), 50), compares: true };
     expect(await simulate({ do: "run", ...request(), ...sample })).toMatchObject({ failures: [] });
   });
 

@@ -1,0 +1,37 @@
+// Simulates membership changes of all sizes, with faults.
+import { describe, expect, test } from "vitest";
+import { lacks } from "../helpers/needs.ts";
+import { planOf, type ClusterChange } from "./changes.ts";
+import { changeOf, changesOf, kinds, observerChangesOf, type Kind } from "./inputs.ts";
+import { expectNoFailures, sampleOf, scale, suiteOptions } from "./samples.ts";
+
+describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
+  test("keeps the invariants in all kinds of membership changes", async () => {
+    const voters = kinds.flatMap((kind) => sampleOf(changesOf(kind, scale === 1 ? 5 : 7), 2 * scale));
+    const ensembles = kinds.filter(({ service }) => service === "zookeeper");
+    const observers = ensembles.flatMap((kind) => sampleOf(observerChangesOf(kind, scale === 1 ? 5 : 6), scale));
+    const changes = [...voters, ...observers].filter((change) => planOf(change).unsafe.length === 0);
+    await expectNoFailures("membership changes", { changes, singles: 1, pairs: scale === 1 ? 0 : 1 });
+  });
+});
+
+test.skipIf(lacks("python3")).each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
+  const changes = [...changesOf(kind, 3), ...sampleOf(changesOf(kind, 7), 4 * scale)];
+  expect(changes.filter((change) => !leadsToTheEnd(kind, change)).map(({ name }) => name)).toEqual([]);
+});
+
+/** The advice is to keep some members for one more rollout. That rollout must not be blocked, and so on. */
+function leadsToTheEnd(kind: Kind, change: ClusterChange): boolean {
+  const { name, old, now } = change;
+  let [from, { unsafe }] = [old, planOf(change)];
+  for (let rollouts = 0; rollouts < 4; rollouts++) {
+    const help = unsafe.map(({ code, data }) => code.help?.(data as never) ?? "").join("\n");
+    const kept = /^keep (.*) in the cluster file/m.exec(help)?.[1]?.split(/, | and /);
+    if (kept === undefined) return unsafe.length === 0;
+    const next = [...now, ...kept];
+    if (planOf(changeOf(kind, name, from, next)).unsafe.length > 0) return false;
+    from = next;
+    ({ unsafe } = planOf(changeOf(kind, name, from, now)));
+  }
+  return false;
+}
