@@ -19,7 +19,7 @@ import { formatZxid, laterWrites, serverCopy, situationOf, type Situation } from
 import type { Text } from "../../support/secret.ts";
 import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
 import type { SshSettings } from "../ssh/settings.ts";
-import { rootHelp, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh/run-scripts.ts";
+import { rootHelp, rootRequired, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh/run-scripts.ts";
 import { lastLine } from "../ssh/failure.ts";
 import { UsageError, type Shell } from "../shell.ts";
 
@@ -37,7 +37,7 @@ function failureOf(result: RemoteResult | undefined, { sudo }: SshSettings): str
   if (result?.kind !== "output") return result?.reason ?? "no result";
   if (result.exitCode === 0) return undefined;
   const reason = lastLine(result.stderr) ?? `exit code ${result.exitCode}`;
-  return reason.startsWith("only root") && !sudo ? `${reason} (${rootHelp})` : reason;
+  return result.exitCode === rootRequired && !sudo ? `${reason} (${rootHelp})` : reason;
 }
 
 export async function readCopies(sites: readonly Site[], { ssh, shell }: Connection): Promise<Situation> {

@@ -137,4 +137,6 @@ export function remoteFailure({ name }: RemoteHost, { reason, help }: Failure): 
 
 export const outputTooLarge: Failure = { reason: `its output exceeds ${maxArchiveSize / 1e6} MB`, help: undefined };
 
+/** The exit code of a script that requires root: EX_NOPERM. */
+export const rootRequired = 77;
 export const rootHelp = "add --sudo, or use --ssh-user root";

@@ -25,6 +25,7 @@ import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import {
   rootHelp,
+  rootRequired,
   runOverSsh,
   scriptOn,
   type RemoteResult,
@@ -115,7 +116,7 @@ function listScript(installation: Installation): RemoteScript {
   const path = quoteShell(backupScriptPath(layout.service.name));
   const generated = ifKnown(() => backupScript(installation));
   const fallback = typeof generated === "string" ? generated : "echo 'error=the host has no backup script'";
-  const script = `[ "$(id -u)" = 0 ] || { echo 'error=${withoutRoot}'; exit 1; }
+  const script = `[ "$(id -u)" = 0 ] || { echo 'error=only root can read the archives'; exit ${rootRequired}; }
 export MESOSC_BACKUP_NODES=all
 [ ! -e ${path} ] || exec bash ${path} list
 set -- list
@@ -123,15 +124,13 @@ ${fallback}`;
   return scriptOn(member.node, "bash", script);
 }
 
-const withoutRoot = "only root can read the archives";
-
 function listed(
   { member, layout }: Installation,
   result: RemoteResult,
   { sudo }: SshSettings,
 ): ListedService & { readonly help: string | undefined } {
   const listing = listingIn(result);
-  const needsRoot = "unknown" in listing && listing.unknown === withoutRoot && !sudo;
+  const needsRoot = result.kind === "output" && result.exitCode === rootRequired && !sudo;
   return {
     node: member.node.name,
     service: layout.service.name,

@@ -40,7 +40,7 @@ print_block() {
 
 list_copies() {
   local deployed index directory seen=$'\n'
-  [ "$(id -u)" = 0 ] || fail "only root can read the data"
+  [ "$(id -u)" = 0 ] || { echo "only root can read the data" >&2; exit 77; }
   if [ -s "$records/$service.restore/progress" ]; then
     print_block "restore=$(<"$records/$service.restore/progress")"
     cat "$records/$service.restore/archive/backup.properties" 2>/dev/null

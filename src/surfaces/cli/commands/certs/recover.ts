@@ -24,7 +24,6 @@ import {
   readHostSecrets,
   requestFor,
   scriptFor,
-  withoutRoot,
   type KnownDigest,
   type HostSecrets,
 } from "../../../../operations/certs/host-secrets.ts";
@@ -35,7 +34,13 @@ import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { analyzeFile, diskWithoutPem } from "../../analyze-files.ts";
 import { single, type Flags } from "../../flags.ts";
 import { sshSettings } from "../../ssh-flags.ts";
-import { rootHelp, runOverSsh, scriptOn, type RemoteResult } from "../../../../operations/ssh/run-scripts.ts";
+import {
+  rootHelp,
+  rootRequired,
+  runOverSsh,
+  scriptOn,
+  type RemoteResult,
+} from "../../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../../operations/ssh/failure.ts";
 import { locationOf } from "../../../../operations/output/deployed-state.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
@@ -102,7 +107,7 @@ async function readHosts({ shell, flags, cluster }: RecoveryRequest) {
 function reasonOf(result: RemoteResult): string {
   if (result.kind === "failure") return [result.reason, ...(result.help === undefined ? [] : [result.help])].join("; ");
   const reason = lastLine(result.stderr) ?? `the script exited with ${result.exitCode}`;
-  return reason === withoutRoot ? `${reason}; ${rootHelp}` : reason;
+  return result.exitCode === rootRequired ? `${reason}; ${rootHelp}` : reason;
 }
 
 /** Plans identify the deployed files by their digests, which may be from a lost key. The aliases apply when a record is read. */
