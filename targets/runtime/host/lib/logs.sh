@@ -19,7 +19,7 @@ recent_log() (
 # Whether the messages on standard input show corrupt data. The daemons report a problem of the host in the same words, and
 # ZooKeeper an entry beyond jute.maxbuffer. The length in a damaged entry is usually negative or far greater.
 shows_corruption() (
-  messages=$(cat)
+  messages=$(tr -d '\r')
   [ -n "${log_corruption-}" ] || return
   [ "$(printf '%s\n' "$messages" | grep -cE -e "$log_corruption")" -gt 0 ] &&
     [ "$(printf '%s\n' "$messages" | grep -cE 'Permission denied|No space left|Read-only file system|Too many open files|OutOfMemoryError:')" = 0 ] &&

@@ -35,6 +35,8 @@ diagnose() {
   local now ends crash service=$1
   now=$(process) ends=$(list_ends)
   crash=$(sed -nr '/ (stopped|started)$/d; s/ .*//p' <<<"$ends" | tail -n 1)
+  # Upstart's log has no times that could show which of the earlier runs has crashed.
+  if [[ $ends == *stopped ]] && has_job; then crash=""; fi
   [[ $now != "running "?* ]] || report_fact uptime "$(uptime_of "${now#* }")"
   report_each ended <<<"$ends"
   [ -z "$crash" ] || log_of_run "$crash" | errors_in 0 | report_each crash-error
@@ -79,10 +81,10 @@ ends_in_journal() {
     END { if (last) print last }'
 }
 
-# Upstart logs through the kernel, and only the ends that it hasn't requested.
+# Upstart logs through the kernel, and omits a stop unless the process exits with a status, as Java does with 143.
 ends_in_syslog() {
   tail -qc 20000000 /var/log/syslog /var/log/messages | sed -nr "s/^([0-9T:.+-]{20,}|.{15}) .*init: $service (main|pre-start) process \([0-9]+\) /\1|/; T
-    s/terminated with //p; s/killed by (.*) signal/signal \1/p"
+    s/terminated with status 143$/stopped/p; s/terminated with //p; s/killed by (.*) signal/signal \1/p"
 }
 
 # A shell reports the signal N as the status 128 + N, and the script stops its daemon with SIGTERM.

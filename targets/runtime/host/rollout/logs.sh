@@ -52,8 +52,8 @@ first_errors() {
 errors_in() {
   local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]{4} '
   local limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
-  # Compose starts each line with an escape sequence and the container's name.
-  messages=$(sed -r "s/\x1b.[0-9;]*[Km]//g; s/^${service}[-_][a-z_]*1 +\| //" |
+  # Compose starts each line with an escape sequence and the container's name, and upstart ends it with a carriage return.
+  messages=$(sed -r "s/\r$//; s/\x1b.[0-9;]*[Km]//g; s/^${service}[-_][a-z_]*1 +\| //" |
     grep -avE -e "${log_noise:-^$}" -e '^[[:space:]]*(at [^ ]+\(.*|\.\.\. [0-9]+ .*)?$' \
     -e "^$service\.service: (Main process|Control process|Failed with|Scheduled|Consumed)|^Failed to start $service\.service" | hide_secrets | cut -c 1-300)
   # A running daemon logs many harmless failures. Mesos marks the error that ends it.

@@ -37,13 +37,20 @@ echo '${syslog}' >/var/log/syslog; echo 'Failed to load unknown flag' >/var/log/
     );
   });
 
+  test("counts Java's exit at the stop of an upstart job as no crash", async () => {
+    const steps = `${stub("initctl", "echo a stop/waiting")}; mkdir -p /etc/init /var/log/upstart; touch /etc/init/a.conf
+printf 'Dec 29 11:00:00 m1 init: a main process (79) terminated with status %s\\n' 1 143 >/var/log/syslog
+echo 'ERROR of the stopped run' >/var/log/upstart/a.log; ${diagnose}`;
+    expect(await printedBy(steps)).toMatch(/^ended \d+ status 1\nended \d+ stopped\nlog /);
+  });
+
   test.each([
     ["start/post-stop", "third"],
     ["start/running, process 1", "second"],
   ])("separates the runs in the log of an upstart job that is %s", async (state, crashed) => {
     const steps = `${stub("initctl", `echo a ${state}`)}; mkdir -p /etc/init /var/log/upstart; touch /etc/init/a.conf
 echo 'Dec 29 11:00:00 m1 init: a main process (79) terminated with status 1' >/var/log/syslog
-printf 'Using config: zoo.cfg\\nERROR %s\\n' first second third >/var/log/upstart/a.log; ${diagnose} | grep ERROR`;
+printf 'Using config: zoo.cfg\\r\\nERROR %s\\r\\n' first second third >/var/log/upstart/a.log; ${diagnose} | grep ERROR`;
     expect(await printedBy(steps)).toBe(`crash-error ERROR ${crashed}\nerror ERROR third`);
   });
 
@@ -65,6 +72,7 @@ printf 'Using config: zoo.cfg\\nERROR %s\\n' first second third >/var/log/upstar
 
   test.each([
     ["3000278", "1"],
+    ["3000278\r", "1"],
     ["-5", "0"],
     ["1952805748", "0"],
   ])("takes an entry of %s bytes for corruption only if that length is implausible", async (length, status) => {
