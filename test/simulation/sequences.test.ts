@@ -29,6 +29,10 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 1 / z1 dies / restore / z3 dies / remove / z1 returns / declare",
   // `apply` required a stopped server, which `start` refused because the cluster file had dropped the other restored one.
   "sequence: 3 servers with backups / leader 0 / z1 dies / remove / restore / z1 returns / stop / z3 dies / replace z2 by z4 / z3 returns / remove",
+  // The resync of a server that had caught up with a restore preceded the start of its second source.
+  "sequence: 3 servers with backups / leader 0 / replace z3 by z4 with a new ID / z4 dies / restore / z2 dies / remove",
+  // A server that had caught up with a leaving one counted as outdated, so the advice was to restore a serving ensemble.
+  "sequence: 3 servers / leader 2 / z1 dies / replace z3 by z4 with a new ID / z1 returns / stop z4 / z1 dies / restore / z4 dies / remove / replace z4 by z3 with a new ID",
 ];
 
 interface Outcome {

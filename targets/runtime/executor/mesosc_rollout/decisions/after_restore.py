@@ -37,14 +37,16 @@ def mark_late_members(cluster: Cluster, owner: str) -> None:
         service, gathered = group.service, cluster.gathered.all()
         members = {host: gathered[host] for host in group.members if host in gathered}
         reports = {host: facts.reports[service] for host, facts in members.items() if service in facts.reports}
-        for host in DataOrder(owner, group, reports).late:
-            facts = members[host]
+        order = DataOrder(owner, group, reports)
+        for host in order.late:
+            facts = replace(members[host], missed_restore=members[host].missed_restore | {service})
             record = cluster.project.former_record(host, service) or cluster.project.record(host, service)
             marked = replace(
                 facts,
-                missed_restore=facts.missed_restore | {service},
                 files={**facts.files, service: "changed"},
                 records={**facts.records, **({service: record.with_drift()} if record else {})},
                 pending={name: each for name, each in facts.pending.items() if name != service},
             )
-            cluster.gathered.put(marked, host)
+            # Without drift, its resync follows the start of new servers, which it may need as sources.
+            can_wait = host in order.caught_up and facts.files.get(service) == "same"
+            cluster.gathered.put(facts if can_wait else marked, host)

@@ -75,10 +75,12 @@ class ReturningData:
             # `_problem` requires a quorum of the restored copies.
             is_decided = self._is_in_service or bool(self._former)
         if not is_decided:
-            role, deployed = self.group.role, listed(self._deployed)
+            role, members, deployed = self.group.role, self.group.members, listed(self._deployed)
+            leaving = [host for host, name in self.cluster.ownership.own if name == service and host not in members]
+            rejoin = f"To compare the data on {listed(leaving)} too, [[former_hosts]].\n" if leaving else ""
             raise RolloutError(
                 f"{role} has run on {listed(rivals)} before, but {service} on {deployed} has different data, which may be "
-                f"older: {order.describe()}.\nTo start from the newest copy, {self._recovery}.\n"
+                f"older: {order.describe()}.\n{rejoin}To start from the newest copy, {self._recovery}.\n"
                 f"To move the other copies aside and keep the data on {deployed}, add {flag('start_empty', role)}"
             )
 

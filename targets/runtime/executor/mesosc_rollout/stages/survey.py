@@ -45,8 +45,8 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
 def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
     hosts = [host for host in departed if host not in cluster.facts]
     warning = (
-        f"{listed(hosts)} has left the cluster and can't be reached, so its services may come back. "
-        f"If it is permanently gone, add {flag('gone', *hosts)}"
+        f"{listed(hosts)} left the cluster and can't be reached, so the services there may come back. "
+        f"If {'it is' if len(hosts) == 1 else 'they are'} permanently gone, add {flag('gone', *hosts)}"
     )
     return [warning] if hosts else []
 
