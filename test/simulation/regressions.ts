@@ -381,6 +381,12 @@ export const regressions: readonly Regression[] = [
       "tarball, servers: 3 stay, 2 join, 0 leave / plan / leader 5 / s1 is-stopped before the probe on j1 in the restart of zookeeper on s3 / j1 crashes before the release on s1 / recompile",
     ],
   },
+  // A listed voter had never started, so a removal ended the quorum early, and the gate then refused to finish it.
+  {
+    scenarios: [
+      "servers: 2 stay, 5 join, 3 leave / plan / leader 9 / j4 loses-mount during the change on s2 (files placed) in the restart of zookeeper / stale-revert",
+    ],
+  },
   // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
   {
     scenarios: [

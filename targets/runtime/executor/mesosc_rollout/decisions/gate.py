@@ -597,9 +597,17 @@ def _is_expendable(turn: Turn, host: str) -> bool:
         return True
     if step.kind.shrinks:
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
-        return report.status in NOT_RUNNING or is_outsider
+        return report.status in NOT_RUNNING or is_outsider or _has_ended_quorum(turn, host)
     # `no_empty_majority` requires the majority for a resync.
     if (step.changes_membership and host not in step.resync) or report.is_serving is not False:
         return False
     # Among members that are all down, it can't become healthy on its own.
     return step.kind.undoes or len(group.voters) < 2 or bool(turn.healthy(group.voters))
+
+
+def _has_ended_quorum(turn: Turn, host: str) -> bool:
+    """If the servers list a voter that never started, the announced downtime begins before the last of them has left."""
+    step, were_healthy = turn.step, {name for name, each in turn.probes if each.is_serving}
+    has_begun = step.wait == "later" and not set(step.hosts) <= set(turn.leaving) and set(step.needs_of) <= were_healthy
+    are_waiting = all(turn.report(each).status == "starting" for each in (host, *step.needs_of))
+    return has_begun and are_waiting and not turn.damaged and not turn.group.is_registrar
