@@ -100,6 +100,9 @@ def restore_logs(operator: Operator) -> None:
     for master in masters:
         master.kill()
     found = [each.data for each in masters if each.data and each.host.name not in operator.suspects]
+    received = [session for run in operator.runs for _, session in run.sessions if session.name == "take_over"]
+    for master in [session.host.service(world.masters.name) for session in received if session.host.is_reachable]:
+        found += [each for each in (master.data, *master.aside) if each and not each.is_foreign]
     logs = [each for each in found if each.is_initialized and not each.is_corrupt]
     logs = logs or [data for each in masters for data in each.archived if not data.is_corrupt]
     log = max(logs, key=lambda each: (each.position, each.writes), default=Data(is_initialized=True))
