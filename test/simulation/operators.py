@@ -110,11 +110,10 @@ class Operator:
         elif term == "restore_log":
             procedures.restore_logs(self)
             variables["mesosc_full_restart"] = self.world.masters.name
-        elif term == "start":
+        elif term in ("start", "stop"):
+            act = self._start if term == "start" else Service.stop
             for name in value.split(","):
-                self._start(self.world.host(name).service(argument))
-        elif term == "stop":
-            self.world.host(value).service(argument).stop()
+                act(self.world.host(name).service(argument))
         elif term == "former_hosts" and self.source != history[-1]:
             self.postponed = self.postponed or self.source
             self.compile(history[-1])

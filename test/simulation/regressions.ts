@@ -387,6 +387,18 @@ export const regressions: readonly Regression[] = [
       "servers: 2 stay, 5 join, 3 leave / plan / leader 9 / j4 loses-mount during the change on s2 (files placed) in the restart of zookeeper / stale-revert",
     ],
   },
+  // A new server got a data ID of its own, because the only member had become unreachable.
+  {
+    scenarios: [
+      "servers: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-ssh after the probe of zookeeper on s1 in the check after the restart of zookeeper on s1 / stale-checkout",
+    ],
+  },
+  // `explain restore-masters` led to an empty log, although masters that never started had a copy.
+  {
+    scenarios: [
+      "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 7 / s1 is-reinstalled before the take_over on j2 in the copy of mesos-master / revert",
+    ],
+  },
   // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
   {
     scenarios: [

@@ -76,7 +76,7 @@ class Turn:
     present: Membership
     owner: str
     first_data_id: str
-    """The ID that the group's data gets if no member has one."""
+    """The ID that the group's data gets if no probe shows one."""
     forks: int
     timeout: int
     now: float

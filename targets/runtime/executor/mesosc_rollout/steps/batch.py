@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from ..cluster.cluster import Member
-from ..cluster.data_order import first_data_id
+from ..cluster.data_order import DataOrder, first_data_id
 from ..cluster.membership import Membership, quorum_in
 from ..decisions.gate import Turn, is_known_relapse
 from ..facts.report import Report
@@ -123,7 +123,7 @@ class Batch:
             configured_quorum=self._configured_quorum(host),
             present=self._present(reports),
             owner=run.cluster.ownership.owner,
-            first_data_id=first_data_id(run.cluster.ownership.owner, step.group, self._founders()),
+            first_data_id=self._first_data_id(reports),
             forks=run.scope.forks,
             timeout=run.options.timeout,
             now=run.controller.now(),
@@ -187,9 +187,15 @@ class Batch:
         hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
         return self.run.cluster.members(self.group, hosts)
 
-    def _founders(self) -> list[str]:
-        is_first_start = self.step.joins and self.step.wait == "together"
-        return sorted(map(self.run.plan.address, self.group.voters)) if is_first_start else []
+    def _first_data_id(self, reports: dict[str, Report]) -> str:
+        """A member that has become unreachable still has the ID that it reported at first."""
+        cluster, step, owner = self.run.cluster, self.step, self.run.cluster.ownership.owner
+        silent = [host for host, each in reports.items() if not each.is_reached and host not in self.joining]
+        earlier = {host: cluster.facts_of(host).reports.get(step.service, reports[host]) for host in silent}
+        founders = (
+            sorted(map(self.run.plan.address, self.group.voters)) if step.joins and step.wait == "together" else []
+        )
+        return DataOrder(owner, self.group, earlier).current_id or first_data_id(owner, step.group, founders)
 
     def _present(self, reports: dict[str, Report]) -> Membership:
         if not self.group.voters:
