@@ -53,6 +53,10 @@ messages:
     cause: Chronos can't read its leader from ZooKeeper, and exits
     help: Make sure that the ensemble is running, and that this host can reach its client ports
 
+  - text: Listener (org.apache.mesos.chronos.scheduler.jobs.JobScheduler…) threw an exception
+    cause: Chronos was elected, but hasn't registered with Mesos, usually because ZooKeeper didn't answer within two seconds
+    help: It runs no jobs, and doesn't try again. Run `mesosc restart chronos`
+
   - text: Loading tasks or jobs failed. Exiting.
     since: 2.3.2
     cause: Chronos was elected but can't read its jobs from ZooKeeper, or can't run them

@@ -107,7 +107,15 @@ mesosScenario("a reboot announces its effects, and spares the leading master", {
 
   const tasks = runningTasks(agents);
   const leader = await leadingMaster();
-  assertSucceeded(await operator.mesosc("restart z1 z2 z3 --reboot --allow downtime"));
+  const reboot = "restart z1 z2 z3 --reboot --allow downtime";
+  let result = await operator.mesosc(reboot);
+  // A race in Chronos; see its messages.yaml.
+  if (result.output.includes("run `mesosc restart chronos`")) {
+    expect(await cluster.hosts.z3.journal("chronos")).toContain("FrameworkIdUtil.fetch");
+    assertSucceeded(await operator.mesosc("restart chronos --allow downtime"));
+    result = await operator.mesosc(reboot);
+  }
+  assertSucceeded(result);
   expect(operator.reboots).toHaveLength(3);
   expect(endedTasks(tasks)).toEqual([]);
   expect(masters.map(({ name }) => name)).toContain(leader);

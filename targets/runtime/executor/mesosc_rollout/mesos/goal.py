@@ -44,16 +44,21 @@ class Goal:
     """The hosts whose agent didn't answer its health check before the step. It was either hung or merely slow."""
     doubtful_frameworks: tuple[Group, ...] = ()
     """Likewise, the frameworks of which no instance answered."""
+    changed_service: str = ""
 
     def without(self, ids: Collection[str]) -> Goal:
         return replace(self, agents={identity: host for identity, host in self.agents.items() if identity not in ids})
 
     def problems(self, roster: Roster) -> list[str]:
-        problems = [
-            f"The masters don't list {group.service} as an active framework."
-            for group in self.frameworks
-            if not _is_active(group, roster, self.before)
-        ]
+        problems = []
+        for name in [group.service for group in self.frameworks if not _is_active(group, roster, self.before)]:
+            # After an election in ZooKeeper, Chronos can lead without ever registering (seen with 3.0.2).
+            advice = (
+                ""
+                if name == self.changed_service
+                else f" If it runs but doesn't register, run `mesosc restart {name}`."
+            )
+            problems.append(f"The masters don't list {name} as an active framework.{advice}")
         return [*problems, *_missing_agents(self, roster)]
 
     def shortfall(self, roster: Roster) -> Shortfall:
@@ -95,6 +100,7 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
         frameworks=frameworks,
         doubtful_hosts=required.doubtful_hosts(),
         doubtful_frameworks=tuple(filter(required.is_doubtful, frameworks)),
+        changed_service=changed.service,
     )
 
 
