@@ -730,10 +730,10 @@ class Shell:
             yield Stage("stopped for new data")
             if not attempt.is_emptied:
                 attempt.is_emptied, attempt.backup = True, (service.data, service.has_marker, service.identity)
-                service.replace_data(None)
-                service.identity = ""
-                if self._is_set("resync") and service.name == self.world.ensemble.name:
-                    self.world.ensemble.emptied(service)
+            service.replace_data(None)
+            service.identity = ""
+            if self._is_set("resync") and service.name == self.world.ensemble.name:
+                self.world.ensemble.emptied(service)
             service.has_marker = False
         elif service.placed and service.placed.directories != self.files.directories:
             self.stop_service(service)

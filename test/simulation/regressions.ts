@@ -399,6 +399,12 @@ export const regressions: readonly Regression[] = [
       "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 7 / s1 is-reinstalled before the take_over on j2 in the copy of mesos-master / revert",
     ],
   },
+  // After an interrupted resync, the next one kept the data that it found.
+  {
+    scenarios: [
+      "resync, servers: 3 stay, 0 join, 0 leave / forced-resync / leader 3 / s2 dies during the change on s2 (started) in the restart of zookeeper / s2 has-foreign-data before the release on s3 in the reaction / no-state",
+    ],
+  },
   // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
   {
     scenarios: [

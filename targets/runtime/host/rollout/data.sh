@@ -75,11 +75,11 @@ remove_part() {
 }
 
 # A new member must not start with the data of an earlier service. If a directory with this timestamp exists, an interrupted
-# run has already moved the data aside.
+# run has already moved that data aside, and the service may have got other data since.
 empty_part() {
   local aside=${2%/.}.$began
-  if [ ! -d "$2" ] || [ -e "$aside" ]; then return 0; fi
-  mv -T "$2" "$aside" && mkdir_like "$aside" "$2"
+  [ -d "$2" ] || return 0
+  if [ -e "$aside" ]; then discard_part "$@"; else mv -T "$2" "$aside"; fi && mkdir_like "$aside" "$2"
 }
 
 # The leftovers of a failed first start must not be mistaken for a member's data.

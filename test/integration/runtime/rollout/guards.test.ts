@@ -116,6 +116,16 @@ echo 'ERROR in the file' >/var/log/a.log; bash /programs/a.sh first_errors $'0\\
     expect(await printedBy(steps)).toBe("running 7\nrestarting\nstopped\nERROR in the file");
   });
 
+  test("moves the data aside again when it repeats an interrupted resync", async () => {
+    const steps = `pack a port; mkdir -p /etc/d/data; cd /etc/d
+for file in first second; do touch data/$file; began=DATE bash /programs/a.sh empty_part "" /etc/d/data; done; echo data/ */*`;
+    expect((await printedBy(steps)).split(" ").toSorted()).toEqual([
+      "data.DATE-unused/second",
+      "data.DATE/first",
+      "data/",
+    ]);
+  });
+
   test("finds an error after many warnings", async () => {
     const steps = `pack a port
 printf '%s\\n' 'WARN failed '{1..20} 'ERROR exiting' 'its cause' 'INFO' | bash /programs/a.sh errors_in 0 | tail -n 3`;
