@@ -15,7 +15,6 @@ import { storesOf, storeValue } from "../../compiler/record/tls-stores.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { isKnown, Secret, SecretDigest } from "../../support/secret.ts";
 import type { DeployedFile } from "./restore-deployed.ts";
-import { rootRequired } from "../ssh/run-scripts.ts";
 
 /** A setting whose value is the content of a file, of which records have only a digest. */
 interface ContentSetting {
@@ -73,14 +72,13 @@ export function requestFor(cluster: CheckedCluster, node: Node, cache: NodeCache
   return { node, services, files: generateNode(cluster, node, cache).files.filter(isWanted) };
 }
 
-/** Read-only. Prints `record JSON` for each service, and `file INDEX BASE64` for each file that was deployed. */
+/** Read-only, for root. Prints `record JSON` for each service, and `file INDEX BASE64` for each file that was deployed. */
 export function scriptFor({ files }: HostRequest): string {
   const reads = files.map(({ path, services: [service = ""], bundle }, index) => {
     const archive = `./${bundle === undefined ? service : bundleId(bundle)}.tar`;
     return `print_file ${index} ${quoteShell(archive)} ${quoteShell(path.slice(1))}`;
   });
   return `set -o pipefail
-[ "$(id -u)" = 0 ] || { echo 'only root can read the deployed secrets' >&2; exit ${rootRequired}; }
 [ -e /var/lib/mesosc ] || exit 0
 cd /var/lib/mesosc || exit
 for facts in ./*.facts; do [ ! -f "$facts" ] || (. "$facts" && echo "record \${record-}") || exit; done

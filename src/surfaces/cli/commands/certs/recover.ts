@@ -87,7 +87,8 @@ async function readHosts({ shell, flags, cluster }: RecoveryRequest) {
   const requests = cluster.nodes
     .map((node) => requestFor(cluster, node, cache))
     .filter(({ files }) => files.length > 0);
-  const scripts = requests.map((each) => scriptOn(each.node, "bash", scriptFor(each)));
+  const requireRoot = `[ "$(id -u)" = 0 ] || { echo 'only root can read the deployed secrets' >&2; exit ${rootRequired}; }`;
+  const scripts = requests.map((each) => scriptOn(each.node, "bash", `${requireRoot}\n${scriptFor(each)}`));
   const results = await runOverSsh(scripts, sshSettings(flags, shell, cluster), shell, "Reading hosts");
   const hosts: (HostSecrets & { readonly name: string })[] = [];
   const failed: { readonly name: string; readonly reason: string }[] = [];
