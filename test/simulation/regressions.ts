@@ -405,6 +405,12 @@ export const regressions: readonly Regression[] = [
       "resync, servers: 3 stay, 0 join, 0 leave / forced-resync / leader 3 / s2 dies during the change on s2 (started) in the restart of zookeeper / s2 has-foreign-data before the release on s3 in the reaction / no-state",
     ],
   },
+  // A server counted as removed although its process still ran, so it and its successor could each form a quorum.
+  {
+    scenarios: [
+      "firewall, servers: 2 stay, 1 join, 1 leave / plan / leader 7 / l1 is-started-by-hand before the stop on l1 in the stop of zookeeper / repeat",
+    ],
+  },
   // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
   {
     scenarios: [

@@ -186,6 +186,11 @@ await_free_port() {
   return 1
 }
 
+# A voter that outlived its removal could form a second quorum. Other removals have no $probed, because a successor may have the port.
+await_end_of_voter() {
+  ! is_healthy "${probed-}" || await_free_port
+}
+
 is_port_freed_within() {
   local attempts=0
   while is_port_taken; do

@@ -219,7 +219,7 @@ end_service() {
     return 1
   fi
   ! has_last_backup || echo "${problem##*$'\n'}"
-  if ! problem=$(stop_and_wait 2>&1 && keep_retired 2>&1 && remove_files 2>&1); then
+  if ! problem=$(stop_and_wait 2>&1 && await_end_of_voter 2>&1 && keep_retired 2>&1 && remove_files 2>&1); then
     enable_predecessor
     [ -z "$was_running" ] || start_as_before
     explain "$service is still on this host, because its files could not be removed:" "$problem"

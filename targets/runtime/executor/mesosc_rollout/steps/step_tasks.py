@@ -239,6 +239,8 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     variables = retirement(task, batch, permit) if step.drains or not step.service else {}
     seconds = STOP_SECONDS + (run.options.drain_timeout if variables else 0)
     variables["last_quorum"] = removals.last_quorum(run, step, host.name, is_stray=permit.is_stray)
+    if batch.group.voters:
+        variables["probed"] = permit.status
     command = Command(ANY_SERVICE, ("stop", run.cluster.ownership.owner, *services), variables, seconds)
     if saved := removals.backed_up_at_stop(run, step, host.name):
         occasion = backup_tasks.WAS_HEALTHY if permit.status in HEALTHY else backup_tasks.WAS_NOT_HEALTHY
