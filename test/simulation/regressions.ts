@@ -381,6 +381,12 @@ export const regressions: readonly Regression[] = [
       "tarball, servers: 3 stay, 2 join, 0 leave / plan / leader 5 / s1 is-stopped before the probe on j1 in the restart of zookeeper on s3 / j1 crashes before the release on s1 / recompile",
     ],
   },
+  // The final check probed only one service of a host, and missed that another one had just exited.
+  {
+    scenarios: [
+      "masters with agents / plan with apply / leader 6 / s1 crashes after the 9th roster on s2 in the check after the restart of mesos-master / check",
+    ],
+  },
   // A listed voter had never started, so a removal ended the quorum early, and the gate then refused to finish it.
   {
     scenarios: [

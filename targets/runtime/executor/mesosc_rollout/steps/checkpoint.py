@@ -189,7 +189,7 @@ class Checkpoint:
     def _final_checks(self) -> dict[tuple[str, str], Check]:
         """A run only succeeds if every service that it is responsible for is healthy."""
         run, selected = self.run, set(self.run.rollout.selected)
-        patience, found = self._patience(), {}
+        patience, found, current = self._patience(), {}, {}
         for group in schedule.finished_groups(run):
             reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in selected}
             reports = {host: each for host, each in reports.items() if not (each and each.stop)}
@@ -202,7 +202,11 @@ class Checkpoint:
                     found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True, settles=settles)
                 elif self.last_change is not None and report.time < self.last_change:
                     found[host, group.service] = Check(group.service, patience, is_required=True)
-        return found
+                else:
+                    current[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
+        # The last contact with a host covers all of its services.
+        contacted = {host for host, _ in found}
+        return {**found, **{key: check for key, check in current.items() if key[0] in contacted}}
 
 
 @dataclass(frozen=True)
