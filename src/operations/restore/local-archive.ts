@@ -68,7 +68,7 @@ async function download(name: string, from: string, to: string, { cluster, ssh, 
   }
   writeFileSync(to, "");
   const receive = (bytes: Buffer): void => writeFileSync(to, bytes, { flag: "a" });
-  const script = { ...scriptOn(node, "sh", `cat ${quoteShell(from)}`), receive };
+  const script = { ...scriptOn(node, "sh", `LC_ALL=C cat ${quoteShell(from)}`), receive };
   const [result] = await runOverSsh([script], ssh, shell, "Fetching the archive");
   const failure = `cannot fetch the archive from ${name}`;
   if (result?.kind !== "output") throw new UsageError(`${failure}: ${result?.reason}`, result?.help);

@@ -103,13 +103,15 @@ def _download(url: str) -> bytes:
             if response.length:
                 raise _download_error(url, f"the connection was closed after {len(content)} bytes")
     except (OSError, HTTPException, ValueError) as error:
-        raise _download_error(url, str(getattr(error, "reason", "") or error), getattr(error, "code", 0)) from error
+        reason = getattr(error, "reason", "") or error
+        is_untrusted = isinstance(reason, ssl.SSLCertVerificationError)
+        raise _download_error(url, str(reason), getattr(error, "code", 0), is_untrusted=is_untrusted) from error
     return bytes(content)
 
 
-def _download_error(url: str, reason: str, status: int = 0) -> RolloutError:
+def _download_error(url: str, reason: str, status: int = 0, *, is_untrusted: bool = False) -> RolloutError:
     advice = "Check the controller's connection, or set `mirror` or a local `tarball` in `software`."
-    if "CERTIFICATE_VERIFY_FAILED" in reason:
+    if is_untrusted:
         advice = "If the site or your proxy uses a private CA, set SSL_CERT_FILE to the PEM file of that CA."
     elif status in (404, 410):
         advice = "Check `version`. Mirrors keep only current versions; without `mirror`, mesosc uses Apache's archive."
