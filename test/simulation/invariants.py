@@ -97,6 +97,9 @@ class Watch:
             violate("two runs", f"{subject} was stopped by a run that had lost its lock")
         if session.name != "change":
             return
+        is_rolling = not step.is_full_restart and not step.is_fresh(service.host.name)
+        if is_rolling and service.is_healthy and session.command.variables["probed"] == "refused":
+            violate("unverifiable change", f"{subject} was restarted, although it was known to reject the health check")
         if service.data and service.data.is_foreign and not step.is_fresh(service.host.name):
             # A stopped service without an ID offers nothing to compare.
             if self._is_surprised() or not (service.data.id or service.process):

@@ -29,7 +29,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "handover": "false success",
         "host_can_rejoin": "broken service",
         "host_is_ready": "unready host",
-        "hosts_are_ready": "broken service",
+        "hosts_are_ready": "unverifiable change",
         "hung_agents": "blamed",
         "intent": "false success",
         "interrupted_rollback": "no rollback",
