@@ -452,9 +452,10 @@ export const restoreRegressions: readonly Regression[] = [
       "restore: imported servers / plan / leader 6 / backup-is-corrupt at the start / s1 is-reinstalled after the restore_swap on s1 / rollout",
     ],
   },
-  // A restore can get the epoch of an undone one that has left no trace.
+  // If a restore has left no trace, only the controller's clock gives the next one a higher epoch.
   {
     scenarios: [
+      "restore: fewer servers / plan with apply / leader 0 / s1 is-reinstalled before the 5th probe of zookeeper on s1 in the restore task / wait",
       "restore: new hosts, and the old ones are destroyed / plan with apply / leader 12 / backup-is-corrupt at the start / j3 dies at the start / j3 returns before the probe of zookeeper on j2 in the undo in the reaction / j2 fills-disk before the restore_stage on j1 in the 2nd reaction / repeat",
     ],
   },

@@ -89,7 +89,6 @@ class RestoreShell(Shell):
         if not self.host.is_mounted or not self.command.upload:
             raise ExitError(2, "The backup can't be unpacked on this host.")
         restore.phase, restore.staged, restore.previous, restore.failure = "", None, None, ()
-        self.world.ensemble.staging()
         self.require_space(2)
         yield Stage("unpacking")
         restore.staged = Data(self.world.ensemble.backup, int(epoch) * EPOCH + FENCE, mark=int(epoch))

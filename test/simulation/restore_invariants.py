@@ -31,15 +31,6 @@ class RestoredEnsemble(Ensemble):
         self.flaw = ""
         """What a server logs when it fails to start with the backup."""
 
-    def staging(self) -> None:
-        """A later restore can get the epoch of an undone one that has left neither data nor a record."""
-        services = [host.service(self.name) for host in self.world.hosts.values()]
-        traces = {each.restore.epoch for each in services if each.restore.phase}
-        traces.update(each.data.mark for each in services if each.data)
-        erased = self.world.undone - traces - {self.generation}
-        self.epochs -= erased
-        self.world.undone -= erased
-
     def destroy(self, victim: Service) -> None:
         """After the last copy of the restored data is destroyed, the same restore has no writes to discard."""
         super().destroy(victim)

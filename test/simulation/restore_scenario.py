@@ -6,7 +6,9 @@ import random
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import patch
 
+from mesosc_rollout.restore import restore_survey
 from mesosc_rollout.restore.start_failures import DATA, HEAP
 
 from .ansible import Flags, Invocation
@@ -214,7 +216,9 @@ class RestoreSimulation(Simulation):
             self.world.hosts[address].has_ssh = False
 
     def _restore(self, flags: Flags, *, is_confirmed: bool = True) -> Invocation:
-        return self.operator.restore(replace(flags, variables=dict(self.variables)), is_confirmed=is_confirmed)
+        """The virtual time counts from 2020 here. The sequences leave it in 1970, like a controller with a wrong clock."""
+        with patch.object(restore_survey, "YEAR_2020", 0):
+            return self.operator.restore(replace(flags, variables=dict(self.variables)), is_confirmed=is_confirmed)
 
     def _add_advised_flag(self, run: Invocation) -> bool:
         """The operator declares any host down, even one that still serves, but only a destroyed one gone."""

@@ -30,9 +30,6 @@ class IdleEnsemble(Ensemble):
     def write(self, leader: Service, followers: list[Service]) -> None:
         pass
 
-    def staging(self) -> None:
-        pass
-
     def swapped(self, _epoch: int) -> None:
         pass
 
