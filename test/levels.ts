@@ -207,6 +207,12 @@ export const parts: readonly Part[] = [
     usesRealMesos: true,
   },
   {
+    name: "mesos-frameworks",
+    contents: "the same for Marathon and Chronos",
+    ...scenarios("mesos-frameworks"),
+    usesRealMesos: true,
+  },
+  {
     name: "mesos-operations",
     contents: "diagnosis, maintenance and import on the real Mesos",
     ...scenarios("mesos-{diagnosis,import,maintenance}"),

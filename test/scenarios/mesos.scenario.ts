@@ -1,7 +1,6 @@
 // Rollouts on a Mesos cluster with running tasks. Scenarios that leave the shared cluster usable come first.
-import { describe } from "vitest";
+import { assert, describe } from "vitest";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
-import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { assertFailed } from "./harness/assertions.ts";
@@ -9,38 +8,17 @@ import { assertInSync } from "./harness/collector.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";
 import { assertCompleted, assertFailedSafely, assertHarmless } from "./mesos/assertions.ts";
 import { assertKeptTasks, assertStaysHealthy } from "./mesos/assertions.ts";
-import { createCertificates, installKeystore } from "./mesos/certificates.ts";
-import { openBlankCluster, rollOut, rollOutFile, tasksOf, type Cluster } from "./mesos/cluster.ts";
-import { clusterFile, credentials, marathonAddresses, masterAddresses, readmeCluster } from "./mesos/cluster-files.ts";
+import { createCertificates } from "./mesos/certificates.ts";
+import { openBlankCluster, rollOut, rollOutFile, tasksOf } from "./mesos/cluster.ts";
+import { clusterFile, masterAddresses, readmeCluster } from "./mesos/cluster-files.ts";
+import { assertAnswers, hostsWith } from "./mesos/inspection.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 import { endedTasks, startApps } from "./mesos/tasks.ts";
 
 const unsafe = "--set unsafe=true";
 
-/** The names of the hosts on which a file, or a file in a directory, contains a string. */
-async function hostsWith(hosts: readonly Node[], path: string, string: string): Promise<string[]> {
-  const results = await Promise.all(hosts.map((host) => host.run("grep", "-rqF", string, path)));
-  return hosts.filter((_, index) => results[index]?.status === 0).map(({ name }) => name);
-}
-
 function mainProcesses(hosts: readonly Node[], service: string): Promise<string[]> {
   return Promise.all(hosts.map((host) => mainProcess(host, service)));
-}
-
-/**
- * Checks the HTTP status of a URL on every instance. `HOST` stands for the instance's address, and 0 for no response.
- */
-async function assertAnswers(
-  { lab }: Cluster,
-  url: string,
-  expected: number,
-  addresses = marathonAddresses,
-): Promise<void> {
-  for (const address of addresses) {
-    const target = url.replace("HOST", address);
-    const { stdout } = await lab.run("curl", "-sk", "-m", "20", "-o", "/dev/null", "-w", "%{http_code}", target);
-    assert.equal(Number(stdout), expected, `${target} answered with ${stdout}`);
-  }
 }
 
 mesosScenario(
@@ -80,14 +58,6 @@ mesosScenario("a setting fails only in the leading master", {}, async (cluster) 
   assertHarmless(await rollOut(cluster, {}));
 });
 
-mesosScenario("a setting fails only in the leading Marathon", {}, async (cluster) => {
-  // With the flag, the rollback is tested even if the plan detects the problem.
-  await assertFailedSafely(cluster, await rollOut(cluster, { marathon: "mesos_user = nobody" }, unsafe));
-  const changed = await hostsWith(cluster.masters, "/etc/default/marathon", "nobody");
-  assert.isEmpty(changed, `not rolled back on ${changed.join(", ")}`);
-  assertHarmless(await rollOut(cluster, {}));
-});
-
 mesosScenario("an agent exits with its new settings", {}, async (cluster) => {
   // The default timeout is far longer than the masters wait for an agent.
   const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, "--set tries=300");
@@ -119,35 +89,6 @@ mesosScenario("agents with new attributes are replaced", {}, async (cluster) => 
   );
   const appTasks = (): number => tasksOf(cluster).filter(({ kind }) => kind !== "job").length;
   assert.isTrue(await within(30, () => appTasks() === 3), "Marathon didn't replace its tasks");
-});
-
-const withCredentials = (value: string): string => `http_credentials = "${value}"`;
-
-mesosScenario("Marathon's password changes", {}, async (cluster) => {
-  assertHarmless(await rollOut(cluster, { marathon: withCredentials(credentials.first) }));
-  assertHarmless(await rollOut(cluster, { marathon: withCredentials(credentials.second) }));
-  await assertAnswers(cluster, `http://${credentials.second}@HOST:8080/v2/apps`, 200);
-  await assertAnswers(cluster, `http://${credentials.first}@HOST:8080/v2/apps`, 401);
-});
-
-mesosScenario("Marathon's password is removed", {}, async (cluster) => {
-  const marathon = withCredentials(credentials.second);
-  if (cluster.deployed.marathon !== marathon) assertHarmless(await rollOut(cluster, { marathon }));
-  assertHarmless(await rollOut(cluster, { marathon: "" }));
-  await assertAnswers(cluster, "http://HOST:8080/v2/apps", 200);
-});
-
-// The simulated Marathon reads no JKS keystore.
-describe.skipIf(daemonsRoot === undefined)("with the real daemons", () => {
-  mesosScenario("Marathon turns HTTP off", {}, async (cluster) => {
-    const [path, password] = ["/srv/marathon.jks", "keystore-password"];
-    await installKeystore(cluster, path, password);
-    const https = `ssl_keystore_path = "${path}"  ssl_keystore_password = "${password}"`;
-    assertHarmless(await rollOut(cluster, { marathon: https }));
-    assertHarmless(await rollOut(cluster, { marathon: `${https}  disable_http = true` }));
-    await assertAnswers(cluster, "https://HOST:8443/v2/apps", 200);
-    await assertAnswers(cluster, "http://HOST:8080/v2/apps", 0);
-  });
 });
 
 // As in docs/examples/mesos-tls.mesos.
@@ -183,14 +124,6 @@ describe.skipIf(daemonsRoot === undefined)("with the real daemons", () => {
     await assertAnswers(cluster, "https://HOST:5050/health", 200, masterAddresses);
     await assertAnswers(cluster, "http://HOST:5050/health", 0, masterAddresses);
   });
-});
-
-mesosScenario("Chronos restarts with a short failover timeout", {}, async (cluster) => {
-  // Both a refusal and a restart that is fast enough are correct.
-  const short = await rollOut(cluster, { chronos: "failover_timeout = 5s" });
-  assertKeptTasks(short);
-  if (short.exit === 0) assertKeptTasks(await rollOut(cluster, {}, "--set restart=chronos"));
-  await assertStaysHealthy(cluster);
 });
 
 mesosScenario("an agent is removed", { isFinal: true }, async (cluster) => {
