@@ -33,7 +33,7 @@ export function separateData(
   const groups = separateEnsembles(servers, (left, right) => shareEndpoint(left, right) || isPortChange(left, right));
   if (groups.length < 2) return [];
   const nodes = groups.map((group) => group.map(({ node }) => node));
-  const names = formatList(nodes.map((group) => group.join(" with ")));
+  const names = formatList(nodes.map((group) => (group.length > 1 ? `(${group.join(", ")})` : group.join(""))));
   return [
     { problem: `${names} are deployed as separate ensembles, each with its own data`, first: advice(ensemble, nodes) },
   ];

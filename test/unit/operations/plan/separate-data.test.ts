@@ -37,7 +37,7 @@ test.each([
 ])("a server with %s is a question in the import, and blocks the plan", async (_, list) => {
   const { folder, text } = await imported([usual, usual, list]);
   expect(text).toContain("TODO: Does ZooKeeper on z3 belong to ensemble main?");
-  const blocked = "z1 with z2 and z3 are deployed as separate ensembles";
+  const blocked = "(z1, z2) and z3 are deployed as separate ensembles";
   expect((await mesosc(["plan", "c.mesos"], { folder })).messages).toContain(blocked);
   // Correcting the cluster file doesn't change the server's data.
   writeFileSync(join(folder, "c.mesos"), three());
