@@ -40,7 +40,7 @@ def lost_logs(group: Group, reports: Mapping[str, Report]) -> str:
 
 def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: Collection[str] = ()) -> str:
     """Members that are only down or lack a mount are no reason to restore. `damaged` has further members with unusable data."""
-    unreadable = [host for host, each in reports.items() if not each.is_serving and each.data == "unknown"]
+    unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
     if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
     if group.is_registrar:
