@@ -123,6 +123,19 @@ scenario("a dead voter is replaced", { hosts: 4 }, async (run) => {
   run.verified.push(z4);
 });
 
+scenario("a replaced voter is reinstalled, and joins again as a new one", { hosts: 4 }, async (run) => {
+  const { z1, z2, z3, z4 } = run.hosts;
+  await shell(
+    z3,
+    "systemctl disable --now zookeeper; rm -r /var/lib/mesosc /etc/mesosc /var/lib/zookeeper/version-2; sync",
+  );
+  await z3.cut();
+  const replaced = clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
+  await assertFinishes(run, replaced, `--set down=${addresses.z3}`, [z1, z2, z4]);
+  await run.boot(z3);
+  await assertFinishes(run, clusterFile());
+});
+
 scenario(
   "status and plan are clean after five servers shrink to three",
   { hosts: 5, servers: 5, baseline: fiveServers([]) },

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 from itertools import chain, zip_longest
+from math import ceil
 from pathlib import Path
 from unittest.mock import patch
 
@@ -102,6 +103,8 @@ class Campaign:
         for _ in range(pairs // 3):
             # A service that is down from the start makes the run a repair.
             sample.add_any_fault(sample.with_unready_host(), [START])
+        for _ in range(ceil(pairs / 3) if sample.leaving else 0):
+            sample.add_any_fault(sample.with_destroyed_host())
 
 
 class _Sample:
@@ -111,6 +114,7 @@ class _Sample:
         self.campaign, self.chance = campaign, chance
         self.base = Scenario(change.name, change.start, favorite=chance.randrange(14), is_apply=is_apply)
         self.plain = campaign.record(self.base)
+        self.leaving = list(self.plain.runs[0].compiled.plan.left)
         self._faults_at = cache(lambda moment: list(faults_at([moment], self.plain)))
 
     def run_all_single_faults(self) -> None:
@@ -129,6 +133,12 @@ class _Sample:
         unready = Fault("lacks-software", START, self.chance.choice(victims_in(self.plain)))
         start, reaction = self.chance.choice(STARTS), self.chance.choice(REACTIONS)
         return self.campaign.record(replace(self.base, start=start, faults=(unready,), reaction=reaction))
+
+    def with_destroyed_host(self) -> Simulation:
+        """The usual reason to remove a host. The operator declares it down, and it never returns with its data."""
+        victim, reaction = self.chance.choice(self.leaving), self.chance.choice(REACTIONS)
+        faults = (Fault("is-reinstalled", START, victim), Fault("dies", START, victim))
+        return self.campaign.record(replace(self.base, start="down", faults=faults, reaction=reaction))
 
     def add_any_fault(self, earlier: Simulation, moments: Sequence[str] = ()) -> Simulation:
         """Each kind is equally likely. A fault that has nothing to act on is drawn again."""

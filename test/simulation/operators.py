@@ -143,7 +143,8 @@ class Operator:
             each for each in run.advice if each.term in PROCEDURES or (each.term == "set" and each.argument in REPAIRS)
         ]
         # The planner's blockers are prose.
-        if later := re.search(r"(\S+): a new member .* without (.*) in the cluster file", run.output):
+        later = re.search(r"(\S+): a new member .* without (.*) in the cluster file", run.output)
+        if later := later or re.search(r"(\S+): .* separate ensembles.* take (.*) out of the ensemble", run.output):
             voters = next(each.voters for each in run.compiled.plan.groups if each.service == later[1])
             kept = [each for each in voters if each not in re.split(", | and ", later[2])]
             # For an even number of voters, the compiler's advice is to remove one.

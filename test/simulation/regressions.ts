@@ -429,6 +429,83 @@ export const regressions: readonly Regression[] = [
       "a data move: 1 stay, 0 join, 0 leave / full-restart / leader 2 / s1 rejects-probes during the change on s1 (stopped for the move) in the restart of zookeeper / s1 is-overloaded after the lines on s1 in the dry run / check",
     ],
   },
+  // A leaving master was stopped, although the vote of another one was unknown.
+  {
+    fix: "unreachable_leaver",
+    scenarios: [
+      "another limit: 0 stay, 2 join, 3 leave / restart / leader 12 / l2 hangs before the intend on j2 / check",
+    ],
+  },
+  // A healthy master left before one whose host was dead or wiped, which ended the quorum.
+  {
+    fix: "lost_leaver",
+    scenarios: [
+      "masters: 1 stay, 2 join, 2 leave / down / leader 12 / l2 is-reinstalled at the start / l2 dies at the start / recompile",
+    ],
+  },
+  // A leader that didn't answer its health check restarted before the others had the address of a new server.
+  {
+    fix: "unknown_leader",
+    scenarios: [
+      "servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / s1 is-overloaded after the probe on j1 in the start of zookeeper / repeat",
+    ],
+  },
+  // A review hid the advice for a second leader behind the advice to run the command again.
+  {
+    fix: "second_leader",
+    scenarios: [
+      "servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / s2 serves-foreign-data before the check after the start of zookeeper on j1 / check",
+    ],
+  },
+  // The rollback of a resumed replacement gave the servers the address of the removed one again.
+  {
+    fix: "resumed_replacement",
+    scenarios: [
+      "servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / j1 is-started-by-hand before the check after the start of zookeeper on j1 / repeat",
+    ],
+  },
+  // A full restart was repeated in vain, because a voter that had finished it had lost its data.
+  {
+    fix: "emptied_voter",
+    scenarios: [
+      "TLS: s1 s2 d1 d2 d3 / plan with apply / leader 13 / s2 loses-data after the change on d1 in the 2nd restart of zookeeper / no-state",
+    ],
+  },
+  // A stale state file showed a reinstalled server as a separate ensemble. The planner's advice has to work.
+  {
+    scenarios: [
+      "servers: 1 stay, 6 join, 0 leave / plan / leader 5 / s1 is-reinstalled during the change on j4 (started) in the restart of zookeeper / stale-checkout",
+    ],
+  },
+  // A dead voter was removed, reinstalled and declared again. It counted as a member, and the advised resync added a vote.
+  {
+    fix: "reinstalled_former_voter",
+    scenarios: [
+      "masters: 3 stay, 0 join, 2 leave / down / leader 2 / l1 is-reinstalled at the start / l1 dies at the start / revert",
+      "masters: 2 stay, 1 join, 1 leave / down / leader 5 / l1 is-reinstalled at the start / l1 dies at the start / stale-revert",
+      "new ID, servers: 2 stay, 1 join, 1 leave / down / leader 2 / l1 is-reinstalled at the start / l1 dies at the start / stale-revert",
+    ],
+  },
+  // After an interrupted removal, a revert started the former voters while the others still ran with the shorter list.
+  {
+    fix: "interrupted_shrink",
+    scenarios: [
+      "servers: 3 stay, 0 join, 2 leave / plan / leader 11 / power-fails during the change on s1 (stopped) in the restart of zookeeper / revert",
+    ],
+  },
+  // The only upgraded server was reinstalled, so the next run replaced the backup from before the upgrade.
+  {
+    fix: "wiped_changed_member",
+    scenarios: [
+      "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave / restart with apply / leader 3 / s2 is-reinstalled after the probe on s2 in the restart of zookeeper on s3 / no-state",
+    ],
+  },
+  // The advice for a former master that returns has to work after a revert too.
+  {
+    scenarios: [
+      "firewall, masters: 2 stay, 1 join, 1 leave / tags / leader 7 / departed-master-returns at the start / revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -11,16 +11,17 @@ from weakref import WeakSet
 
 from mesosc_rollout.cluster import ownership
 from mesosc_rollout.cluster.membership import Membership
-from mesosc_rollout.decisions import backups, gate, progress
+from mesosc_rollout.decisions import backups, former_voters, gate, progress
 from mesosc_rollout.decisions.remaining_steps import Survey
 from mesosc_rollout.decisions.returning_data import ReturningData
 from mesosc_rollout.mesos import registration
 from mesosc_rollout.rollout import host_records, rollout_survey
 from mesosc_rollout.run import state_sync
 from mesosc_rollout.run.host import Host
-from mesosc_rollout.run.run import Scope
+from mesosc_rollout.run.run import Scope, _is_reversible
 from mesosc_rollout.run.task import Result
 from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
+from mesosc_rollout.steps.batch import Batch
 
 from .ansible import Connection, Invocation
 from .campaign import Campaign
@@ -104,6 +105,15 @@ FIXES: dict[str, Disable] = {
     "stranded_voter": _edited(Membership.of, 'host in waiting and role == "voter"'),
     "caught_up_server": lambda: patch.object(gate.Turn, "caught_up", []),
     "imported_records": _edited(state_sync._imported_in_restore, "any(each.is_unfinished for each in found)"),
+    "unreachable_leaver": _edited(gate._missing_leavers, '("unknown", "unreachable")', "()"),
+    "lost_leaver": returning(Batch, "_lost_leavers", []),
+    "unknown_leader": _edited(gate._premature_election, "turn.report(host).is_serving is None"),
+    "second_leader": _edited(gate._premature_election, "len(known) > 1"),
+    "resumed_replacement": _edited(_is_reversible, " or step.keeps_leader", ""),
+    "emptied_voter": _edited(gate.downtime_will_end, "host in damaged"),
+    "reinstalled_former_voter": returning(former_voters, "mark_reinstalled"),
+    "interrupted_shrink": _edited(Survey._require_interrupted_hosts, "own[0].changes_membership"),
+    "wiped_changed_member": _edited(backups.BackupSurvey._begun.func, "if may_be_wiped or", "if"),
 }
 """By the name that regressions.ts uses."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 import json
+import re
 from collections import Counter
 from dataclasses import dataclass
 from functools import lru_cache, partial
@@ -281,6 +282,9 @@ class Simulation:
         resynced = members[(2 * self.scenario.favorite + 1) % len(members)]
         return {
             "forced-resync": Flags({"mesosc_resync": f"{resynced}:{self.change.service}"}),
+            "down": Flags(
+                {"mesosc_down": [each.address for each in self.world.hosts.values() if not each.is_reachable]}
+            ),
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
             "tags": Flags(tags=("zookeeper",)),
@@ -324,7 +328,8 @@ class Simulation:
                     flags, source, operator.postponed = Flags(), operator.postponed, ""
                     operator.compile(source)
                 elif operator.source != self.change.after and (
-                    run.advised("unsafe") or "own cluster file" in run.output
+                    run.advised("unsafe")
+                    or re.search("own cluster file|Roll out the previous cluster file", run.output)
                 ):
                     # The revert is blocked, or requires several rollouts.
                     operator.postponed = ""

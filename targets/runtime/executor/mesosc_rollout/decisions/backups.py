@@ -125,7 +125,8 @@ class BackupSurvey:
             return None
         origin = set(newest.origin.split(","))
         members = {host for group in plan.groups if not group.is_batched for host in group.members}
-        if not members <= self.cluster.facts.keys():
+        may_be_wiped = any("new" in self.cluster.facts_of(host).files.values() for host in members)
+        if may_be_wiped or not members <= self.cluster.facts.keys():
             # A member that was reachable for the backup may have taken the change before it was lost.
             return None if self._state == origin else newest
         return None if self._state <= origin else newest

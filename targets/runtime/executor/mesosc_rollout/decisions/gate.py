@@ -71,6 +71,8 @@ class Turn:
     """How many hosts have to start together to end that downtime."""
     leaving: Sequence[str]
     """The hosts that are members until their turn in this or a later step."""
+    lost_leavers: Sequence[str]
+    """The nodes that the plan removes in this or a later step, but whose hosts are down or were wiped."""
     configured_quorum: int
     """For masters: the setting that applies after this turn."""
     present: Membership
@@ -326,18 +328,29 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
     if absent and step.changes_membership and ends_downtime:
         problem = f"This step can't end without the vote of {listed(absent)}."
         return " ".join([problem, *_advice_for_members(turn, absent)])
-    return _missing_leavers(turn)
+    return _missing_leavers(turn) if turn.group.is_registrar else None
 
 
 def _missing_leavers(turn: Turn) -> str | None:
     """The plan counts on the votes of masters that leave later. Their data can't be checked, so a start isn't advised."""
     leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
+    absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
     stops = turn.hosts if turn.step.kind.shrinks else ()
-    remaining_votes = len(turn.present.voters) - len(down) - len(stops)
-    stops_only_unhealthy = bool(stops) and not turn.healthy(stops)
-    if down and remaining_votes < turn.configured_quorum and turn.step.ends_healthy and not stops_only_unhealthy:
-        return f"{turn.describe(down)}, and this step can't end without its vote. {turn.present.advice(turn.group)}"
+    remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
+    stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
+    if remaining_votes >= turn.configured_quorum or not turn.step.ends_healthy or stops_only_unhealthy:
+        return None
+    if absent:
+        advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
+        return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
+    if stops and turn.lost_leavers:
+        successors = sorted(turn.joining)[: len(turn.lost_leavers)]
+        repaired = Membership((*turn.present.voters, *successors))
+        return (
+            f"{turn.step.service} no longer runs on {listed(turn.lost_leavers)}, so it would have no quorum without "
+            f"{listed(stops)}. {repaired.advice(turn.group)}"
+        )
     return None
 
 
@@ -375,13 +388,17 @@ def _premature_election(turn: Turn) -> str | None:
     step = turn.step
     if not step.keeps_leader or step.wait != "each" or step.kind.undoes:
         return None
-    leaders = [host for host in turn.hosts if turn.report(host).is_leader and host not in step.resync]
+    known = [host for host, report in turn.reports.items() if report.is_leader]
+    possible = known or [host for host in turn.hosts if turn.report(host).is_serving is None]
+    leaders = [host for host in turn.hosts if host in possible and host not in step.resync]
     waiting = [host for host in step.hosts if host in turn.group.voters and host not in (*turn.batch, *turn.previous)]
-    if not leaders or not waiting:
+    # `members_share_one_history` has the advice for two leaders.
+    if not leaders or not waiting or len(known) > 1:
         return None
+    advice = "[[Again]] for the whole cluster." if known else f"{turn.describe(leaders)}. Repair that, and [[again]]."
     return (
-        f"{listed(leaders)} is the leader of {step.service}, and an election can fail until {listed(waiting)} has the "
-        "address of the new server. [[Again]] for the whole cluster."
+        f"{listed(leaders)} {'is' if known else 'may be'} the leader of {step.service}, and an election can fail until "
+        f"{listed(waiting)} has the address of the new server. {advice}"
     )
 
 
@@ -422,7 +439,9 @@ def downtime_will_end(turn: Turn) -> str | None:
     if step.wait != "together" or not group.voters:
         return None
     absent = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
-    absent += [host for host in group.voters if turn.report(host).stop and host not in turn.batch]
+    others = {host: turn.report(host) for host in group.voters if host not in turn.batch}
+    damaged = set(lost_majority.without_data(others)) - turn.joining
+    absent += [host for host, each in others.items() if each.stop or (host in damaged and not each.is_serving)]
     if len(group.voters) - len(absent) < group.quorum:
         return f"{step.service} would have no quorum after this step: {turn.describe(absent)}."
     return None

@@ -139,6 +139,8 @@ class Facts:
     """The addresses of each cluster after its last complete rollout, by owner."""
     intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The same for rollouts that began, and didn't finish."""
+    named: frozenset[str] = frozenset()
+    """The addresses in both lists that have a different name. A departed host is listed under its address."""
     obstacles: tuple[tuple[str, str], ...] = ()
     """The imported services that can't be handed over, each with the reason."""
     reports: Mapping[str, Report] = field(default_factory=dict)
@@ -214,6 +216,7 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         pending=pending,
         hosts=_by_owner("machine", lists),
         intended=_by_owner("intended", lists),
+        named=_named_addresses(lists),
         obstacles=tuple((each.partition(" ")[0], each) for each in words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
@@ -245,6 +248,11 @@ def _connections(entries: Sequence[Sequence[str]]) -> tuple[tuple[int, str], ...
 
 def _address(digits: str) -> str:
     return str(ip_address(bytes.fromhex(digits)))
+
+
+@lru_cache(maxsize=8)
+def _named_addresses(lines: tuple[str, ...]) -> frozenset[str]:
+    return frozenset(words[-1] for words in map(str.split, lines) if len(words) > 2 and words[-2] != words[-1])
 
 
 @lru_cache(maxsize=8)

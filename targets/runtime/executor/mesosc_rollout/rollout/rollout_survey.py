@@ -96,12 +96,14 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
         if step.kind.shrinks and step.changes_membership and follows and hosts:
             raise RolloutError(
                 f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
-                f"{_shared_id_advice(run, step, hosts)}If it is powered off or disconnected, add {offer('down', *hosts)}"
+                f"{_advice_for_return(run, step, hosts)}If it is powered off or disconnected, add {offer('down', *hosts)}"
             )
 
 
-def _shared_id_advice(run: Run, step: Step, leavers: Sequence[str]) -> str:
-    """ZooKeeper counts votes by ID, and a server starts when its host does."""
+def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
+    """A service starts when its host does. ZooKeeper counts votes by ID, and the masters count any master's vote."""
+    if step.group == run.plan.registrar:
+        return "Make sure that it never starts again with its log: the vote of a former master can lose writes. "
     state = run.project.read_state()
     ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
     planned = {host: run.project.record(host, step.service) for host in run.plan.group(step.group).voters}

@@ -309,4 +309,5 @@ class RunTable(Generic[Value]):
 
 
 def _is_reversible(step: Step) -> bool:
-    return step.kind.restarts_in_place and step.wait == "each" and not step.changes_membership and not step.installs
+    has_other_members = step.changes_membership or step.keeps_leader
+    return step.kind.restarts_in_place and step.wait == "each" and not has_other_members and not step.installs

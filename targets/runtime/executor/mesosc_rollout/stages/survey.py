@@ -9,10 +9,10 @@ from ..base.errors import RolloutError
 from ..base.wording import START_AT_THE_TOP, listed
 from ..cluster.cluster import Cluster
 from ..cluster.ownership import conflicts
+from ..decisions import former_voters
 from ..decisions.after_restore import mark_late_members, require_finished_restores
 from ..decisions.bundles import BundleChange
 from ..inputs.plan import Step
-from ..inputs.state_file import State
 from ..mesos import jobs
 from ..run import history, state_sync
 from ..run.run import Rollout, Run
@@ -56,10 +56,11 @@ def _inspect_hosts(run: Run) -> None:
     if not cluster.gathered.names():
         raise RolloutError(START_AT_THE_TOP)
     state = run.project.read_state()
-    if run.scope.operation == "rollout":
-        _require_former_voters_removed(cluster, state)
     _check_variables(run)
     found = find_ownership(run)
+    if run.scope.operation == "rollout":
+        former_voters.require_removed(cluster, state)
+        former_voters.mark_reinstalled(cluster, state, found.owner)
     mark_late_members(cluster, found.owner)
     cluster.complete(found)
     _require_usable_hosts(cluster)
@@ -106,17 +107,3 @@ def _check_variables(run: Run) -> None:
     _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
     _ = run.options.drain_timeout, run.options.drain_batch, run.options.names("ignore_preflight")
     _ = run.options.flag("ignore_lost_tasks"), run.options.reboot_timeout, run.options.run_timeout
-
-
-def _require_former_voters_removed(cluster: Cluster, state: State) -> None:
-    """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
-    facts = cluster.facts
-    for group in cluster.plan.groups:
-        left = {each.address for each in state if each.name == group.service and "unreached" in each.fields}
-        hosts = [host for host in group.voters if cluster.plan.address(host) in left]
-        hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
-        if 0 < len(hosts) < len(group.voters):
-            raise RolloutError(
-                f"{listed(hosts)} was unreachable when it left {group.role}, so it may vote with outdated data. Roll out "
-                f"the previous cluster file while it is reachable, which removes {group.service} there. Then add it again."
-            )

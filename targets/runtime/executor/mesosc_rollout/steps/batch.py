@@ -120,6 +120,7 @@ class Batch:
             upcoming=self._upcoming(),
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             leaving=self._leaving if self.group.voters else (),
+            lost_leavers=self._lost_leavers(),
             configured_quorum=self._configured_quorum(host),
             present=self._present(reports),
             owner=run.cluster.ownership.owner,
@@ -173,6 +174,11 @@ class Batch:
         steps = enumerate(self.run.rollout.steps)
         stops = [index for index, step in steps if step.group == self.group.name and step.kind.shrinks]
         return [host for index in stops for host in self.run.remaining(index)]
+
+    def _lost_leavers(self) -> list[str]:
+        planned = [each for each in self.run.rollout.steps[self.index :] if each.number]
+        stops = [each for each in planned if each.group == self.group.name and each.kind.shrinks]
+        return [node for each in stops for node in each.nodes if self.run.plan.host(node) not in each.hosts]
 
     def _configured_quorum(self, host: str) -> int:
         run, step = self.run, self.step
