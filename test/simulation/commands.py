@@ -858,7 +858,7 @@ class Shell:
                         service.start()
                     self.lines.append(f"report {service.name} backup-failed")
                     raise ExitError(4, f"The backup of {service.name} has failed, so it was not removed:")
-                if self.variables.get("probed") in HEALTHY and service.process:
+                if self.variables.get("probed") in (*HEALTHY, "unknown", "refused") and service.process:
                     raise ExitError(4, f"The stop command of {service.name} has failed to end its daemon.")
                 if was_running and not self.host.is_writable:
                     service.start()

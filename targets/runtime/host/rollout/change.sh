@@ -188,7 +188,7 @@ await_free_port() {
 
 # A voter that outlived its removal could form a second quorum. Other removals have no $probed, because a successor may have the port.
 await_end_of_voter() {
-  ! is_healthy "${probed-}" || await_free_port
+  is_down "${probed:-stopped}" || await_free_port
 }
 
 is_port_freed_within() {
