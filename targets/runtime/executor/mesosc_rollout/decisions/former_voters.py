@@ -42,5 +42,7 @@ def _has_left(cluster: Cluster, record: Record, owner: str) -> bool:
     if record.fields["node"] == record.address:
         lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in witnesses]
     else:
-        lists = [each.named for each in witnesses]
-    return bool(lists) and not any(record.address in each for each in lists)
+        lists = [each.named.get(owner, frozenset()) for each in witnesses]
+    # Every member takes part in a membership change. Any other host may have missed it.
+    has_member = any(each.owners.get(record.name) == owner for each in witnesses)
+    return has_member and not any(record.address in each for each in lists)

@@ -139,7 +139,7 @@ class Facts:
     """The addresses of each cluster after its last complete rollout, by owner."""
     intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The same for rollouts that began, and didn't finish."""
-    named: frozenset[str] = frozenset()
+    named: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The addresses in both lists that have a different name. A departed host is listed under its address."""
     obstacles: tuple[tuple[str, str], ...] = ()
     """The imported services that can't be handed over, each with the reason."""
@@ -251,8 +251,9 @@ def _address(digits: str) -> str:
 
 
 @lru_cache(maxsize=8)
-def _named_addresses(lines: tuple[str, ...]) -> frozenset[str]:
-    return frozenset(words[-1] for words in map(str.split, lines) if len(words) > 2 and words[-2] != words[-1])
+def _named_addresses(lines: tuple[str, ...]) -> Mapping[str, frozenset[str]]:
+    named = [words for words in map(str.split, lines) if len(words) > 2 and words[-2] != words[-1]]
+    return _by_owner("named", tuple(" ".join(["named", *words[1:]]) for words in named))
 
 
 @lru_cache(maxsize=8)
