@@ -15,6 +15,7 @@ from ..inputs.plan import Group, Plan
 from ..inputs.project import Project
 from ..inputs.records import Record
 from .data_order import DataOrder
+from .membership import quorum_in
 from .ownership import Ownership
 
 Reports = Mapping[tuple[str, str], Report]
@@ -179,6 +180,12 @@ class Member:
     def pending(self) -> Record | None:
         """The configuration that an interrupted change was deploying."""
         return self.facts.pending.get(self.group.service)
+
+    @property
+    def has_pending_membership(self) -> bool:
+        """Whether an interrupted change may have given it other voters or another quorum."""
+        old, new = self.recorded, self.pending
+        return new is not None and (old is None or old.voters != new.voters or quorum_in(old) != quorum_in(new))
 
     @property
     def voter_lists(self) -> list[Mapping[str, object]]:

@@ -142,8 +142,9 @@ class Survey:
         own = [step for step in steps if step.group == group.name and step.hosts and step.starts_service]
         planned = {host for step in own for host in (*step.hosts, *step.nodes)}
         for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
-            depends_on_files = own[0].files or own[0].wait != "each" or own[0].changes_membership
-            if self.cluster.member(group, host).pending and depends_on_files:
+            member = self.cluster.member(group, host)
+            has_other_majority = own[0].changes_membership and member.has_pending_membership
+            if member.pending and (own[0].files or own[0].wait != "each" or has_other_majority):
                 raise RolloutError(
                     f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
                 )
