@@ -101,7 +101,11 @@ def restore_logs(operator: Operator) -> None:
         master.kill()
     found = [each.data for each in masters if each.data and each.host.name not in operator.suspects]
     received = [session for run in operator.runs for _, session in run.sessions if session.name == "take_over"]
-    for master in [session.host.service(world.masters.name) for session in received if session.host.is_reachable]:
+    advised = [
+        name for each in operator.runs[-1].advice if each.term == "former_logs" for name in each.value.split(",")
+    ]
+    hosts = [*(session.host for session in received), *(world.hosts[address] for address in advised)]
+    for master in [host.service(world.masters.name) for host in hosts if host.is_reachable]:
         found += [each for each in (master.data, *master.aside) if each and not each.is_foreign]
     logs = [each for each in found if each.is_initialized and not each.is_corrupt]
     logs = logs or [data for each in masters for data in each.archived if not data.is_corrupt]

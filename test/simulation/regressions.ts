@@ -493,6 +493,27 @@ export const regressions: readonly Regression[] = [
       "servers: 3 stay, 0 join, 2 leave / plan / leader 11 / power-fails during the change on s1 (stopped) in the restart of zookeeper / revert",
     ],
   },
+  // A revert of a CA rotation had no phases, so a reinstalled server couldn't join, and nothing named a way out.
+  {
+    fix: "reverted_rotation",
+    scenarios: [
+      "a new CA: 3 servers / plan / leader 11 / controller-is-killed during the change on s1 (files saved) in the 2nd restart of zookeeper in the 2nd run / s1 is-reinstalled before the release on s3 in the reaction / stale-revert",
+    ],
+  },
+  // A colleague restored an empty log, although hosts outside that checkout had a copy.
+  {
+    fix: "former_logs",
+    scenarios: [
+      "masters: 1 stay, 2 join, 0 leave / plan / leader 0 / s1 is-reinstalled during the take_over on j1 (stopped) in the copy of mesos-master / stale-revert",
+    ],
+  },
+  // A failed backup restarted the leading master, and the run ended during the election.
+  {
+    fix: "failed_log_backup",
+    scenarios: [
+      "backup, masters: 3 stay, 2 join, 0 leave / plan with apply / leader 0 / s1 fills-backup-disk after the intend on j1 / repeat",
+    ],
+  },
   // The only upgraded server was reinstalled, so the next run replaced the backup from before the upgrade.
   {
     fix: "wiped_changed_member",

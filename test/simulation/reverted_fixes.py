@@ -9,7 +9,7 @@ from contextlib import ExitStack, contextmanager
 from unittest.mock import patch
 from weakref import WeakSet
 
-from mesosc_rollout.cluster import ownership
+from mesosc_rollout.cluster import lost_majority, ownership
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import backups, former_voters, gate, progress
 from mesosc_rollout.decisions.remaining_steps import Survey
@@ -78,7 +78,7 @@ FIXES: dict[str, Disable] = {
     "expired_peers": _edited(gate.host_can_rejoin, "expired if is_new", "[] if is_new"),
     "interrupted_host_in_revert": returning(Survey, "_require_interrupted_hosts"),
     "foreign_leaver": _edited(gate._is_expendable, " or is_outsider", ""),
-    "foreign_stayer": _edited(gate.current_data_remains, "wrong.issuperset(staying)"),
+    "foreign_stayer": _edited(gate.current_data_remains, "wrong.union(unread).issuperset(staying)"),
     "damaged_voter": _all_of(
         _edited(gate.membership_change_reaches_all, "absent and step.changes_membership and ends_downtime"),
         _edited(gate.downtime_will_end, "set(turn.upcoming).intersection(turn.damaged)"),
@@ -92,7 +92,7 @@ FIXES: dict[str, Disable] = {
     "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),
     "no_start_of_foreign_data": _all_of(
         _edited(gate._advice_to_start, "turn.leaving and list(turn.order.ids) == stopped"),
-        _edited(gate.current_data_remains, "wrong.issuperset(staying)"),
+        _edited(gate.current_data_remains, "wrong.union(unread).issuperset(staying)"),
     ),
     "only_agent": _edited(checkpoint.Checkpoint._checks_for_step, "own.voters and len(agents) == 1"),
     "paused_master": _edited(Shell.do_pause, "self.service.is_paused = True", "pass"),
@@ -113,6 +113,9 @@ FIXES: dict[str, Disable] = {
     "emptied_voter": _edited(gate.downtime_will_end, "host in damaged"),
     "reinstalled_former_voter": returning(former_voters, "mark_reinstalled"),
     "interrupted_shrink": _edited(Survey._require_interrupted_hosts, "own[0].changes_membership"),
+    "reverted_rotation": returning(step_tasks, "_skips_rotation"),
+    "former_logs": _edited(lost_majority.lost_logs, "if departed", "if False"),
+    "failed_log_backup": _edited(step_tasks._change, " or has_failed_backup", ""),
     "wiped_changed_member": _edited(backups.BackupSurvey._begun.func, "if may_be_wiped or", "if"),
 }
 """By the name that regressions.ts uses."""

@@ -5,7 +5,7 @@ import { lacks } from "../helpers/needs.ts";
 
 test
   .skipIf(lacks("python3"))
-  .each(["advice_test", "after_restore_test", "plan_test", "reports_test", "unloadable_test"])(
+  .each(["advice_test", "after_restore_test", "gate_test", "plan_test", "reports_test", "unloadable_test"])(
   "%s.py passes",
   (name) => {
     const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };

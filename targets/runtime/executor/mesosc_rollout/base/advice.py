@@ -17,6 +17,7 @@ from .options import UNKNOWN, VARIABLES, Options
 _MANUAL = {
     "restore": "run `mesosc restore`",
     "restore_log": "restore the masters' log, as `mesosc explain restore-masters` describes",
+    "former_logs": "also look for a log on {value}, which another version of the cluster file declared",
     "former_hosts": "declare it on all its former hosts, and change its members in a later rollout",
     "new_id": "give {value} an unused ID in `ids`",
     "start": "start {argument} on {value}",

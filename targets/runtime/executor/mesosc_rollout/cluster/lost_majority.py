@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from ..base.advice import placeholder
 from ..base.wording import listed
 from ..facts.report import Report
 from ..inputs.plan import Group
@@ -27,14 +28,15 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
     )
 
 
-def lost_logs(group: Group, reports: Mapping[str, Report]) -> str:
+def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[str]) -> str:
     """Empty unless the masters in `reports` that have no log are too many for a quorum."""
     lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
     if not group.is_registrar or len(group.voters) - len(lost) >= group.quorum:
         return ""
+    copies = f" {placeholder('Former_logs', group.service, *departed)}." if departed else ""
     return (
         f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
-        "If a disk is only missing, put it back. Otherwise, [[restore_log]]."
+        f"If a disk is only missing, put it back. Otherwise, [[restore_log]].{copies}"
     )
 
 

@@ -73,6 +73,7 @@ class Turn:
     """The hosts that are members until their turn in this or a later step."""
     lost_leavers: Sequence[str]
     """The nodes that the plan removes in this or a later step, but whose hosts are down or were wiped."""
+    departed: Sequence[str]
     configured_quorum: int
     """For masters: the setting that applies after this turn."""
     present: Membership
@@ -161,8 +162,8 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         suspects = [host for host in members if host in turn.damaged or host not in running]
         if members and 2 * len(suspects) >= len(members):
             refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.damaged)}"
-        describe_loss = lost_majority.lost_logs if turn.group.is_registrar else lost_majority.certain_loss
-        return describe_loss(turn.group, reports) or refusal
+        lost_logs = lost_majority.lost_logs(turn.group, reports, turn.departed)
+        return lost_logs or lost_majority.certain_loss(turn.group, reports) or refusal
     return None
 
 
@@ -309,8 +310,11 @@ def current_data_remains(turn: Turn) -> str | None:
     staying = [host for host in turn.group.voters if host not in turn.joining]
     wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
     serving = turn.healthy(order.hosts("current"))
-    if not turn.step.kind.shrinks or not serving or not staying or not wrong.issuperset(staying):
+    unread = [host for host in staying if turn.report(host).is_reached and turn.report(host).data == "unknown"]
+    if not turn.step.kind.shrinks or not serving or not staying or not wrong.union(unread).issuperset(staying):
         return None
+    if unread:
+        return f"The data that would remain on {unread[0]} can't be checked: {turn.report(unread[0]).data_detail}"
     return (
         f"{turn.step.service} on {listed(serving)} serves the current data, but only the different data on "
         f"{listed(staying)} would remain. {turn.present.advice(turn.group)}"

@@ -103,7 +103,7 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
     """A service starts when its host does. ZooKeeper counts votes by ID, and the masters count any master's vote."""
     if step.group == run.plan.registrar:
-        return "Make sure that it never starts again with its log: the vote of a former master can lose writes. "
+        return "Repair the connection, or keep it from ever starting with its log: a former master's vote can lose writes. "
     state = run.project.read_state()
     ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
     planned = {host: run.project.record(host, step.service) for host in run.plan.group(step.group).voters}

@@ -150,8 +150,8 @@ class Run:
         self.released: Table[bool] = Table(store, "released")
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step, and the service."""
-        self.rolled_back: Table[bool] = Table(store, "rolled-back")
-        """The hosts whose service was healthy before the failed step, and has its previous files again."""
+        self.rolled_back: Table[int] = Table(store, "rolled-back")
+        """The failed step, for each host whose service was healthy before it, and has its previous files again."""
         self.logged_errors: Table[LoggedErrors] = Table(store, "logged-errors")
         """The members of a group usually fail for one reason, so this keeps the first of them."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")

@@ -121,6 +121,7 @@ class Batch:
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             leaving=self._leaving if self.group.voters else (),
             lost_leavers=self._lost_leavers(),
+            departed=run.cluster.ownership.departed,
             configured_quorum=self._configured_quorum(host),
             present=self._present(reports),
             owner=run.cluster.ownership.owner,

@@ -327,7 +327,7 @@ def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]
 def _lost_logs(run: Run) -> str:
     masters = run.plan.masters
     reports = run.cluster.voter_reports(masters, schedule.joining_hosts(run, masters.name))
-    return lost_majority.lost_logs(masters, reports)
+    return lost_majority.lost_logs(masters, reports, run.cluster.ownership.departed)
 
 
 def _problem(host: str, expected: Check, report: Report) -> str | None:

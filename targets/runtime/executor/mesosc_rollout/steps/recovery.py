@@ -84,7 +84,4 @@ def _without_stale_agents(run: Run, roster: Roster) -> Roster:
 
 
 def _failed_step(run: Run) -> int:
-    index = run.failed_step()
-    if index is None:
-        raise RolloutError("No step was rolled back.")
-    return index
+    return min(run.rolled_back.all().values())

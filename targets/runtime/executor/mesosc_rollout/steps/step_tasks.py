@@ -167,7 +167,8 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     backup_tasks.record(task, reply.lines)
     report = parse_report(step.service, reply.lines, now)
     messages = host.note_logged(step.service, reply.lines)
-    if f"report {step.service} backup-failed" in reply.lines:
+    has_failed_backup = f"report {step.service} backup-failed" in reply.lines
+    if has_failed_backup:
         messages.append(backup_tasks.skip_advice(host.name))
     if f"report {step.service} corrupt" in reply.lines:
         # The change isn't at fault, so the other hosts keep it.
@@ -179,7 +180,12 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
     if unhealthy and step.changes_membership and permit.is_group_down and batch.group.before:
         messages.append(gate.FINISH_FIRST)
-    was_undone = reply.status == ROLLED_BACK and permit.status in HEALTHY and step.kind.restarts_in_place
+    elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
+        restart = offer("full_restart", step.service)
+        messages.append(f"The healthy members have another CA. To restart all members at once, add {restart}")
+    # A master stops for its backup, so a failed backup restarts it with its previous files too.
+    has_previous_files = reply.status == ROLLED_BACK or has_failed_backup
+    was_undone = has_previous_files and permit.status in HEALTHY and step.kind.restarts_in_place
     if was_undone or (is_rollback and reply.status == 0):
         _note_rollback(task, batch, began)
     if reply.status != 0 or report is None:
@@ -187,11 +193,19 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
 
 
+def _skips_rotation(batch: Batch) -> bool:
+    """A plan has no phases if one member has the planned CA. That member may have missed the rotation that the plan reverts."""
+    cluster, group = batch.run.cluster, batch.group
+    healthy = cluster.members(group, cluster.serving(group.service, group.voters))
+    records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
+    return bool(records) and not group.files and all(old.get("ca") != new.get("ca") for old, new in records)
+
+
 def _note_rollback(task: Task, batch: Batch, began: float) -> None:
     """An agent that the masters have given up on can register again, so its health doesn't show that its tasks were lost."""
     run, host = task.run, task.host.name
-    run.rolled_back.put(True, host)
     failed = run.failed_step() if batch.step.kind.undoes else None
+    run.rolled_back.put(task.step if failed is None else failed, host)
     change = None if failed is None else run.done(failed).get(host)
     # The deadline of a restart is half of what the masters tolerate.
     seconds, limit = run.controller.now() - (change.began if change else began), 2 * batch.group.silent_deadline
