@@ -388,6 +388,7 @@ export const serviceUnregistered = declare<{
   readonly service: string;
   readonly node: string;
   readonly master: string;
+  readonly remedy?: string | undefined;
 }>({
   code: "service-unregistered",
   severity: "error",
@@ -397,8 +398,9 @@ export const serviceUnregistered = declare<{
 The service's log has the cause: it can't find or reach the masters, or the masters reject its credentials or its version.`,
   bad: "agents on a*",
   good: ["a*", "a*  # mesosc: allow service-unregistered a2 joins next week"],
-  message: ({ service, node, master }) => `${service} on ${node} isn't registered with the leading master ${master}`,
-  label: ({ master }) => `not registered with the leading master ${master}`,
+  message: ({ service, node, master, remedy }) =>
+    withRemedy(`${service} on ${node} isn't registered with the leading master ${master}`, remedy),
+  label: ({ master, remedy }) => withRemedy(`not registered with the leading master ${master}`, remedy),
 });
 
 export const statusUnknown = declare<{

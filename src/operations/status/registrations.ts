@@ -73,7 +73,8 @@ export function frameworkProblems(
     for (const candidate of candidates) {
       const name = frameworkName(candidate.service.member);
       if (name === undefined || names.has(name)) continue;
-      problems.push(hasHidden ? maybeHidden(candidate) : unregistered(candidate, master));
+      const remedy = `read its log, or run \`mesosc restart ${candidate.service.desired.name}\``;
+      problems.push(hasHidden ? maybeHidden(candidate) : unregistered(candidate, master, remedy));
     }
   }
   return problems;
@@ -103,9 +104,9 @@ function objectsIn(list: unknown): readonly Readonly<Record<string, unknown>>[] 
   return Array.isArray(list) ? list.filter(isObject) : [];
 }
 
-function unregistered(status: ServiceStatus, master: ServiceStatus): Problem {
+function unregistered(status: ServiceStatus, master: ServiceStatus, remedy?: string): Problem {
   const { node, desired, member } = status.service;
-  const data = { service: desired.name, node: node.name, master: master.service.node.name };
+  const data = { service: desired.name, node: node.name, master: master.service.node.name, remedy };
   return { status, diagnostic: diagnose(serviceUnregistered, member.span, data) };
 }
 

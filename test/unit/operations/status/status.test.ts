@@ -321,7 +321,7 @@ test.each([
   [
     "that the leader doesn't list is unregistered",
     { "/metrics/snapshot": { ...leading, "master/frameworks_active": 0 } },
-    "m1 marathon not registered with the leading master m1 c.mesos:5",
+    "m1 marathon not registered with the leading master m1; read its log, or run `mesosc restart marathon` c.mesos:5",
   ],
   [
     "that the principal may not view is unknown",
