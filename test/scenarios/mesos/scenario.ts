@@ -24,7 +24,9 @@ async function discard(): Promise<void> {
 
 export function mesosScenario(name: string, setup: Setup, body: (cluster: Cluster) => Promise<void>): void {
   it.skipIf(lacks(...rollouts, "curl"))(name, async () => {
-    const cluster = await begin(setup).catch((error: unknown) => {
+    const log = createLog("current Mesos scenario");
+    const cluster = await begin(setup, log).catch((error: unknown) => {
+      writeFileSync(createLog(name), readFileSync(log));
       report(`${name} (setup)`, error, []);
       throw error;
     });
@@ -37,10 +39,9 @@ export function mesosScenario(name: string, setup: Setup, body: (cluster: Cluste
   });
 }
 
-async function begin({ open }: Setup): Promise<Cluster> {
+async function begin({ open }: Setup, log: string): Promise<Cluster> {
   const previous = shared;
   shared = undefined;
-  const log = createLog("current Mesos scenario");
   if (open !== undefined || previous === undefined) {
     await discard();
     return (open ?? openBaseline)(log);
