@@ -60,21 +60,25 @@ messages:
   - text: Loading tasks or jobs failed. Exiting.
     since: 2.3.2
     cause: Chronos was elected but can't read its jobs from ZooKeeper, or can't run them
+    general: true
     help: The exception below gives the reason
 
   - text: "Chronos has exited because of an unexpected error: …"
     since: 2.4.0
     cause: Chronos couldn't start
+    general: true
     help: The end of the message gives the reason, and the exception below has details
 
   - text: "MesosSchedulerDriver start resulted in status: …. Committing suicide!"
     since: 2.3.2
     cause: libmesos can't start, for example because `master` is malformed
+    general: true
     help: The preceding lines give the reason
 
   - text: Error reading authentication secret from file […]
     since: 2.3.3
     cause: the file in `mesos_authentication_secret_file` doesn't exist, or Chronos's user can't read it
+    general: true
     help: The exception below gives the reason
 
   - text: … is invalid or not readable!
@@ -90,12 +94,14 @@ messages:
     since: 2.3.2
     cause: the web interface can't start, because its port is already in use or its keystore can't be opened
     codes: [port-clash]
+    general: true
     help: The exception below gives the reason
 
   - text: "Failed to start all services. Services by state: …"
     since: 2.5.0
     cause: Chronos couldn't start, usually because its HTTP port is already in use
     codes: [port-clash]
+    general: true
     help: The exception below gives the reason
 
   - text: Framework has been removed
@@ -149,6 +155,7 @@ messages:
 
   - text: "Error: Could not create the Java Virtual Machine."
     cause: Java rejects an option in `JAVA_OPTS`
+    general: true
     help: The preceding line names the option
 
   - text: Unrecognized VM option '…'

@@ -299,12 +299,14 @@ messages:
     since: 0.11.0
     cause: Marathon couldn't start, usually because its HTTP port is already in use
     codes: [port-clash]
+    general: true
     help: The exception below gives the reason
 
   - text: In case Mesos does not allow registration with the current frameworkId, follow the instructions for recovery
     since: 1.5.12
     cause: the masters rejected Marathon, or libmesos reported another error
     codes: [requirement-unmet, credentials-mismatch]
+    general: true
     help: The preceding line gives the reason
     absentIn: *versions-without-message
 
@@ -363,6 +365,7 @@ messages:
     since: 1.10.17
     cause: Marathon doesn't accept the value of an option
     codes: [not-in-enum, option-removed]
+    general: true
     help: The exception below names the option or the value
 
   - text: "Unknown features specified: …"
@@ -450,6 +453,7 @@ messages:
   - text: Error reading authentication secret from file […]
     until: 0.15.7
     cause: the file in `mesos_authentication_secret_file` doesn't exist, or Marathon's user can't read it
+    general: true
     help: The exception below gives the reason
 
   - text: --backup_location needs to be defined!
@@ -469,6 +473,7 @@ messages:
   - text: Failed to start HTTP service
     cause: the web interface can't start, because its port is already in use or its keystore can't be opened
     codes: [port-clash]
+    general: true
     help: The exception below gives the reason
 
   - text: "Plugin not found: PluginDefinition(…)"
@@ -479,11 +484,13 @@ messages:
   - text: "Plugin Initialization Failure: …"
     since: 1.5.1
     cause: a plugin rejects its `configuration` in `plugin_conf`
+    general: true
     help: The exception below gives the reason
 
   - text: Terminating … due to uncaught exception in thread …
     since: 1.3.1
     cause: Marathon encountered an unrecoverable error, and exits
+    general: true
     help: The exception below gives the reason
 
   - text: Unable to connect to ZooKeeper, retrying...
@@ -549,17 +556,20 @@ messages:
     since: 1.4.9
     until: 1.5.15
     cause: Marathon was elected but couldn't assume leadership
+    general: true
     help: The exception below gives the reason
 
   - text: Fatal error while acquiring leadership for …. Exiting now
     since: 1.4.9
     until: 1.5.15
     cause: Marathon can't participate in the leader election
+    general: true
     help: The exception below gives the reason
 
   - text: Failed to take over leadership
     until: 1.4.8
     cause: Marathon was elected but couldn't assume leadership
+    general: true
     help: The exception below gives the reason
 
   - text: Too many subsequent heartbeats missed; inferring disconnected from mesos master
@@ -614,6 +624,7 @@ messages:
   - text: while migrating storage to …
     since: 0.11.0
     cause: Marathon couldn't migrate its state in ZooKeeper to the new version
+    general: true
     help: The exception below gives the reason
 
   - text: Connection to leader refused.
@@ -653,6 +664,7 @@ messages:
 
   - text: "Error: Could not create the Java Virtual Machine."
     cause: Java rejects an option in `JAVA_OPTS`
+    general: true
     help: The preceding line names the option
 
   - text: Unrecognized VM option '…'
@@ -753,6 +765,7 @@ messages:
     since: 1.3.0
     until: 1.4.8
     cause: Marathon was elected but couldn't assume leadership
+    general: true
     help: The exception below gives the reason
 
   - text: Cannot recover key

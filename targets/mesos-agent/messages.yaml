@@ -913,6 +913,7 @@ messages:
     since: 1.0.0
     cause: "`authorizer` specifies a module that isn't loaded, or `acls` is invalid"
     codes: [module-missing]
+    general: true
     help: The end of the line gives the reason
 
   - text: HTTP authenticator '…' not found. Check the spelling (compare to '…')
@@ -1427,6 +1428,7 @@ messages:
   - text: "Failed to load resource provider config '…': …"
     since: 1.4.0
     cause: a file in `resource_provider_config_dir` is not a valid resource provider, and its disks are not offered
+    general: true
     help: The rest of the line gives the reason
 
   - text: "Failed to create disk profile adaptor: …"
@@ -1485,10 +1487,12 @@ messages:
   - text: "Failed to launch container: …"
     since: 0.23.0
     cause: the agent couldn't start the task's container
+    general: true
     help: The rest of the line gives the reason
 
   - text: "Container '…' for executor '…' of framework … failed to start: …"
     cause: the agent couldn't start the task's container
+    general: true
     help: The rest of the line gives the reason
 
   - text: "Failed to run '… pull …': …; stderr='…'"
@@ -1793,6 +1797,7 @@ messages:
 
   - text: "Error downloading resource: …"
     cause: the agent can't reach the server of a file that the task fetches
+    general: true
     help: The rest of the line gives the reason
 
   - text: "Hadoop client is not available, exit status: …"
@@ -1897,6 +1902,7 @@ messages:
 
   - text: Abnormal executor termination
     cause: the agent lost the task's container, or couldn't start it
+    general: true
     help: The preceding lines in the agent's log give the reason
 
   - text: "Failed to chdir into current working directory '…': …"
@@ -1908,11 +1914,13 @@ messages:
     since: 0.23.0
     until: 0.28.3
     cause: the `docker run` command failed
+    general: true
     help: The rest of the line, or `stderr` in the task's sandbox, gives the reason
 
   - text: "Failed to run docker container: …"
     since: 1.0.0
     cause: the `docker run` command failed
+    general: true
     help: The rest of the line, or `stderr` in the task's sandbox, gives the reason
 
   - text: LIBPROCESS_ADVERTISE_PORT=… is not a valid port
@@ -2004,6 +2012,7 @@ messages:
   - text: "CSI server initialization failed: …"
     since: 1.11.0
     cause: a plugin in `csi_plugin_config_dir` can't start
+    general: true
     help: The rest of the line gives the reason
 
   - text: "Failed to create Docker store directory: …"
@@ -2106,6 +2115,7 @@ messages:
   - text: "Failed to mount persistent volume from '…' to '…': …"
     since: 0.24.0
     cause: the agent can't mount the task's persistent volume
+    general: true
     help: The end of the line gives the reason
 
   - text: "Failed to read CNI network configuration file '…': …"
@@ -2367,6 +2377,7 @@ messages:
     since: 0.21.0
     cause: >-
       a module can't be loaded, usually because its library is missing or was built for a different version of Mesos
+    general: true
     help: The rest of the line gives the reason
 
   - text: "zookeeper_init failed: Invalid argument ; retrying in 1 second"

@@ -290,6 +290,7 @@ messages:
     since: 0.21.0
     cause: >-
       a module can't be loaded, usually because its library is missing or was built for a different version of Mesos
+    general: true
     help: The rest of the line gives the reason
 
   - text: Multiple authenticators not supported
@@ -390,6 +391,7 @@ messages:
   - text: "Failed to start master with authentication enabled: …"
     since: 0.23.0
     cause: the master can't verify credentials, because the host's SASL library or the module in `authenticators` failed
+    general: true
     help: The rest of the line gives the reason
 
   - text: Only one of --ip or --ip_discovery_command should be specified
@@ -698,6 +700,7 @@ messages:
   - text: Received authentication request from … but authenticator is not loaded
     since: 0.23.0
     cause: an agent or a framework tries to authenticate, but the master can't verify credentials
+    general: true
     help: The line with `Authentication is disabled` at the start of the master's log gives the reason
 
   - text: Role '…' is invalid
@@ -1189,6 +1192,7 @@ messages:
   - text: "Could not create '…' authorizer: …"
     since: 0.24.0
     cause: the master can't use its `acls`, or the module in `authorizers`
+    general: true
     help: The end of the line gives the reason
 
   - text: … type must be either NONE or ANY
@@ -1398,6 +1402,7 @@ messages:
 
   - text: "*** Check failure stack trace: ***"
     cause: the master aborted after an error
+    general: true
     help: The preceding line gives the reason. Look up that message
 
   - text: Received signal SIGTERM from process … of user …; exiting
@@ -1408,6 +1413,7 @@ messages:
   - text: See `mesos-master --help` for a list of supported flags.
     since: 1.6.0
     cause: an option is invalid, so the master didn't start
+    general: true
     help: The preceding line names the option. Look up that message
 
   - text: "Failed to load flag '…': Failed to load value '…': Duplicate token '…'"

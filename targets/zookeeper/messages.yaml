@@ -928,6 +928,7 @@ messages:
 
   - text: Invalid config, exiting abnormally
     cause: "`zoo.cfg` is invalid, or the `myid` file in `dataDir` is missing or doesn't contain a number"
+    general: true
     help: The adjacent exception in the log shows the reason. You can also pass that line to `mesosc explain`
 
   - text: Unexpected exception, exiting abnormally
@@ -1118,6 +1119,7 @@ messages:
 
   - text: Error occurred during initialization of VM
     cause: Java can't start with the given options and the available memory
+    general: true
     help: The next line shows the reason
 
   - text: "Unrecognized option: -Xlog:…"
@@ -1254,10 +1256,12 @@ messages:
 
   - text: Invalid arguments, exiting abnormally
     cause: ZooKeeper rejected its command line, or a value that it validates only after reading zoo.cfg
+    general: true
     help: The exception that follows shows the reason
 
   - text: "ConfigException: Error processing …"
     cause: ZooKeeper can't read this file, or the file contains an invalid setting
+    general: true
     help: The `Caused by` line shows the reason. You can also pass that line to `mesosc explain`
 
   - text: Couldn't instantiate …
@@ -1556,6 +1560,7 @@ messages:
     since: 3.5.5
     cause: the server can't use its keystore or truststore for TLS between servers
     codes: [certificate-unusable]
+    general: true
     help: The exception that follows shows the reason. You can also pass that line to `mesosc explain`
 
   - text: "Detected pause in JVM or host machine (eg GC): pause of approximately … ms"
@@ -1673,6 +1678,7 @@ messages:
       RuntimeException: …
     cause: >-
       the client can't read its JAAS file, because the file is missing, is owned by another user, or has a syntax error
+    general: true
     help: The end of the line shows the reason
 
   - text: >-
@@ -1832,6 +1838,7 @@ messages:
       `client.portUnification` is set, but the server can't use its keystore or truststore, so `clientPort` doesn't
       accept TLS
     codes: [certificate-unusable]
+    general: true
     help: The exception that follows shows the reason
 
   - text: Unable to read additional data from server sessionid …, likely server has closed socket
@@ -2288,11 +2295,13 @@ messages:
     absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
     cause: the server can't initialize authentication between servers, so it exits
     codes: [login-unusable]
+    general: true
     help: The `Caused by` line shows the reason
 
   - text: SASL authentication with Zookeeper Quorum member failed
     cause: the client failed to authenticate
     codes: [zk-credentials]
+    general: true
     help: The exception that follows shows the reason
 
   - text: "An error: (…) occurred when evaluating Zookeeper Quorum Member's  received SASL token."

@@ -16,6 +16,8 @@ export interface MessageFacts extends VersionRange {
   readonly cause: NonEmptyString;
   /** The message is routine, or only accompanies another error, so a diagnosis never names it as the cause. */
   readonly inconclusive?: true;
+  /** The message leaves the reason to another one, so a diagnosis names it only if that one is unknown. */
+  readonly general?: true;
   /** The diagnostic codes with which mesosc reports the same problem. */
   readonly codes?: Distinct<NonEmptyString>;
   /** Why the error cannot occur with files that mesosc generates. */

@@ -21,7 +21,8 @@ export function firstKnownMessage(
     const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
     return likelyCauses(longestFirst, text).flatMap(({ facts }) => (facts.inconclusive ? [] : { line, facts }));
   });
-  return found.find(({ facts }) => facts.help !== undefined) ?? found[0];
+  const specific = found.filter(({ facts }) => facts.general === undefined);
+  return specific.find(({ facts }) => facts.help !== undefined) ?? specific[0] ?? found[0];
 }
 
 /** The remedy in complete sentences, without the final period. Only evidence about the data justifies its `recovery`. */
