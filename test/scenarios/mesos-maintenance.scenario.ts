@@ -113,7 +113,7 @@ mesosScenario("a reboot announces its effects, and spares the leading master", {
   if (result.output.includes("run `mesosc restart chronos`")) {
     expect(await cluster.hosts.z3.journal("chronos")).toContain("FrameworkIdUtil.fetch");
     assertSucceeded(await operator.mesosc("restart chronos --allow downtime"));
-    result = await operator.mesosc(reboot);
+    if (result.exit !== 0) result = await operator.mesosc(reboot);
   }
   assertSucceeded(result);
   expect(operator.reboots).toHaveLength(3);

@@ -42,7 +42,13 @@ mesosScenario("the masters restart", {}, async (cluster) => {
 });
 
 mesosScenario("ZooKeeper restarts", {}, async (cluster) => {
-  assertHarmless(await rollOut(cluster, {}, "--set restart=zookeeper"));
+  const rollout = await rollOut(cluster, {}, "--set restart=zookeeper");
+  assertHarmless(rollout);
+  // A race in Chronos; see its messages.yaml.
+  const lastTerm = (await cluster.hosts.z3.journal("chronos")).split("Elected as leader").at(-1) ?? "";
+  const hasStalled = lastTerm.includes("FrameworkIdUtil.fetch");
+  assert.equal(rollout.output.includes("run `mesosc restart chronos`"), hasStalled, "the warning about Chronos");
+  if (hasStalled) assertHarmless(await rollOut(cluster, {}, "--set restart=chronos"));
   await assertStaysHealthy(cluster);
   // The outage depends on the load, but systemd's share of it doesn't.
   const delay = await shell(cluster.hosts.z1, "systemctl show -P RestartUSec marathon");

@@ -5,14 +5,19 @@ import { lacks } from "../helpers/needs.ts";
 
 test
   .skipIf(lacks("python3"))
-  .each(["advice_test", "after_restore_test", "gate_test", "plan_test", "reports_test", "unloadable_test"])(
-  "%s.py passes",
-  (name) => {
-    const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
-    const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}`], {
-      env,
-      encoding: "utf8",
-    });
-    expect(stderr).toMatch(/^OK$/m);
-  },
-);
+  .each([
+    "advice_test",
+    "after_restore_test",
+    "gate_test",
+    "plan_test",
+    "reelection_test",
+    "reports_test",
+    "unloadable_test",
+  ])("%s.py passes", (name) => {
+  const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
+  const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}`], {
+    env,
+    encoding: "utf8",
+  });
+  expect(stderr).toMatch(/^OK$/m);
+});

@@ -96,10 +96,14 @@ describeContract("Chronos", (contract) => {
     await zooKeeper.stop();
     await pause(3000);
     expect(await master.get("/master/state-summary")).toMatchObject({ frameworks: [{ pid, active: true }] });
+    const restart = Date.now() / 1000;
     zooKeeper.start();
     expect(await listedFramework(testbed, master, "chronos", (model) => model.pid !== pid)).toMatchObject({
       id,
       active: true,
+    });
+    expect(await master.get("/master/frameworks")).toMatchObject({
+      frameworks: [{ reregistered_time: expect.toSatisfy((time: number) => time > restart) as number }],
     });
     expect(chronos.ended()).toBeUndefined();
   });

@@ -87,6 +87,12 @@ class Roster:
     running_tasks: int = 0
     tasks: tuple[MesosTask, ...] = ()
     """The visible ones, including those that have ended recently."""
+    registrations: Mapping[Framework, float] = field(default_factory=dict)
+    """The latest one of each framework, by the leader's clock. Only the list of tasks has them."""
+
+    def registered_since(self, time: float) -> list[Framework]:
+        """`time` is by the controller's clock."""
+        return [each for each, then in self.registrations.items() if self.clock - then <= self.time - time]
 
     @property
     def present(self) -> set[str]:
@@ -142,7 +148,7 @@ def parse_roster(lines: Sequence[str], time: float) -> Roster | NoRoster:
 
 
 def _roster(lines: Sequence[str], time: float) -> Roster:
-    metrics, agents, summary = (_page(name, lines) for name in ("metrics", "agents", "frameworks"))
+    metrics, agents, summary, details = (_page(name, lines) for name in ("metrics", "agents", "frameworks", "tasks"))
     tasks = {each["id"]: _tasks(each) for each in _objects(summary, "slaves")}
     # Some versions don't report which frameworks are active. Their frameworks count as hidden.
     frameworks = tuple(_framework(each) for each in _objects(summary, "frameworks") if each.get("active"))
@@ -157,7 +163,8 @@ def _roster(lines: Sequence[str], time: float) -> Roster:
         active_agents=_count(metrics, "master/slaves_active"),
         hidden_frameworks=max(0, _count(metrics, "master/frameworks_active") - len(frameworks)),
         running_tasks=_count(metrics, "master/tasks_running"),
-        tasks=tuple(_listed_tasks(_page("tasks", lines))),
+        tasks=tuple(_listed_tasks(details)),
+        registrations={_framework(each): _registered(each) for each in _objects(details, "frameworks")},
     )
 
 
@@ -166,12 +173,16 @@ def _agent(fields: Json, tasks: int | None) -> Agent:
     return Agent(
         hostname=str(fields.get("hostname", fields["id"])),
         is_present=bool(fields.get("active", True) or fields.get("deactivated")),
-        registered=max(_number(fields, "registered_time"), _number(fields, "reregistered_time")),
+        registered=_registered(fields),
         can_be_drained="deactivated" in fields,
         drain_state=str(drain.get("state", "")) if isinstance(drain, dict) else "",
         tasks=tasks,
         endpoint=str(fields.get("pid", "")).partition("@")[2],
     )
+
+
+def _registered(fields: Json) -> float:
+    return max(_number(fields, "registered_time"), _number(fields, "reregistered_time"))
 
 
 def _framework(fields: Json) -> Framework:

@@ -128,7 +128,7 @@ def _permit(task: Task, batches: Sequence[Batch]) -> gate.Permit:
     for batch in batches:
         preflight.require_ready(replace(task, step=batch.index))
     reports = [None if batch.is_probed_together else batch.probe(host) for batch in batches]
-    permits = [gate.permit(batch.facts(host.name, own), host.name) for batch, own in zip(batches, reports)]
+    permits = [batch.permit(host.name, own) for batch, own in zip(batches, reports)]
     return permits[0]
 
 

@@ -17,6 +17,7 @@ from ..run import schedule
 from ..run.run import Run
 from ..run.task import Task
 from .goal import FAILOVER_SECONDS, Goal, Shortfall, warn_of_uncounted_agents, without_failed_agents
+from .reelection import warn_of_stalled_frameworks
 
 STALL_SECONDS = 10
 """An elected master that takes this long to recover the registry has probably lost a request; see `Watch._has_stalled`."""
@@ -146,6 +147,7 @@ def stays(task: Task, goal: Goal, first: Roster) -> list[str]:
         return ["The leader of the masters or of a framework keeps changing."]
     if not problems:
         warn_of_uncounted_agents(task.run, goal, roster)
+        warn_of_stalled_frameworks(task, goal.frameworks)
         task.run.roster.put(roster)
     return problems
 

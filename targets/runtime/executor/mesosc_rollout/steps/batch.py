@@ -7,11 +7,13 @@ from functools import cached_property
 
 from ..cluster.cluster import Member
 from ..cluster.data_order import DataOrder, first_data_id
+from ..cluster.lost_majority import is_ensemble
 from ..cluster.membership import Membership, quorum_in
+from ..decisions import gate
 from ..decisions.gate import Turn, is_known_relapse
 from ..facts.report import Report
 from ..inputs.plan import Step
-from ..mesos import registration
+from ..mesos import reelection, registration
 from ..run import schedule, software
 from ..run.host import Host
 from ..run.run import ROLLBACK, Probe, Run
@@ -98,6 +100,14 @@ class Batch:
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
         return replace(report, position=None) if is_leaving or host.name in self.joining else report
+
+    def permit(self, host: str, own: Report | None) -> gate.Permit:
+        turn = self.facts(host, own)
+        permit = gate.permit(turn, host)
+        stops_leader = turn.report(host).is_leader and not self.step.kind.resumes
+        if stops_leader and is_ensemble(self.group) and self.group.interrupts:
+            reelection.unverified_election(self.run).put(turn.now)
+        return permit
 
     def facts(self, host: str, own: Report | None = None) -> Turn:
         """`own` is a probe of the host that is newer than those of the calls."""

@@ -132,7 +132,7 @@ def forget_copied_data(run: Run) -> None:
 
 def _pass_gate(task: Task, batch: Batch, *, probes_host: bool) -> gate.Permit:
     host = task.host
-    return gate.permit(batch.facts(host.name, batch.probe(host) if probes_host else None), host.name)
+    return batch.permit(host.name, batch.probe(host) if probes_host else None)
 
 
 Outcome = tuple[Done, list[str]]

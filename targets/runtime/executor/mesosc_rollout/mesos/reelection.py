@@ -1,0 +1,40 @@
+"""Checks that Chronos has registered again after an election in ZooKeeper.
+
+Its leader stops its scheduler when the connection drops, and can fail to start another one (seen with 3.0.2). It then runs no
+jobs, although it answers its health check, and the masters list it as active.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ..facts.roster import Roster
+from ..inputs.plan import Group
+from ..run.run import RunTable
+from ..run.task import Task
+
+REGISTRATION_SECONDS = 30
+
+unverified_election: RunTable[float] = RunTable("unverified-election")
+"""When the run took a leader of ZooKeeper down, by the controller's clock. It is 0 after the check."""
+
+
+def warn_of_stalled_frameworks(task: Task, frameworks: Sequence[Group]) -> None:
+    """This is no failure, because Chronos may use another ensemble, and `acls` can hide its registration."""
+    run, election = task.run, unverified_election(task.run).get()
+    waiting = [group for group in frameworks if group.service.startswith("chronos")]
+    if not election or not waiting:
+        return
+    for _ in run.polls(REGISTRATION_SECONDS):
+        roster = task.host.roster("tasks")
+        registered = roster.registered_since(election) if isinstance(roster, Roster) else []
+        waiting = [group for group in waiting if not any(each.has_name(group.registers_as) for each in registered)]
+        if not waiting:
+            break
+    unverified_election(run).put(0)
+    for group in waiting:
+        warning = (
+            f"The masters show no registration of {group.service} after an election in ZooKeeper, so it may run no jobs. "
+            f"Unless it has restarted since, run `mesosc restart {group.service}`."
+        )
+        run.warnings.put(warning, f"stalled {group.service}")

@@ -1,0 +1,37 @@
+"""The warning about a Chronos that is listed as active, but has no scheduler. unittest.test.ts runs this file."""
+
+from __future__ import annotations
+
+import json
+import unittest
+from unittest.mock import Mock, patch
+
+from mesosc_rollout.facts.roster import parse_roster
+from mesosc_rollout.mesos import reelection
+
+METRICS = json.dumps({f"master/{name}": 1 for name in ("slaves_active", "frameworks_active", "tasks_running")})
+
+
+def warns(*registrations: int | None, service: str = "chronos") -> bool:
+    """Each poll shows one registration, or hides it. By the masters' clock, the election was at 5000."""
+    rosters = []
+    for time in registrations:
+        framework = {"name": service, "active": True, "registered_time": 10, "reregistered_time": time}
+        page = json.dumps({"frameworks": [framework] if time else []})
+        rosters.append(parse_roster(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120))
+    task = Mock(**{"host.roster.side_effect": rosters, "run.polls.return_value": rosters})
+    with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.return_value": 100})):
+        reelection.warn_of_stalled_frameworks(task, [Mock(service=service, registers_as=service)])
+    return task.run.warnings.put.called
+
+
+class AfterAnElection(unittest.TestCase):
+    def test_an_earlier_or_hidden_registration_is_no_evidence(self) -> None:
+        self.assertTrue(warns(4990, 4990))
+        self.assertTrue(warns(None))
+
+    def test_a_late_registration_counts(self) -> None:
+        self.assertFalse(warns(4990, 5015))
+
+    def test_other_frameworks_may_keep_their_scheduler(self) -> None:
+        self.assertFalse(warns(4990, service="marathon"))
