@@ -225,6 +225,18 @@ export const parts: readonly Part[] = [
     usesRealMesos: true,
   },
   { name: "mesos-tls", contents: "TLS on the real Mesos", ...scenarios("mesos-tls"), usesRealMesos: true },
+  {
+    name: "mesos-tls-guides",
+    contents: "the same with the commands of the manual",
+    ...scenarios("mesos-tls-guides"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos-tls-faults",
+    contents: "stalled elections and expired certificates on the real Mesos",
+    ...scenarios("mesos-tls-faults"),
+    usesRealMesos: true,
+  },
 ];
 
 /** By Vitest's `--mode`. Without a mode, the arguments can select any `*.test.ts`. */
