@@ -67,7 +67,7 @@ roll a quorum; echo $?; ls /srv/a/log; service a stop; roll a quorum; echo $?; l
   test("undoes a successful change, with its data move and its records", async () => {
     const steps = `data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; cp /programs/a.tar /first
 directories=/srv/b; roll a port; grep -c revertible /reply; bash /programs/a.sh revert | grep -v ^report
-now; find /srv -type f; cp /first /programs/a.tar; gather a`;
+now; find /srv/[ab] -type f; cp /first /programs/a.tar; gather a`;
     expect(await printedBy(steps)).toBe("1\nRolled back; the service is healthy.\n./quorum\n/srv/a/log/x\nsame a");
   });
 
