@@ -92,7 +92,10 @@ describe.skipIf(!isReady)("a running cluster", () => {
     expect(await status()).toMatch(/^m3 +zookeeper +connection refused at port 2181/m);
     await cluster.stop("m2", "zookeeper");
     await expectStatus("it is not serving clients: it is starting or has no quorum");
-    expect(await healthOnHosts(clusterText(folder))).toContain("zookeeper 3.8.0 2 down, 1 unhealthy");
+    // A server that is losing its quorum closes its connections, so its state can be unknown at first.
+    await expect
+      .poll(() => healthOnHosts(clusterText(folder)), { timeout: 60_000 })
+      .toContain("zookeeper 3.8.0 2 down, 1 unhealthy");
   });
 });
 
