@@ -23,7 +23,7 @@ def removal_that_leaves(**staying: Report) -> SimpleNamespace:
 
 class Removal(unittest.TestCase):
     def test_is_refused_if_only_unreadable_data_remains(self) -> None:
-        self.assertRegex(current_data_remains(removal_that_leaves(s1=UNREADABLE)), "s1 .* Input/output error")
+        self.assertRegex(current_data_remains(removal_that_leaves(s1=UNREADABLE)), "s1 .*Input/output error")
 
     def test_is_permitted_if_one_current_copy_remains(self) -> None:
         self.assertIsNone(current_data_remains(removal_that_leaves(s1=UNREADABLE, s2=CURRENT)))

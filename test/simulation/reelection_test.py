@@ -12,7 +12,7 @@ from mesosc_rollout.mesos import reelection
 METRICS = json.dumps({f"master/{name}": 1 for name in ("slaves_active", "frameworks_active", "tasks_running")})
 
 
-def warns(*registrations: int | None, service: str = "chronos") -> bool:
+def warns(*registrations: int | None, service: str = "chronos", elections: tuple[int, ...] = (100, 100, 100)) -> bool:
     """Each poll shows one registration, or hides it. By the masters' clock, the election was at 5000."""
     rosters = []
     for time in registrations:
@@ -20,7 +20,7 @@ def warns(*registrations: int | None, service: str = "chronos") -> bool:
         page = json.dumps({"frameworks": [framework] if time else []})
         rosters.append(parse_roster(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120))
     task = Mock(**{"host.roster.side_effect": rosters, "run.polls.return_value": rosters})
-    with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.return_value": 100})):
+    with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.side_effect": elections})):
         reelection.warn_of_stalled_frameworks(task, [Mock(service=service, registers_as=service)])
     return task.run.warnings.put.called
 
@@ -32,6 +32,9 @@ class AfterAnElection(unittest.TestCase):
 
     def test_a_late_registration_counts(self) -> None:
         self.assertFalse(warns(4990, 5015))
+
+    def test_one_master_is_enough_as_a_witness(self) -> None:
+        self.assertFalse(warns(None, None, elections=(100, 100, 0)))
 
     def test_other_frameworks_may_keep_their_scheduler(self) -> None:
         self.assertFalse(warns(4990, service="marathon"))

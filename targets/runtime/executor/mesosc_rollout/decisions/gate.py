@@ -94,6 +94,10 @@ class Turn:
         members = [host for host in hosts if host != without and host not in self.joining]
         return [host for host in members if self.report(host).is_serving]
 
+    def may_lead(self, host: str) -> bool:
+        known = [each for each, report in self.reports.items() if report.is_leader]
+        return host in known if known else self.report(host).is_serving is None
+
     def holds_history(self, host: str) -> bool:
         """Whether the host's data is meant to be the group's."""
         is_discarded = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
@@ -314,7 +318,8 @@ def current_data_remains(turn: Turn) -> str | None:
     if not turn.step.kind.shrinks or not serving or not staying or not wrong.union(unread).issuperset(staying):
         return None
     if unread:
-        return f"The data that would remain on {unread[0]} can't be checked: {turn.report(unread[0]).data_detail}"
+        cause = turn.report(unread[0]).data_detail
+        return f"The data that would remain on {unread[0]} can't be checked ({cause}). Repair that, and [[again]]."
     return (
         f"{turn.step.service} on {listed(serving)} serves the current data, but only the different data on "
         f"{listed(staying)} would remain. {turn.present.advice(turn.group)}"
@@ -393,8 +398,7 @@ def _premature_election(turn: Turn) -> str | None:
     if not step.keeps_leader or step.wait != "each" or step.kind.undoes:
         return None
     known = [host for host, report in turn.reports.items() if report.is_leader]
-    possible = known or [host for host in turn.hosts if turn.report(host).is_serving is None]
-    leaders = [host for host in turn.hosts if host in possible and host not in step.resync]
+    leaders = [host for host in turn.hosts if turn.may_lead(host) and host not in step.resync]
     waiting = [host for host in step.hosts if host in turn.group.voters and host not in (*turn.batch, *turn.previous)]
     # `members_share_one_history` has the advice for two leaders.
     if not leaders or not waiting or len(known) > 1:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from ..base.wording import listed
 from ..facts.roster import MesosTask, Roster
-from ..inputs.plan import Step
+from ..inputs.plan import Group, Step
 from ..run.run import Run, RunTable
 from ..run.task import Call, Task
 
@@ -16,9 +16,14 @@ _roster: RunTable[list[Roster]] = RunTable("jobs")
 """Empty if the masters were asked in vain."""
 
 
+def groups_of(daemon: str, groups: Iterable[Group]) -> list[Group]:
+    """The service of a further instance has a suffix."""
+    return [each for each in groups if each.service.startswith(daemon)]
+
+
 def is_instance(run: Run, framework: str, daemon: str) -> bool:
     """`framework` is a registered name."""
-    names = [each.registers_as for each in run.plan.groups if each.service.startswith(daemon)]
+    names = [each.registers_as for each in groups_of(daemon, run.plan.groups)]
     return framework.startswith(daemon) or framework in names
 
 
@@ -31,7 +36,7 @@ def calls(run: Run) -> list[Call]:
     """For a review, after the hosts have gathered their facts. Which steps remain isn't known yet."""
     plan, masters = run.plan, run.plan.masters
     may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
-    if not (run.scope.is_dry_run and may_drain and any(each.service.startswith("chronos") for each in plan.groups)):
+    if not (run.scope.is_dry_run and may_drain and groups_of("chronos", plan.groups)):
         return []
     reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
     return [Call("list_jobs", host) for host, report in reports.items() if report and report.is_serving][:1]

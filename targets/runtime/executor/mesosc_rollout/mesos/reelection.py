@@ -12,6 +12,7 @@ from ..facts.roster import Roster
 from ..inputs.plan import Group
 from ..run.run import RunTable
 from ..run.task import Task
+from .jobs import groups_of
 
 REGISTRATION_SECONDS = 30
 
@@ -22,11 +23,14 @@ unverified_election: RunTable[float] = RunTable("unverified-election")
 def warn_of_stalled_frameworks(task: Task, frameworks: Sequence[Group]) -> None:
     """This is no failure, because Chronos may use another ensemble, and `acls` can hide its registration."""
     run, election = task.run, unverified_election(task.run).get()
-    waiting = [group for group in frameworks if group.service.startswith("chronos")]
+    waiting = groups_of("chronos", frameworks)
     if not election or not waiting:
         return
     for _ in run.polls(REGISTRATION_SECONDS):
         roster = task.host.roster("tasks")
+        if not unverified_election(run).get():
+            # Another master has finished the check.
+            return
         registered = roster.registered_since(election) if isinstance(roster, Roster) else []
         waiting = [group for group in waiting if not any(each.has_name(group.registers_as) for each in registered)]
         if not waiting:

@@ -104,7 +104,7 @@ class Batch:
     def permit(self, host: str, own: Report | None) -> gate.Permit:
         turn = self.facts(host, own)
         permit = gate.permit(turn, host)
-        stops_leader = turn.report(host).is_leader and not self.step.kind.resumes
+        stops_leader = turn.may_lead(host) and not self.step.kind.resumes
         if stops_leader and is_ensemble(self.group) and self.group.interrupts:
             reelection.unverified_election(self.run).put(turn.now)
         return permit
