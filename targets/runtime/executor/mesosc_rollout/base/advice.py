@@ -17,7 +17,7 @@ from .options import UNKNOWN, VARIABLES, Options
 _MANUAL = {
     "restore": "run `mesosc restore`",
     "restore_log": "restore the masters' log, as `mesosc explain restore-masters` describes",
-    "former_logs": "also look for a log on {value}, which another version of the cluster file declared",
+    "former_logs": "if a master ran on {value} before, look for a log there too",
     "former_hosts": "declare it on all its former hosts, and change its members in a later rollout",
     "new_id": "give {value} an unused ID in `ids`",
     "start": "start {argument} on {value}",

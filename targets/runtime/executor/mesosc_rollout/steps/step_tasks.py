@@ -182,7 +182,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         messages.append(gate.FINISH_FIRST)
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
         restart = offer("full_restart", step.service)
-        messages.append(f"The healthy members have another CA. To restart all members at once, add {restart}")
+        messages.append(f"The others trust a different CA. If TLS is the cause, restart all at once: add {restart}")
     # A master stops for its backup, so a failed backup restarts it with its previous files too.
     has_previous_files = reply.status == ROLLED_BACK or has_failed_backup
     was_undone = has_previous_files and permit.status in HEALTHY and step.kind.restarts_in_place
@@ -198,7 +198,8 @@ def _skips_rotation(batch: Batch) -> bool:
     cluster, group = batch.run.cluster, batch.group
     healthy = cluster.members(group, cluster.serving(group.service, group.voters))
     records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
-    return bool(records) and not group.files and all(old.get("ca") != new.get("ca") for old, new in records)
+    differ = ["ca" in old and "ca" in new and old["ca"] != new["ca"] for old, new in records]
+    return bool(differ) and all(differ) and not group.files
 
 
 def _note_rollback(task: Task, batch: Batch, began: float) -> None:
