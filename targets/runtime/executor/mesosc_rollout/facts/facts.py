@@ -214,9 +214,9 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         owners={service: " ".join(owner) for service, *owner in words("record")},
         records=deployed,
         pending=pending,
-        hosts=_by_owner("machine", lists),
-        intended=_by_owner("intended", lists),
-        named=_named_addresses(lists),
+        hosts=_by_owner(lists, "machine"),
+        intended=_by_owner(lists, "intended"),
+        named=_by_owner(lists, "machine", "intended", only_named=True),
         obstacles=tuple((each.partition(" ")[0], each) for each in words_after("obstacle", lines)),
         reports={service: report for service, report in reports.items() if report},
         restores=restores,
@@ -250,17 +250,11 @@ def _address(digits: str) -> str:
     return str(ip_address(bytes.fromhex(digits)))
 
 
-@lru_cache(maxsize=8)
-def _named_addresses(lines: tuple[str, ...]) -> Mapping[str, frozenset[str]]:
-    named = [words for words in map(str.split, lines) if len(words) > 2 and words[-2] != words[-1]]
-    return _by_owner("named", tuple(" ".join(["named", *words[1:]]) for words in named))
-
-
-@lru_cache(maxsize=8)
-def _by_owner(keyword: str, lines: tuple[str, ...]) -> Mapping[str, frozenset[str]]:
+@lru_cache(maxsize=16)
+def _by_owner(lines: tuple[str, ...], *keywords: str, only_named: bool = False) -> Mapping[str, frozenset[str]]:
     """Each entry is an optional owner, a name and an address. Most hosts have the same lines."""
     addresses: dict[str, set[str]] = {}
-    for entry in map(str.split, words_after(keyword, lines)):
-        if len(entry) >= 2:
+    for keyword, *entry in map(str.split, lines):
+        if keyword in keywords and len(entry) >= 2 and not (only_named and entry[-2] == entry[-1]):
             addresses.setdefault(" ".join(entry[:-2]), set()).add(entry[-1])
     return {owner: frozenset(each) for owner, each in addresses.items()}
