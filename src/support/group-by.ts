@@ -1,4 +1,4 @@
-// Groups and filters lists in linear time. The results keep the order of the input.
+// Groups, filters and compares lists in linear time. The results keep the order of the input.
 
 export type Group<Item> = [Item, ...Item[]];
 
@@ -46,4 +46,8 @@ export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => 
 export function without<Item>(items: readonly Item[], others: Iterable<Item>): Item[] {
   const excluded = new Set(others);
   return items.filter((item) => !excluded.has(item));
+}
+
+export function isSameList(left: readonly string[], right: readonly string[]): boolean {
+  return left.length === right.length && left.every((item, index) => item === right[index]);
 }

@@ -10,6 +10,11 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
+/** Empty unless the value is an array. */
+export function itemsOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
 /** A JSON value and its offsets in the source. */
 export type JsonNode = { readonly start: number; readonly end: number } & (
   | { readonly kind: "scalar"; readonly value: string | number | boolean | null }

@@ -11,7 +11,7 @@ export interface HostPort {
 export type Json = null | boolean | number | Text | readonly Json[] | { readonly [key: string]: Json };
 
 /** Looks up a field. Undefined if the field is missing or `json` is not an object. */
-export function fieldOf(json: Json | undefined, key: string): Json | undefined {
+export function fieldOf(json: unknown, key: string): Json | undefined {
   return isObject(json) ? (json as Readonly<Record<string, Json>>)[key] : undefined;
 }
 

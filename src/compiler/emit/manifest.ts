@@ -8,7 +8,7 @@ import { recordFormat, storedBundle, storedService } from "../record/stored.ts";
 import { Secret } from "../../support/secret.ts";
 import { looksLikeSettings } from "../settings/settings.ts";
 import { secretDigests } from "./digest.ts";
-import { isObject, JsonError, locateJson, parseJson } from "../../support/json.ts";
+import { isObject, itemsOf, JsonError, locateJson, parseJson } from "../../support/json.ts";
 import { describeUnparsable } from "../record/state-file.ts";
 import { decodeText, withoutMark } from "../text/decode.ts";
 import { contentDigest, fileDigests, octalMode, withFileDigests } from "./service-files.ts";
@@ -305,17 +305,13 @@ function layOut(value: unknown): string {
 /** The files that mesosc wrote for a node, by path. The name "" selects the common files. Undefined if the entry is damaged. */
 export function writtenFiles(old: Manifest | undefined, node: string): ReadonlyMap<string, WrittenFile> | undefined {
   const entry = old?.entries.get(node);
-  if (node === "") return byPath(listOf(parseJson(old?.common ?? "")).map((record) => writtenFile("", record)));
+  if (node === "") return byPath(itemsOf(parseJson(old?.common ?? "")).map((record) => writtenFile("", record)));
   if (entry === undefined) return new Map();
   const value = entryOf(node, entry);
   if (value === undefined || !Array.isArray(value["files"])) return undefined;
-  const own = [...listOf(value["files"]), ...listOf(value["more"])];
+  const own = [...itemsOf(value["files"]), ...itemsOf(value["more"])];
   const records = value["tar"] === undefined ? own : [{ ...Object(value["tar"]), path: ".tar" }];
   return byPath(records.map((record) => writtenFile(node, record)));
-}
-
-function listOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }
 
 function byPath(written: readonly (WrittenFile | undefined)[]): ReadonlyMap<string, WrittenFile> | undefined {

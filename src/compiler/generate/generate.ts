@@ -1,6 +1,7 @@
 // Generates the files of every node from a checked cluster.
 import { requiredCertificates } from "../model/tls/certificates.ts";
 import type { CheckedCluster, Member, Node } from "../model/cluster.ts";
+import { isSameList } from "../../support/group-by.ts";
 import { memoizeByText } from "../../support/memoize.ts";
 import { nodeRecord } from "../record/record-of.ts";
 import type { RecordValue } from "../record/record.ts";
@@ -125,10 +126,6 @@ function isEqual(left: TreeFile, right: TreeFile): boolean {
     isSameList(left.services, right.services) &&
     isSameList(left.origins, right.origins)
   );
-}
-
-function isSameList(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && left.every((item, index) => item === right[index]);
 }
 
 /** Whether two drafts of one path contain the same setting and have the same owners and services. */

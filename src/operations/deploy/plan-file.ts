@@ -17,6 +17,7 @@ import type { ServiceGroup } from "./service-groups.ts";
 import type { Step } from "../plan/steps/step.ts";
 import { drains, kindOf } from "../plan/steps/step-kinds.ts";
 import { stepsInAdvance, type AdvanceStep } from "./steps-in-advance.ts";
+import { nodeNames } from "../../compiler/model/role-title.ts";
 import { describeDependents, stepText } from "../plan/steps/step-text.ts";
 import { stepsFor } from "../plan/steps/steps.ts";
 import { rollingStrategy } from "../plan/strategy/strategy.ts";
@@ -217,10 +218,6 @@ function problemText(decision: Diagnostic): string {
   return help === undefined ? `${messageOf(decision)}.` : `${messageOf(decision)}. To avoid that, ${help}.`;
 }
 
-function membersOf({ members }: ServiceGroup): readonly string[] {
-  return members.map(({ node }) => node.name);
-}
-
 function phaseDirectory(index: number): string {
   return `round${String(index + 1)}/`;
 }
@@ -233,7 +230,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     name: id,
     service,
     inventoryGroup: name,
-    members: membersOf(group),
+    members: nodeNames(group.members),
     before: plan === undefined ? [] : previousMembers(group, plan),
     voters,
     interrupts: describeDependents(group.dependents.filter(({ onlyByDowntime }) => !onlyByDowntime)),
@@ -276,7 +273,7 @@ function previousMembers(group: ServiceGroup, { changes }: Plan): readonly strin
   const added = new Set(
     nodesOf(changes.filter(({ kind, service }) => kind === "added" && groupOf(service) === group.id)),
   );
-  return membersOf(group).filter((node) => !added.has(node));
+  return nodeNames(group.members).filter((node) => !added.has(node));
 }
 
 /** With a plan, only drift can require an additional step: a restart of the existing nodes. */

@@ -3,7 +3,7 @@ import { diagnose } from "../../compiler/diagnostics/code.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { frameworkName } from "../../compiler/model/health.ts";
 import { agentUnknown, serviceUnregistered, statusUnknown } from "../../compiler/record/codes.ts";
-import { isObject } from "../../support/json.ts";
+import { isObject, itemsOf } from "../../support/json.ts";
 import { isAt } from "./service.ts";
 import { isResponding, type Problem, type Registration, type ServiceStatus } from "./status.ts";
 
@@ -22,7 +22,8 @@ export function registeredAgents(
   const byPlace = agentsByPlace(asked);
   const agents = new Map<ServiceStatus, Registration>();
   const problems: Problem[] = [];
-  for (const { pid, hostname, drain_info: drain, deactivated, active } of objectsIn(master.probe.facts.agents)) {
+  const listed = itemsOf(master.probe.facts.agents).filter(isObject);
+  for (const { pid, hostname, drain_info: drain, deactivated, active } of listed) {
     const isDraining = drain !== undefined || deactivated === true;
     // The leader keeps listing a lost agent for a while.
     if (active === false && !isDraining) continue;
@@ -97,11 +98,8 @@ export function withRegisteredLeaders(services: readonly ServiceStatus[]): reado
 }
 
 function activeFrameworks(master: ServiceStatus): readonly Readonly<Record<string, unknown>>[] {
-  return objectsIn(master.probe.facts.frameworks).filter((each) => each["active"] !== false);
-}
-
-function objectsIn(list: unknown): readonly Readonly<Record<string, unknown>>[] {
-  return Array.isArray(list) ? list.filter(isObject) : [];
+  const frameworks = itemsOf(master.probe.facts.frameworks).filter(isObject);
+  return frameworks.filter((each) => each["active"] !== false);
 }
 
 function unregistered(status: ServiceStatus, master: ServiceStatus, remedy?: string): Problem {

@@ -3,7 +3,7 @@ import type { Option } from "../../compiler/catalog/option.ts";
 import { entryForVersion, type Version } from "../../compiler/catalog/version.ts";
 import { readText } from "../../compiler/catalog/types.ts";
 import { isObject, parseJson } from "../../support/json.ts";
-import type { RecordValue, ServerAddress, ServiceRecord } from "../../compiler/record/record.ts";
+import type { RecordValue, ServerAddress } from "../../compiler/record/record.ts";
 import { addressWith, linePartsOf } from "../../compiler/record/server-line.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import {
@@ -19,12 +19,9 @@ import { isSameText, mapText, Secret } from "../../support/secret.ts";
 import { secretWord } from "../hosts/add-variable.ts";
 import type { ProbeResult, ReportedOptions } from "./probe-service.ts";
 import type { LiveService } from "./service.ts";
+import type { ServiceStatus } from "./status.ts";
 
-export interface RunningService {
-  readonly record: ServiceRecord;
-  /** The settings in the cluster file that the service doesn't report. */
-  readonly notKnown: readonly string[];
-}
+type RunningService = Pick<ServiceStatus, "record" | "notKnown">;
 
 /** The value is undefined for an option that is known not to be set. */
 type KnownOption = readonly [name: string, value: RecordValue | undefined];

@@ -1,4 +1,5 @@
 // Rewrites a selector term after nodes are renamed, so that it still selects the same nodes.
+import { isSameList } from "../../support/group-by.ts";
 import { isGlob } from "../../compiler/link/names/glob.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { namesIn, termMatcher } from "./name-at.ts";
@@ -20,11 +21,11 @@ export function renameTerm(term: string, names: NewNames): string | undefined {
   if (isGlob(term)) {
     const selected = names.all.filter(termMatcher(term)).map(renamed);
     const others = names.all.map(renamed);
-    return candidatesOf(term, names).find((candidate) => sameItems(others.filter(termMatcher(candidate)), selected));
+    return candidatesOf(term, names).find((candidate) => isSameList(others.filter(termMatcher(candidate)), selected));
   }
   const wanted = expansion.names.map(renamed);
   const candidates = [...candidatesOf(term, names), ...(wanted.length === 1 ? wanted : [commonPattern(wanted)])];
-  const found = candidates.find((candidate) => candidate !== undefined && sameItems(namesIn(candidate), wanted));
+  const found = candidates.find((candidate) => candidate !== undefined && isSameList(namesIn(candidate), wanted));
   // A short list of names is written as separate terms.
   return found ?? (wanted.length <= maxTerms && new Set(wanted).size === wanted.length ? wanted.join(", ") : undefined);
 }
@@ -40,10 +41,6 @@ function candidatesOf(term: string, { pattern }: NewNames): readonly string[] {
 export function withNewStem(term: string, { before, after }: NewNames["pattern"]): string {
   const [oldStem, newStem] = [stemOf(before), stemOf(after)];
   return oldStem !== "" && term.startsWith(oldStem) ? newStem + term.slice(oldStem.length) : term;
-}
-
-function sameItems(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && left.every((item, index) => item === right[index]);
 }
 
 function stemOf(pattern: string): string {

@@ -1,4 +1,5 @@
 // Parses the ports and other resources that an agent offers to tasks.
+import { itemsOf } from "../../../support/json.ts";
 import { fieldOf, type Json } from "../../catalog/value.ts";
 import type { NumberRange } from "../../catalog/types/ranges.ts";
 import { settingOf, type Member, type Setting } from "../cluster.ts";
@@ -31,7 +32,7 @@ export function isDetected(name: string, setting: Setting | undefined): boolean 
   if (setting === undefined) return true;
   const { value } = setting;
   if (value.kind === "pairs") return !value.pairs.some((pair) => isNamed(name, pair.name));
-  return value.kind === "json" && !items(value.json).some((resource) => fieldOf(resource, "name") === name);
+  return value.kind === "json" && !itemsOf(value.json).some((resource) => fieldOf(resource, "name") === name);
 }
 
 /** `ports`, or `ports(role)`. */
@@ -49,15 +50,11 @@ export function rangesIn(text: string): NumberRange[] {
 
 /** `[{ "name": "ports", "ranges": { "range": [{ "begin": 1, "end": 2 }] } }]`. */
 function jsonOffer(json: Json): readonly NumberRange[] {
-  const ports = items(json).filter((resource) => fieldOf(resource, "name") === "ports");
+  const ports = itemsOf(json).filter((resource) => fieldOf(resource, "name") === "ports");
   if (ports.length === 0) return defaultOffer;
   return ports
-    .flatMap((resource) => items(fieldOf(fieldOf(resource, "ranges"), "range")))
+    .flatMap((resource) => itemsOf(fieldOf(fieldOf(resource, "ranges"), "range")))
     .map((range) => ({ first: Number(fieldOf(range, "begin")), last: Number(fieldOf(range, "end")) }));
-}
-
-function items(json: Json | undefined): readonly Json[] {
-  return Array.isArray(json) ? (json as readonly Json[]) : [];
 }
 
 /** `5000..5050, 5052..6000`: a range without some of its ports, in the syntax of `ports = […]`. */

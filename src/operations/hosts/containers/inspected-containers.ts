@@ -1,5 +1,5 @@
 // Reads the output of `docker inspect` and `podman inspect`, which the collector stores in /mesosc/containers.
-import { isObject, parseJson } from "../../../support/json.ts";
+import { isObject, itemsOf, parseJson } from "../../../support/json.ts";
 import { containerWith, type Container, type RunOption } from "./docker-run.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { unknownText } from "../syntax/shell-words.ts";
@@ -155,10 +155,6 @@ function valueAt(json: unknown, path: string): unknown {
 function fieldsAt(json: unknown, path: string): Readonly<Record<string, unknown>> {
   const value = valueAt(json, path);
   return isObject(value) ? value : {};
-}
-
-function itemsOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }
 
 /** A single value counts as a list of one, because Podman 4 reports an entry point as a string. */

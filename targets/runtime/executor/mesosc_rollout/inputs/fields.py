@@ -15,46 +15,27 @@ def _malformed(value: object, field: str, expected: str) -> ValueError:
     return ValueError(f"`{field}` is missing" if value is MISSING else f"`{field}` must be {expected}")
 
 
-def read_string(value: object, field: str) -> None:
-    if not isinstance(value, str):
-        raise _malformed(value, field, "a string")
+def _scalar(expected: str, is_valid: Callable[[object], object]) -> Read:
+    def read(value: object, field: str) -> None:
+        if not is_valid(value):
+            raise _malformed(value, field, expected)
+
+    return read
 
 
-def required_string(value: object, field: str) -> None:
-    if not isinstance(value, str) or not value:
-        raise _malformed(value, field, "a non-empty string")
-
-
-def read_date(value: object, field: str) -> None:
-    if not isinstance(value, str) or not re.fullmatch(r"\d{4}-\d\d-\d\d", value, re.ASCII):
-        raise _malformed(value, field, 'a date such as "2026-12-21"')
-
-
-def read_integer(value: object, field: str) -> None:
-    if type(value) is not int:
-        raise _malformed(value, field, "an integer")
-
-
-def read_positive(value: object, field: str) -> None:
-    if type(value) is not int or value < 1:
-        raise _malformed(value, field, "a positive integer")
-
-
-def read_boolean(value: object, field: str) -> None:
-    if not isinstance(value, bool):
-        raise _malformed(value, field, "true or false")
-
+read_string = _scalar("a string", lambda value: isinstance(value, str))
+required_string = _scalar("a non-empty string", lambda value: isinstance(value, str) and value)
+read_date = _scalar('a date such as "2026-12-21"', lambda value: re.fullmatch(r"\d{4}-\d\d-\d\d", str(value), re.ASCII))
+read_integer = _scalar("an integer", lambda value: type(value) is int)
+read_positive = _scalar("a positive integer", lambda value: type(value) is int and value > 0)
+read_boolean = _scalar("true or false", lambda value: isinstance(value, bool))
 
 _ACCEPT_ANY_STRING: set[Read] = {read_string}
 """Most values are plain strings. Not calling these readers for them speeds up large files."""
 
 
 def one_of(*words: str) -> Read:
-    def read(value: object, field: str) -> None:
-        if value not in words:
-            raise _malformed(value, field, f"one of {', '.join(words)}")
-
-    return read
+    return _scalar(f"one of {', '.join(words)}", lambda value: value in words)
 
 
 def list_of(read_item: Read) -> Read:

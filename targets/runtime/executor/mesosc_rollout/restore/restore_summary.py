@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from ..base.advice import flag
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.bundles import describe_done
 from ..run import review
 from ..run.run import Run
@@ -117,11 +117,7 @@ def _changes(run: Run) -> list[str]:
 
 def _by_line(outputs: Iterable[Mapping[str, Sequence[str]]]) -> list[str]:
     """Hosts with the same line share it."""
-    hosts: dict[str, list[str]] = {}
-    for output in outputs:
-        for host, own in output.items():
-            for line in own:
-                hosts.setdefault(line, []).append(host)
+    hosts = by_key((line, host) for output in outputs for host, own in output.items() for line in own)
     return [f"{listed(each)}: {line}" for line, each in hosts.items()]
 
 

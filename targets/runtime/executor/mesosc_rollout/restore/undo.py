@@ -6,7 +6,7 @@ final: later runs finish the undo, and the hosts continue independently.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -40,7 +40,7 @@ def hosts(run: Run, index: int) -> list[str]:
     restore = restores(run).get()
     if restore is None or run.scope.is_dry_run:
         return []
-    return STEPS[index].hosts(run, restore)
+    return list(STEPS[index].hosts(run, restore))
 
 
 def act(task: Task) -> Result:
@@ -130,10 +130,6 @@ def _to_return(run: Run, restore: Restore) -> list[str]:
     return list(_retired(restore)) if is_recorded else []
 
 
-def _to_restart(run: Run, restore: Restore) -> list[str]:
-    return list(reverted(run, restore))
-
-
 def _to_verify(run: Run, restore: Restore) -> list[str]:
     running = {key.partition(" ")[0] for key, each in health(run).all().items() if each.status not in NOT_RUNNING}
     return [] if was_down(run, restore) else [host for host in finished(run, "restart").names() if host in running]
@@ -212,7 +208,7 @@ class Step(NamedTuple):
     name: str
     text: str
     result: str
-    hosts: Callable[[Run, Restore], list[str]]
+    hosts: Callable[[Run, Restore], Iterable[str]]
     act: Callable[[Task, Restore], list[str]]
 
 
@@ -221,7 +217,7 @@ STEPS = (
     Step("withdraw", "stop the restored servers, and check them again", "stopped", _to_withdraw, _withdraw),
     Step("revert", "put the previous data and files back", "put back", _to_revert, _revert),
     Step("return", "put the former servers' files back", "put back", _to_return, _revert),
-    Step("restart", "start the servers with their previous data", "done", _to_restart, _restart),
+    Step("restart", "start the servers with their previous data", "done", reverted, _restart),
     Step("verify", "wait until the servers are healthy", "healthy", _to_verify, _verify),
 )
 """restore.yml has a play for each (src/operations/backup/restore/project.ts)."""

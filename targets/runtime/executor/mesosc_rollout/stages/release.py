@@ -8,7 +8,7 @@ from contextlib import suppress
 from ..base.errors import UnreachableError
 from ..run import history
 from ..run.run import Run
-from ..run.task import Call, Result, Task
+from ..run.task import Call, Task
 
 
 def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
@@ -38,16 +38,12 @@ def release_calls(run: Run) -> list[Call]:
     return [*calls, *(Call("note_release", host) for host in witnesses)]
 
 
-def note_release(task: Task) -> Result:
-    """The next run can then take over a lock that this one couldn't remove."""
+def note_release(task: Task) -> None:
+    """The next run can then take over a lock that this one couldn't remove. The summary warns about that lock."""
     run = task.run
-    if all(run.released.get(host) for host in run.cluster.gathered.names()):
-        return {}
-    try:
-        task.host.call("", "note_release")
-    except UnreachableError as error:
-        return {"msg": [f"{task.host.name} can't be reached: {error}"]}
-    return {}
+    if not all(run.released.get(host) for host in run.cluster.gathered.names()):
+        with suppress(UnreachableError):
+            task.host.call("", "note_release")
 
 
 def _release_lock(task: Task, words: Sequence[str]) -> None:
