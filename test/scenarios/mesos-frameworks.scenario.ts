@@ -1,10 +1,18 @@
 // Rollouts of Marathon and Chronos, with running tasks.
-import { assert, describe } from "vitest";
-import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
-import { assertFailedSafely, assertHarmless, assertKeptTasks, assertStaysHealthy } from "./mesos/assertions.ts";
+import { assert, describe, expect } from "vitest";
+import { daemonsRoot, java8Home } from "../integration/simulators/real-daemons.ts";
+import { assertFailed } from "./harness/assertions.ts";
+import { shell } from "./harness/hosts.ts";
+import {
+  assertCompleted,
+  assertFailedSafely,
+  assertHarmless,
+  assertKeptTasks,
+  assertStaysHealthy,
+} from "./mesos/assertions.ts";
 import { installKeystore } from "./mesos/certificates.ts";
-import { credentials } from "./mesos/cluster-files.ts";
-import { rollOut } from "./mesos/cluster.ts";
+import { clusterFile, credentials } from "./mesos/cluster-files.ts";
+import { openBlankCluster, rollOut, rollOutFile } from "./mesos/cluster.ts";
 import { assertAnswers, hostsWith } from "./mesos/inspection.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 
@@ -53,4 +61,36 @@ mesosScenario("Chronos restarts with a short failover timeout", {}, async (clust
   assertKeptTasks(short);
   if (short.exit === 0) assertKeptTasks(await rollOut(cluster, {}, "--set restart=chronos"));
   await assertStaysHealthy(cluster);
+});
+
+mesosScenario("a second Marathon replaces Chronos", { isFinal: true }, async (shared) => {
+  const cluster = { ...shared, frameworks: ["marathon"] };
+  const batch = `framework marathon as batch on z3 {
+  framework_name = batch
+  jvm { heap = 256MB  home = "${java8Home}" }
+  software { command = "test -x ${java8Home}/bin/java" }
+}`;
+  const source = clusterFile(cluster.deployed)
+    .replace(/framework chronos[^]*/, batch)
+    .replace("os = debian12", "$&  install = true");
+  const status = async (): Promise<string> => (await cluster.checkout.run("mesosc status")).output;
+
+  assertHarmless(await rollOutFile(cluster, source, "--node z1"));
+  expect(await status()).toContain("lacks chronos on z3, which may still be running");
+  expect((await cluster.checkout.run("mesosc plan")).output).toMatch(/^(?![^]*install Java)[^]*chronos: stop z3/);
+
+  const replaced = await rollOutFile(cluster, source);
+  assertCompleted(replaced);
+  expect(replaced.output).toContain("marathon (batch)");
+  expect(await status()).toMatch(/^(?![^]*lacks chronos)[^]*marathon \(batch\)/);
+});
+
+mesosScenario("an installation fails on all hosts", { open: (log) => openBlankCluster(log, []) }, async (cluster) => {
+  for (const host of [...cluster.masters, ...cluster.agents]) await shell(host, "rm /usr/bin/mesos-init-wrapper");
+  const source = clusterFile()
+    .replace("os = debian12", "$&  install = true")
+    .replaceAll(/^(masters|agents) on .*/gm, '$& software { command = "true" }');
+  const result = await cluster.checkout.rollOut(source);
+  assertFailed(result);
+  expect(result.output.match(/Preflight failed.*/g)).toEqual(["Preflight failed on z1, z2, z3, z4 and z5:"]);
 });

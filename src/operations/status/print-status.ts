@@ -76,11 +76,14 @@ export function printNotCompared({ services }: ClusterStatus): string {
 }
 
 function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): readonly string[] {
-  const services = [...new Set(members.map(({ service }) => service.desired.name))];
+  const services = [...new Set(members.map(({ service }) => service.desired.name))].join(", ");
+  const role = members[0]?.service.member.role;
+  const isShared =
+    role?.kind === "framework" && status.cluster.roles.some((each) => each !== role && each.target === role.target);
   const versions = members.map(runningVersion).filter((version) => version !== undefined);
   return [
     joinNames(members.map(({ service }) => service.node.name)),
-    services.join(", "),
+    isShared && role.name !== services ? `${services} (${role.name})` : services,
     [...new Set(versions)].sort().join(", ") || "-",
     [summaryOf(members, status), shortestUptime(members), newestBackup(members), earliestExpiry(members)]
       .filter((part) => part !== "")

@@ -40,7 +40,9 @@ function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
 }
 
 export function describeDependents(dependents: readonly Dependent[], style: NameStyle = plain): string {
-  return formatList(dependents.map(({ service, effect }) => `${style.service(service)} (${effect})`));
+  const nameOf = ({ role, service }: Dependent): string =>
+    dependents.some((each) => each.service === service && each.role !== role) ? role : service;
+  return formatList(dependents.map((each) => `${style.service(nameOf(each))} (${each.effect})`));
 }
 
 function clientsText({ awaitsClients, presumesClients, clientChanges = [] }: Step, style: NameStyle): string {

@@ -57,6 +57,12 @@ describe("a step names the services that it interrupts", () => {
     expect(groupIn(forPlaybook({}, {}), "zookeeper")?.inAdvance["0 0"]?.[0]?.text).toContain(reason);
   });
 
+  test("by role, if two have the same service", () => {
+    const batch = "\nnode b1 at 10.9.0.1\nframework marathon as batch on b1 { framework_name = batch }\n";
+    const steps = stepsBetween(cluster() + batch, cluster({ masters: "offer_timeout = 1min" }) + batch);
+    expect(steps).toMatch(/interrupts marathon \(.* and batch \(/);
+  });
+
   test("but not a framework that is only added", () => {
     const before = cluster().replace(/framework marathon.*/, "");
     expect(stepsBetween(before, cluster({ masters: "offer_timeout = 1min" }))).not.toContain("interrupts");

@@ -52,6 +52,12 @@ all 5 services are in sync
   expect(exitCode).toBe(0);
 });
 
+test("names the role of a second Marathon", async () => {
+  const frameworks = "framework marathon on a1\nframework marathon as batch on a2 { framework_name = batch }\n";
+  const { results } = await statusOf(cluster(), { file: cluster() + frameworks });
+  expect(results).toMatch(/^a1 +marathon {2}.*\na2 +marathon \(batch\) /m);
+});
+
 test("reports running and desired values, with their lines", async () => {
   const running = cluster(" gc_delay = 2days  resources { cpus = 2  mem = 1GB }  attributes { rack = a }");
   const file = cluster("\n  gc_delay = 3days\n  resources { cpus = 4  mem = 1GB }\n  port = 5051\n");

@@ -110,7 +110,7 @@ class Plan(PlanFile):
 
     def title(self, group: Group) -> str:
         """Several roles can have services with the same name."""
-        is_shared = sum(each.service == group.service for each in self.groups) > 1
+        is_shared = group.role != group.service and sum(each.service == group.service for each in self.groups) > 1
         return f"{group.service} ({group.role})" if is_shared else group.service
 
     def node(self, host: str) -> str:
