@@ -204,7 +204,9 @@ function stop(stage: Stage): readonly Step[] {
   const { before, after, staying, stopping, demoting } = stage;
   const needs = allVoters(stage);
   const keepsQuorum = after.length === 0 || staying.length + demoting.length >= stage.quorum;
-  if (keepsQuorum) return makeStep("stop", stopping, stage, { needs });
+  const withDemoted = { of: [...staying, ...nodesOf(demoting)], count: stage.quorum };
+  const countsOnDemoted = demoting.length > 0 && staying.length < stage.quorum;
+  if (keepsQuorum) return makeStep("stop", stopping, stage, { needs: countsOnDemoted ? withDemoted : needs });
   // Observers stop first: after the last of the voters, no server is healthy, so `needs` can't be met.
   const voters = stopping.filter(({ node }) => before.includes(node));
   const observers = stopping.filter((change) => !voters.includes(change));
