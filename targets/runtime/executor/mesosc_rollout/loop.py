@@ -71,7 +71,8 @@ def _is_approved(runner: Runner) -> bool:
     if runner.approval not in (None, event["approval"]):
         runner.is_outdated = True
         raise RolloutError("The hosts have changed since the plan was shown. Nothing was changed. [[Replan]].")
-    return not runner.stops()
+    # Without steps, only the health check remains, and the result depends on it.
+    return not (review.has_steps(run) and runner.stops())
 
 
 def _fetch_tarballs(runner: Runner) -> None:

@@ -69,9 +69,13 @@ def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
     _entries(run).put(steps)
 
 
+def has_steps(run: Run) -> bool:
+    return any(each.action not in ("unlock", "record") for each in entries(run))
+
+
 def unlocked_hosts(run: Run) -> tuple[str, ...]:
     """The hosts whose lock a run without steps takes over."""
-    if not run.options.flag("unlock") or any(each.action not in ("unlock", "record") for each in entries(run)):
+    if not run.options.flag("unlock") or has_steps(run):
         return ()
     return tuple(host for host in run.plan.nodes if host in run.cluster.reached)
 

@@ -196,8 +196,9 @@ class Checkpoint:
             probed = [each for each in reports.values() if each]
             data_ids = {each.data_id for each in probed if each.data_id and group.voters}
             is_split = sum(each.is_leader for each in probed) > 1 or len(data_ids) > 1
+            is_doubtful = is_split or run.cluster.lacks_quorum(group)
             for host, report in reports.items():
-                if report is None or is_split or _problem(host, Check(group.service), report):
+                if report is None or is_doubtful or _problem(host, Check(group.service), report):
                     settles = group.stable_seconds if report and report.status == "restarting" else 0
                     found[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True, settles=settles)
                 elif self.last_change is not None and report.time < self.last_change:
