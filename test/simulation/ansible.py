@@ -11,7 +11,7 @@ from functools import cache
 from typing import Any
 
 from mesosc_rollout import playbook, tasks
-from mesosc_rollout.base.advice import PLAYBOOK, Advice, advice_in, render
+from mesosc_rollout.base.advice import _PLACEHOLDER, PLAYBOOK, Advice, _parse, render
 from mesosc_rollout.base.options import Options
 from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.facts.lock import Holder
@@ -257,7 +257,8 @@ class Invocation:
         result = tasks.perform(action, Task(run, Host(run, node, connection), step, Options(variables.get), inventory))
         if action == "report":
             self.status, summary = 2 if result.get("failed") else 0, "\n".join(result["msg"])
-            self.output, self.advice = render(summary, PLAYBOOK, run.options), advice_in(summary, run.options)
+            self.output = render(summary, PLAYBOOK, run.options)
+            self.advice = [_parse(match, run.options) for match in _PLACEHOLDER.finditer(summary)]
         elif result.get("failed"):
             raise NotImplementedError("Only the last task may fail.")
         return result

@@ -23,6 +23,7 @@ _MANUAL = {
     "start": "start {argument} on {value}",
     "stop": "stop {argument} on {value} with its init system",
     "voters": "in the cluster file, make {value} the only voters of {argument}",
+    "allow": "above that declaration, add the comment `# mesosc: allow {argument} temporary`",
     "observers": "{value} its only observers",
 }
 PLAYBOOK = {
@@ -112,11 +113,6 @@ def render(message: str, terms: Mapping[str, str], options: Options) -> str:
         return text[0].upper() + text[1:] if match[1].istitle() else text
 
     return _PLACEHOLDER.sub(words, message)
-
-
-def advice_in(message: str, options: Options) -> list[Advice]:
-    """Includes what hosts have printed. Only `decisions` may be put to the operator."""
-    return [_parse(match, options) for match in _PLACEHOLDER.finditer(message)]
 
 
 def decisions(message: str, options: Options) -> list[Decision]:

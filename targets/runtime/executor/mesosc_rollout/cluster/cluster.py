@@ -81,6 +81,10 @@ class Cluster:
     def probed(self, host: str, service: str) -> Report | None:
         return self.reports.get((host, service))
 
+    def data_report(self, host: str, service: str) -> Report | None:
+        """Also for a member without mesosc's files, whose probe shows its data, but not its health."""
+        return self.probed(host, service) or self.facts_of(host).unrecorded_members.get(service)
+
     def report(self, host: str, service: str) -> Report:
         return self.probed(host, service) or Report("unknown")
 
@@ -91,7 +95,7 @@ class Cluster:
     def voter_reports(self, group: Group, joining: Collection[str] = ()) -> dict[str, Report]:
         """The data of a voter that wasn't probed is as unreadable as that of an unreachable one."""
         voters = [host for host in group.voters if host not in joining]
-        return {host: self.probed(host, group.service) or Report("unreachable") for host in voters}
+        return {host: self.data_report(host, group.service) or Report("unreachable") for host in voters}
 
     def lacks_quorum(self, group: Group) -> bool:
         return bool(group.voters) and len(self.serving(group.service, group.voters)) < group.quorum

@@ -19,6 +19,8 @@ class Membership:
     observers: tuple[str, ...] = ()
     stranded: tuple[str, ...] = ()
     """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
+    waiting_observers: tuple[str, ...] = ()
+    """The hosts that neither vote nor serve clients."""
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
@@ -35,7 +37,8 @@ class Membership:
                 observers.append(node_of(host))
             elif role != "absent":
                 voters.append(node_of(host))
-        return Membership(tuple(voters), tuple(observers), tuple(stranded))
+        idle = tuple(host for host in waiting if node_of(host) in observers)
+        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle)
 
     def differ_from(self, group: Group) -> bool:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
@@ -43,9 +46,11 @@ class Membership:
     def advice(self, group: Group, repair: str = "") -> str:
         """A resync or a full restart deploys the files of the cluster file, so they must not begin the next step of the change."""
         observers = f", and {placeholder('observers', group.service, *self.observers)}" if self.observers else ""
+        code = "masters-even" if group.is_registrar else "ensemble-even"
+        allow = "" if len(self.voters) % 2 else f"{placeholder('Allow', code)}. "
         return (
             f"Postpone the rest of the membership change: {placeholder('voters', group.service, *self.voters)}{observers}. "
-            f"Then [[recompile]]{f' with {repair}' if repair else '.'}\nAfter that, undo your edit, and [[recompile]]."
+            f"{allow}Then [[recompile]]{f' with {repair}' if repair else '.'}\nAfter that, undo your edit, and [[recompile]]."
         )
 
 

@@ -41,10 +41,10 @@ def ownership(
     listed = _listed_addresses(plan, facts, owner)
     # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
     is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
-    removed = {*plan.left.values()} - {*listed, *recorded, *facts} if is_known else set()
     # A run connects to the hosts that its nodes list. The list on a host that has left can be older.
     nodes = {host: each for host, each in facts.items() if host in plan.nodes}
     contacted = {*_listed_addresses(plan, nodes, owner), *(each for each in listed if each in facts or not is_known)}
+    removed = {*plan.left.values()} - {*recorded, *contacted, *facts} if is_known else set()
 
     def is_own(host: str, stored: str) -> bool:
         is_adopted = "all" in adopt or host in adopt

@@ -6,7 +6,9 @@ from dataclasses import replace
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..cluster.cluster import Cluster
+from ..cluster.cluster import Cluster, Member
+from ..cluster.membership import quorum_in
+from ..inputs.plan import Group
 from ..inputs.records import Record
 from ..inputs.state_file import State
 
@@ -28,10 +30,33 @@ def require_removed(cluster: Cluster, state: State) -> None:
 def mark_reinstalled(cluster: Cluster, state: State, owner: str) -> None:
     """Such a host can't show its removal. It has to join as a new member: a resync would add a vote that no quorum counts."""
     for group in cluster.plan.groups:
-        for member in [each for each in cluster.members(group, group.voters) if each.presence == "wiped"]:
+        wiped = [each for each in cluster.members(group, group.voters) if _is_blank(each)]
+        for member in wiped:
             records = state.find(cluster.plan.address(member.host), group.service)
-            if any(_has_left(cluster, each, owner) for each in records):
+            peers = _peers(cluster, group, owner)
+            if any(_has_left(cluster, each, owner) or _is_uncounted(each, peers, len(wiped)) for each in records):
                 cluster.gathered.put(replace(member.facts, ended={group.service: 0, **member.facts.ended}), member.host)
+
+
+def _is_blank(member: Member) -> bool:
+    """An imported member never had mesosc's files, so only its missing data shows a reinstallation."""
+    report = member.facts.unrecorded_members.get(member.group.service)
+    return member.presence == "wiped" or (report is not None and report.status == "new" and report.has_lost_data)
+
+
+def _peers(cluster: Cluster, group: Group, owner: str) -> list[Record]:
+    """A master votes until its removal. A leaving server has an outdated list."""
+    hosts = [host for host, each in cluster.facts.items() if each.owners.get(group.service) == owner]
+    members = cluster.members(group, (host for host in hosts if group.is_registrar or host in group.voters))
+    return [record for each in members if (record := each.recorded or each.pending)]
+
+
+def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
+    """An interrupted rollout has gone on without that voter: the masters' quorum has no room for it, or a server doesn't list it."""
+    if quorum_in(record):
+        return any(2 * wiped < 2 * quorum_in(peer) <= len(peers) + wiped for peer in peers)
+    names = {record.address, record.fields["node"], record.server_address(record.server_key)}
+    return any(peer.server_address(record.server_key) not in names for peer in peers)
 
 
 def _has_left(cluster: Cluster, record: Record, owner: str) -> bool:

@@ -24,8 +24,6 @@ FINISH_FIRST = "If an interrupted membership change has left no quorum, finish i
 MAX_AGE = 45
 """How many seconds a probe stays valid."""
 
-UNREACHED = Report("unreachable")
-
 
 @dataclass(frozen=True)
 class Permit:
@@ -85,7 +83,7 @@ class Turn:
     now: float
 
     def report(self, host: str) -> Report:
-        return self.reports.get(host, UNREACHED)
+        return self.reports.get(host) or Report("unreachable")
 
     def describe(self, hosts: Sequence[str]) -> str:
         return "; ".join(self.report(host).describe(host) for host in hosts)
@@ -93,6 +91,9 @@ class Turn:
     def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
         members = [host for host in hosts if host != without and host not in self.joining]
         return [host for host in members if self.report(host).is_serving]
+
+    def are_waiting(self, hosts: Sequence[str]) -> bool:
+        return all(self.report(host).status == "starting" for host in hosts)
 
     def may_lead(self, host: str) -> bool:
         known = [each for each, report in self.reports.items() if report.is_leader]
@@ -345,7 +346,8 @@ def _missing_leavers(turn: Turn) -> str | None:
     leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
-    stops = turn.hosts if turn.step.kind.shrinks else ()
+    is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each" and bool(turn.healthy(turn.hosts))
+    stops = turn.hosts if turn.step.kind.shrinks or is_rolling else ()
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
     if remaining_votes >= turn.configured_quorum or not turn.step.ends_healthy or stops_only_unhealthy:
@@ -353,6 +355,8 @@ def _missing_leavers(turn: Turn) -> str | None:
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
         return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
+    if turn.step.joins and 0 < len(turn.present.voters) <= len(turn.lost_leavers):
+        return f"Without {listed(turn.lost_leavers)}, the masters have no quorum. If that is final, [[restore_log]]."
     if stops and turn.lost_leavers:
         successors = sorted(turn.joining)[: len(turn.lost_leavers)]
         repaired = Membership((*turn.present.voters, *successors))
@@ -378,6 +382,8 @@ def quorum_remains(turn: Turn) -> str | None:
             f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
             f"but {turn.describe(others)}."
         )
+        if (expired := turn.report(host).expired_peers) and not turn.damaged and turn.are_waiting(others):
+            return f"{problem} The certificate of {expired[0]} has expired. {_advice_for_expiry(turn)}"
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
             return " ".join([problem, *_advice_for_members(turn, others)])
         if any(turn.report(each).is_serving is None for each in others):
@@ -479,10 +485,15 @@ def host_can_rejoin(turn: Turn) -> str | None:
             problem = f"{step.service} on {host} couldn't {action}: {blockers[peer]}."
             if peer not in expired:
                 return f"{problem} If this rollout corrects that, restart all members at once with {restart}"
-            if turn.present.differ_from(turn.group):
-                return f"{problem} To recover, {RENEW}. {turn.present.advice(turn.group, restart)}"
-            return f"{problem} To recover, {RENEW}. Then [[recompile]], to restart all members at once with {restart}"
+            return f"{problem} {_advice_for_expiry(turn)}"
     return None
+
+
+def _advice_for_expiry(turn: Turn) -> str:
+    restart = flag("full_restart", turn.step.service)
+    if turn.present.differ_from(turn.group):
+        return f"To recover, {RENEW}. {turn.present.advice(turn.group, restart)}"
+    return f"To recover, {RENEW}. Then [[recompile]], to restart all members at once with {restart}"
 
 
 def facts_are_fresh(turn: Turn) -> str | None:
@@ -624,7 +635,8 @@ def _is_expendable(turn: Turn, host: str) -> bool:
         return True
     if step.kind.shrinks:
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
-        return report.status in NOT_RUNNING or is_outsider or _has_ended_quorum(turn, host)
+        is_idle_observer = host in turn.present.waiting_observers and not turn.damaged
+        return report.status in NOT_RUNNING or is_outsider or is_idle_observer or _has_ended_quorum(turn, host)
     # `no_empty_majority` requires the majority for a resync.
     if (step.changes_membership and host not in step.resync) or report.is_serving is not False:
         return False
@@ -636,5 +648,4 @@ def _has_ended_quorum(turn: Turn, host: str) -> bool:
     """If the servers list a voter that never started, the announced downtime begins before the last of them has left."""
     step, were_healthy = turn.step, {name for name, each in turn.probes if each.is_serving}
     has_begun = step.wait == "later" and not set(step.hosts) <= set(turn.leaving) and set(step.needs_of) <= were_healthy
-    are_waiting = all(turn.report(each).status == "starting" for each in (host, *step.needs_of))
-    return has_begun and are_waiting and not turn.damaged and not turn.group.is_registrar
+    return has_begun and turn.are_waiting([host, *step.needs_of]) and not turn.damaged and not turn.group.is_registrar

@@ -9,6 +9,7 @@ from dataclasses import replace
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster.cluster import Cluster, Member
+from ..cluster.lost_majority import is_ensemble
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
@@ -84,7 +85,8 @@ class Survey:
         if not step.changes_membership and len(hosts) > 1 and all_but_one_have_left(hosts):
             return []
         # If all others have left that phase nevertheless, the host took the step, and was reinstalled.
-        if len(group.members) > 2 and all_but_one_have_left(group.members):
+        peers = self._peers_in_step(group, hosts)
+        if len(peers) > 2 and all_but_one_have_left(peers):
             return []
         # The source of a copy only gets its new files after the copy.
         if step.source and self._phase(step.source, service) >= phase:
@@ -93,6 +95,11 @@ class Survey:
         is_last_restart = step.kind.restarts_in_place and step.files == ""
         outdated = {host for host in hosts if self.facts[host].files.get(service) != "same"}
         return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
+
+    def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
+        """Omits later joins once a new server shows real progress. Masters, and old servers in a revert, fit later phases too."""
+        joined = {each.host for each in self.cluster.members(group, group.voters) if each.has_joined}
+        return [*joined.union(hosts)] if is_ensemble(group) and joined.difference(group.before) else group.members
 
     def _phase(self, host: str, service: str) -> int:
         return self.progress[host, service].phase if (host, service) in self.progress else 0

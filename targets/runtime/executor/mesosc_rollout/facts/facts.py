@@ -120,7 +120,7 @@ class Facts:
     unused_data: Mapping[str, Report] = field(default_factory=dict)
     """For voters that aren't deployed here: a probe, which shows the data in their directories. A second command reads that."""
     unrecorded_members: Mapping[str, Report] = field(default_factory=dict)
-    """In a review: the same for voters that only the state file has, as on a reinstalled host."""
+    """The same for voters that only the state file has, as on a reinstalled host."""
     retained: Mapping[str, Report] = field(default_factory=dict)
     """The same for leaving servers whose vote the plan needs, unless their health is unchecked."""
     old_scripts: frozenset[str] = frozenset()

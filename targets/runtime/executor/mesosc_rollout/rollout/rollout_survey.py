@@ -78,7 +78,7 @@ def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
 
 def _unrecorded_leavers(cluster: Cluster, state: State) -> list[str]:
     """The departed hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
-    recorded = {*cluster.facts, *(record.address for record in state)}
+    recorded = {*cluster.facts, *(record.address for record in state if record.kind == "service")}
     return [address for address in cluster.ownership.departed if address not in recorded]
 
 
@@ -118,7 +118,7 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     if first is None or first.group != cluster.plan.registrar:
         return
     ensembles = filter(lost_majority.is_ensemble, cluster.plan.groups)
-    losses = [lost_majority.certain_loss(group, cluster.data_order(group).reports) for group in ensembles]
+    losses = [lost_majority.certain_loss(group, cluster.voter_reports(group)) for group in ensembles]
     if losses and all(losses):
         raise RolloutError(losses[0])
 
@@ -146,6 +146,9 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
+    for group in filter(lost_majority.is_ensemble, run.plan.groups):
+        if group.before and not run.cluster.serving(group.service, group.members):
+            problems.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
 
 

@@ -162,7 +162,7 @@ class Host:
         own = [each for each in self.run.plan.groups if self.name in each.voters]
         new = [each for each in own if facts.files.get(each.service) == "new"]
         returning = [each for each in new if self.name not in each.before and (facts.ended or not each.before)]
-        unrecorded = [each for each in new if self.name in each.before and self.run.scope.is_review]
+        unrecorded = [each for each in new if self.name in each.before]
         return replace(
             facts,
             unused_data={each.service: self.probe(each.service) for each in returning},

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timezone
 
+from ..base.wording import by_key
 from ..facts.facts import Facts
 from ..inputs import state_file
 from ..inputs.records import Record, differences
@@ -24,6 +25,7 @@ def save(run: Run, *, prune: bool = False) -> None:
     _add_steps(state, run)
     _add_bundle_changes(state, run)
     _keep(state, imported)
+    _mark_unreached(state, run, is_complete=prune and not run.has_work_left)
     if prune:
         _mark_left_out(state, run)
         _prune(state, run)
@@ -80,6 +82,9 @@ def _add_facts(state: State, run: Run) -> None:
         own = [service for service in found.owners if (host, service) not in foreign]
         records = {service: _deployed(run, host, service, found) for service in own}
         _mark_ended(state, run.plan.address(host), {each for each in found.ended if not records.get(each)})
+        # `mesosc restore` searches the hosts in the state file, and an unfinished rollout may have removed the best copy.
+        for service in [each for each in found.ended if host in ownership.departed and not state.find(host, each)]:
+            _put(state, run, host, Record({"node": host, "ended": _today()}, {"name": service}))
         for record in records.values():
             if record is not None:
                 _put(state, run, host, record)
@@ -144,6 +149,17 @@ def _add_steps(state: State, run: Run) -> None:
                 clients.mark_joined(state, run.plan.address(host), step.service)
 
 
+def _mark_unreached(state: State, run: Run, *, is_complete: bool) -> None:
+    """Its services start again when such a host does. A voter has left once its groups have gone on, even if the run then fails."""
+    steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.changes_membership]
+    taken = {step.group: i for i, step in steps if step.starts_service and step.hosts and not run.remaining(i)}
+    passed = by_key((host, i < taken.get(step.group, 0)) for i, step in steps for host in step.unreachable)
+    present = {*run.plan.nodes, *run.plan.nodes.values(), *run.cluster.facts}
+    for record in [each for each in state if each.address not in present and "unreached" not in each.fields]:
+        if is_complete or all(passed.get(record.address, [False])):
+            state.put(record.with_fields(unreached=_today()))
+
+
 def _mark_left_out(state: State, run: Run) -> None:
     """The next plan then has a restart for a server that missed a restore, which `mark_late_members` turns into a resync."""
     for host, service in run.rollout.left_out:
@@ -164,9 +180,6 @@ def _prune(state: State, run: Run) -> None:
         is_removed = is_complete and host in facts and (planned is None or planned.instance != record.instance)
         if is_gone or is_removed or (host, record.name) in foreign or "ended" in record.fields:
             state.remove(record)
-        elif is_complete and host not in plan.nodes and host not in facts and "unreached" not in record.fields:
-            # Its services start again when the host does.
-            state.put(record.with_fields(unreached=_today()))
 
 
 def _put(state: State, run: Run, host: str, record: Record) -> None:

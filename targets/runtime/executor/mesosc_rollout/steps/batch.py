@@ -92,8 +92,8 @@ class Batch:
         report = host.probe(
             service,
             self._patience(host.name),
-            # A new member has no deployed files that show how it connects in this phase.
-            self.step.files if rejoin and self.step.kind.grows else "",
+            # A phase can use TLS although neither the deployed nor the final files do.
+            self.step.files if rejoin and self.step.starts_service else "",
             rejoin=rejoin,
             retained=is_leaving and bool(self.group.voters or self.step.quorums),
             **self.identity_variables(host.name),

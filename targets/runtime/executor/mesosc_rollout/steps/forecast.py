@@ -43,7 +43,7 @@ def first_refusal(run: Run, index: int, selected: tuple[str, ...]) -> str | None
     batch = Batch(run.within(replace(run.scope, hosts=hosts, batch=first)), index)
     reports, is_lost = {}, _has_lost_majority(run, index)
     for host in [*first, *batch.others()]:
-        known = _probed(run, host, step.service) if is_lost else run.cluster.probed(host, step.service)
+        known = run.cluster.data_report(host, step.service) if is_lost else run.cluster.probed(host, step.service)
         report = NOT_JOINED if host in batch.joining else known
         if report is None or not (report.status in LASTING or is_lost):
             return None
@@ -55,10 +55,5 @@ def first_refusal(run: Run, index: int, selected: tuple[str, ...]) -> str | None
 def _has_lost_majority(run: Run, index: int) -> bool:
     """Then neither waiting nor an earlier step can help."""
     group = run.plan.group(run.step(index).group)
-    members = set(group.voters) - schedule.joining_hosts(run, group.name)
-    reports = {host: _probed(run, host, group.service) or gate.UNREACHED for host in members}
+    reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
     return bool(lost_majority.certain_loss(group, reports))
-
-
-def _probed(run: Run, host: str, service: str) -> Report | None:
-    return run.cluster.probed(host, service) or run.cluster.facts_of(host).unrecorded_members.get(service)
