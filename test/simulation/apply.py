@@ -203,6 +203,10 @@ class Deployment(Apply):
             state = self.project.state
             error = self._plan()
             self._review(count)
+            # The command only handles Ctrl-C while it has the lock. Before that, the signal ends it without a summary.
+            if self.is_interrupted():
+                self.kill()
+                self.check_killed()
             self.backups = self.events[-1].get("backups", self.backups)
             is_in_sync = self.status == 0 and not self.events[0]["steps"]
             if is_in_sync or self.project.state == state:

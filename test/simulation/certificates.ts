@@ -1,5 +1,5 @@
 // The certificates of a simulated CA rotation. A cluster file selects them with its certificate directory, `old` or `new`.
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mesosc } from "../helpers/cli.ts";
 
@@ -10,8 +10,11 @@ export async function provideCertificates(folder: string): Promise<void> {
   // All operators share the digest key, without which a rotation is blocked.
   mkdirSync(join(folder, "out"), { recursive: true });
   writeFileSync(join(folder, "out/.mesosc.key"), `${"0".repeat(64)}\n`, { mode: 0o600 });
-  if (!source.includes("tls = true") || existsSync(join(folder, "new"))) return;
+  // An earlier cluster in this folder may have had only three servers.
+  const issued = source.includes("s5") ? "new/nodes/s5.pem" : "new";
+  if (!source.includes("tls = true") || existsSync(join(folder, issued))) return;
   for (const name of ["old", "new"]) {
+    rmSync(join(folder, name, "previous"), { recursive: true, force: true });
     writeFileSync(join(folder, "issue.mesos"), source.replace(/"(?:old|new)"/, `"${name}"`));
     await mesosc(["certs", "issue.mesos"], { folder });
   }

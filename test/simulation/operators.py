@@ -103,7 +103,7 @@ class Operator:
         variables = {name: each for name, each in run.flags.variables.items() if name in LASTING}
         for each in [each for each in run.advice if each.argument == "resync"]:
             self.suspects.update(name.partition(":")[0] for name in each.value.split(","))
-        if term in ("restore", "restore_log", "voters"):
+        if term in ("restore", "restore_log", "voters") or "but in this cluster it applies to" in text:
             variables.pop("mesosc_resync", None)
         if term == "restore":
             variables.update(self._restore_best_copy())
@@ -118,9 +118,7 @@ class Operator:
             self.postponed = self.postponed or self.source
             self.compile(history[-1])
         elif term == "voters":
-            observers = next((each.value.split(",") for each in run.advice if each.term == "observers"), [])
-            hosts, self.postponed = list(self.world.hosts.values()), self.postponed or self.source
-            self.source = procedures.with_members([self.source, *history], argument, value.split(","), observers, hosts)
+            self._postpone(run, history, argument, value.split(","))
             variables.update(run.advised(*REPAIRS))
         elif term == "set":
             variables[f"mesosc_{argument}"] = value
@@ -136,6 +134,13 @@ class Operator:
         self.world.clock.sleep(LOCK_LEASE if "its lock expires" in text else 30)
         forks = next((int(each.argument) for each in run.advice if each.term == "forks"), run.flags.forks)
         return replace(run.flags, variables=_without_finished_resyncs(variables, text), forks=forks)
+
+    def _postpone(self, run: Invocation, history: Sequence[str], service: str, voters: list[str]) -> None:
+        observers = next((each.value.split(",") for each in run.advice if each.term == "observers"), [])
+        hosts, self.postponed = list(self.world.hosts.values()), self.postponed or self.source
+        self.source = procedures.with_members([self.source, *history], service, voters, observers, hosts)
+        for code in [each.argument for each in run.advice if each.term == "allow"]:
+            self.source = procedures.with_allowed(self.source, code)
 
     def _choose(self, run: Invocation) -> Advice:
         """The first remedy. If the same advice returns, the next one."""

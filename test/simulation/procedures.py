@@ -39,6 +39,12 @@ def with_members(
     return re.sub(r"ids = {.*?}(\s+observers = \[.*?])?", settings, source)
 
 
+def with_allowed(source: str, code: str) -> str:
+    comment = f"# mesosc: allow {code}"
+    role = code.removesuffix("-even")
+    return source if comment in source else source.replace(f"\n{role} ", f"\n{comment} temporary\n{role} ", 1)
+
+
 def _known_services(operator: Operator, name: str) -> list[Service]:
     """On the reachable hosts that the cluster file or the state file lists."""
     hosts = operator.world.hosts
@@ -48,7 +54,7 @@ def _known_services(operator: Operator, name: str) -> list[Service]:
 
 def _copies(operator: Operator) -> Iterator[tuple[Data, dict[str, object]]]:
     """As in find-copies.ts."""
-    records = records_in(operator.project.state)
+    records = {key: each for key, each in records_in(operator.project.state).items() if "ended" not in each}
     for service in _known_services(operator, "zookeeper"):
         record = records.get((service.host.address, service.name), {}).get("service")
         was_voter = service.last_quorum not in ("", "0")

@@ -521,6 +521,142 @@ export const regressions: readonly Regression[] = [
       "backup, an upgrade from 3.4: 3 stay, 0 join, 0 leave / restart with apply / leader 3 / s2 is-reinstalled after the probe on s2 in the restart of zookeeper on s3 / no-state",
     ],
   },
+  // A firewall's record hid that an unreachable new server was running, and the revert started a second one with its ID.
+  {
+    fix: "bundle_of_leaver",
+    scenarios: [
+      "firewall, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 9 / j1 loses-ssh during the change on j1 (files placed) in the start of zookeeper / revert",
+    ],
+  },
+  // A stale checkout resynced a reinstalled voter that an interrupted rollout had already replaced.
+  {
+    fix: "uncounted_voter",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / down / leader 12 / l1 is-reinstalled at the start / l1 dies at the start / j1 reboots after the probe on j1 in the start of zookeeper / stale-revert",
+      "firewall, masters: 2 stay, 1 join, 1 leave / down / leader 5 / l1 is-reinstalled at the start / l1 dies at the start / s1 loses-ssh after the close_ports on s1 / stale-revert",
+    ],
+  },
+  // After a failed run, the state file still counted a destroyed voter that the run had replaced.
+  {
+    fix: "skipped_leaver",
+    scenarios: [
+      "another limit: 0 stay, 2 join, 4 leave / down with apply / leader 2 / l1 is-reinstalled at the start / l1 dies at the start / power-fails after the probe on j1 in the stop of mesos-master on l2 / repeat",
+    ],
+  },
+  // The checkout of that run brought such a voter back too, also in an imported cluster.
+  {
+    scenarios: [
+      "servers: s1 s2 l1 n1 / down / leader 10 / l1 is-reinstalled at the start / l1 dies at the start / controller-is-killed after the probe on s2 in the start of zookeeper on n1 / revert",
+      "servers: 3 stay, 0 join, 2 leave / down with apply / leader 11 / l2 is-reinstalled at the start / l2 dies at the start / s1 corrupts-data before the probe on s3 in the stop of zookeeper on l1 / revert",
+      "masters: 2 stay, 1 join, 1 leave / down / leader 6 / l1 is-reinstalled at the start / l1 dies at the start / s1 is-overloaded after the change on j1 in the start of mesos-master / revert",
+      "imported, servers: 2 stay, 1 join, 1 leave / down / leader 4 / l1 is-reinstalled at the start / l1 dies at the start / s1 loses-data after the probe on j1 in the start of zookeeper / revert",
+    ],
+  },
+  // A restart of a master counted on the vote of a destroyed one.
+  {
+    fix: "restart_without_leaver",
+    scenarios: [
+      "another limit: 2 stay, 1 join, 5 leave / down with apply / leader 8 / l4 is-reinstalled at the start / l4 dies at the start / recompile",
+    ],
+  },
+  // One of two masters was destroyed, and no advice named the restore.
+  {
+    fix: "half_of_masters",
+    scenarios: [
+      "masters: 1 stay, 6 join, 1 leave / down with apply / leader 0 / l1 is-reinstalled at the start / l1 dies at the start / stale-checkout",
+    ],
+  },
+  // An observer couldn't leave an ensemble that had lost one of its two voters.
+  {
+    fix: "idle_observer",
+    scenarios: [
+      "servers of 3.4: s1 j1 l1 p1 r1 / down / leader 0 / l1 is-reinstalled at the start / l1 dies at the start / no-state",
+    ],
+  },
+  // A voter left although the quorum depended on a stopped one that was to become an observer.
+  {
+    scenarios: [
+      "TLS: s1 j1 j2 l1 d1 n1 / check / leader 0 / s1 is-stopped after the release on n1 in the reaction / d1 is-stopped after the release on l1 in the reaction / no-state",
+    ],
+  },
+  // An interrupted run without steps skipped its health check, and succeeded.
+  {
+    fix: "interrupted_check",
+    scenarios: [
+      "TLS: s1 j1 l1 o1 n1 r1 / down / leader 1 / l1 is-reinstalled at the start / l1 dies at the start / operator-interrupts after the gather on r1 in the reaction / revert",
+    ],
+  },
+  // A leader's first report counted as health, although its peers were unreachable by then.
+  {
+    fix: "minority_reports",
+    scenarios: [
+      "firewall, another port: 3 stay, 0 join, 0 leave / plan with apply / leader 3 / s2 reboots after the release on s3 / s3 reboots before the gather on s2 in the review in the reaction / stale-checkout",
+    ],
+  },
+  // Refusals didn't name the expired certificates that kept members from rejoining.
+  {
+    fix: "expiry_without_quorum",
+    scenarios: [
+      "a setting with TLS: s1 s2 j1 d1 r1 / down / leader 6 / r1 is-reinstalled at the start / r1 dies at the start / certificates-expire during the change on d1 (files placed) in the restart of zookeeper / stale-checkout",
+      "a setting with TLS: 3 stay, 0 join, 0 leave / restart / leader 7 / s3 is-stopped before the probe on s3 in the restart of zookeeper on s2 / certificates-expire during the revert on s3 (record reverted) in the rollback of zookeeper / stale-revert",
+    ],
+  },
+  // Certificates weren't checked if only a phase used TLS.
+  {
+    fix: "tls_in_phase",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / plan with apply / leader 10 / certificates-expire before the 2nd restart of zookeeper on s2 / stale-revert",
+    ],
+  },
+  // A reinstalled server got the files of a past phase while another one had yet to join.
+  {
+    fix: "later_joins",
+    scenarios: [
+      "TLS: 2 stay, 4 join, 2 leave first / limit / leader 7 / j1 is-reinstalled before the probe of zookeeper on j1 in the check after the 3rd restart of zookeeper in the reaction / repeat",
+    ],
+  },
+  // In a revert, servers that still have the final list show no progress.
+  {
+    fix: "progress_in_revert",
+    scenarios: [
+      "servers: 2 stay, 0 join, 2 leave / plan with apply / leader 3 / s2 loses-ssh before the probe of zookeeper on s2 in the check after the stop of zookeeper / revert",
+    ],
+  },
+  // A master's resync timed out, because the only ZooKeeper server was on the same reinstalled host.
+  {
+    fix: "wiped_zookeeper",
+    scenarios: [
+      "masters with agents / plan / leader 0 / s1 reboots before the 9th probe of mesos-master on s2 in the check after the restart of mesos-master / s1 is-reinstalled before the gather on s3 in the reaction / stale-checkout",
+    ],
+  },
+  // The advised list of voters had an even length, which the compiler rejects.
+  {
+    fix: "even_voters",
+    scenarios: [
+      "a new CA: 5 servers / plan / leader 2 / s4 is-reinstalled before the release on s4 in the 2nd run / s5 has-foreign-data before the note_release on s1 in the 2nd run / no-state",
+    ],
+  },
+  // A rebuilt state file lacked the removed server that had the only intact copy.
+  {
+    fix: "removed_copy",
+    scenarios: [
+      "a setting: 1 stay, 0 join, 2 leave / down with apply / leader 11 / l2 is-reinstalled at the start / l2 dies at the start / s1 corrupts-data before the gather on s1 in the review / no-state",
+    ],
+  },
+  // A blocked plan didn't mention the restore, although only observers had data.
+  {
+    fix: "blocked_without_quorum",
+    scenarios: [
+      "servers: s1 s2 p1 d1 / resync / leader 13 / s2 is-reinstalled before the restart of zookeeper on s1 / s1 is-reinstalled before the note_release on s1 / no-state",
+    ],
+  },
+  // The old list on a returning host made a removed one count as unreachable, although no run contacted it.
+  {
+    fix: "removed_in_old_list",
+    scenarios: [
+      "TLS on another port: 3 stay, 1 join, 3 leave first / down / leader 5 / l3 is-reinstalled at the start / l3 dies at the start / l2 dies at the start / repeat",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -9,6 +9,7 @@ from contextlib import ExitStack, contextmanager
 from unittest.mock import patch
 from weakref import WeakSet
 
+from mesosc_rollout import loop
 from mesosc_rollout.cluster import lost_majority, ownership
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import backups, former_voters, gate, progress
@@ -87,7 +88,7 @@ FIXES: dict[str, Disable] = {
     "crash_loop": _edited(checkpoint.Checkpoint._final_checks, "settles=settles", "settles=0"),
     "own_data": returning(checkpoint, "_require_own_data"),
     "healthy_foreign_data": _edited(checkpoint.Checkpoint._final_checks, "len(data_ids) > 1"),
-    "reinstalled_server": _edited(Survey._to_change, "len(group.members) > 2"),
+    "reinstalled_server": _edited(Survey._to_change, "len(peers) > 2"),
     "lists_of_departed_hosts": _edited(ownership.ownership, "{*contacted, ", "{*listed, "),
     "paused_membership_change": _edited(host_records._still_departed, "unfinished.update(ownership.departed)", "pass"),
     "no_start_of_foreign_data": _all_of(
@@ -107,7 +108,7 @@ FIXES: dict[str, Disable] = {
     "imported_records": _edited(state_sync._imported_in_restore, "any(each.is_unfinished for each in found)"),
     "unreachable_leaver": _edited(gate._missing_leavers, '("unknown", "unreachable")', "()"),
     "lost_leaver": returning(Batch, "_lost_leavers", []),
-    "unknown_leader": _edited(gate._premature_election, "turn.report(host).is_serving is None"),
+    "unknown_leader": _edited(gate.Turn.may_lead, "self.report(host).is_serving is None"),
     "second_leader": _edited(gate._premature_election, "len(known) > 1"),
     "resumed_replacement": _edited(_is_reversible, " or step.keeps_leader", ""),
     "emptied_voter": _edited(gate.downtime_will_end, "host in damaged"),
@@ -117,6 +118,23 @@ FIXES: dict[str, Disable] = {
     "former_logs": _edited(lost_majority.lost_logs, "if departed", "if False"),
     "failed_log_backup": _edited(step_tasks._change, " or has_failed_backup", ""),
     "wiped_changed_member": _edited(backups.BackupSurvey._begun.func, "if may_be_wiped or", "if"),
+    "bundle_of_leaver": _edited(rollout_survey._unrecorded_leavers, 'record.kind == "service"', "True"),
+    "uncounted_voter": returning(former_voters, "_is_uncounted"),
+    "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
+    "restart_without_leaver": _edited(gate._missing_leavers, " or is_rolling", ""),
+    "half_of_masters": _edited(gate._missing_leavers, "turn.step.joins"),
+    "idle_observer": _edited(gate._is_expendable, " or is_idle_observer", ""),
+    "interrupted_check": _edited(loop._is_approved, "review.has_steps(run)", "True"),
+    "minority_reports": _edited(checkpoint.Checkpoint._final_checks, "run.cluster.lacks_quorum(group)"),
+    "expiry_without_quorum": _edited(gate.quorum_remains, "turn.are_waiting(others)"),
+    "tls_in_phase": _edited(Batch.probe, "self.step.starts_service", "self.step.kind.grows"),
+    "later_joins": _edited(Survey._peers_in_step, "is_ensemble(group)"),
+    "progress_in_revert": _edited(Survey._peers_in_step, "joined.difference(group.before)", "True"),
+    "wiped_zookeeper": returning(rollout_survey, "_require_zookeeper_data"),
+    "even_voters": _edited(Membership.advice, "len(self.voters) % 2", "True"),
+    "removed_copy": _edited(state_sync._add_facts, "host in ownership.departed"),
+    "blocked_without_quorum": _edited(rollout_survey._blockers, "group.before"),
+    "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
 }
 """By the name that regressions.ts uses."""
 
