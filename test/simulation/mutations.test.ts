@@ -20,7 +20,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "current_data_remains": "foreign data, endless downtime, false success, unrecovered write",
         "data_is_in_place": "lost write",
         "dead_agents": "blamed",
-        "departed_masters": "readmitted",
+        "departed_masters": "readmitted, lost write",
         "downtime_will_end": "endless downtime",
         "drain": "undrained",
         "drift": "unplanned change",

@@ -79,12 +79,12 @@ class Quorum:
         """The simulated network is reliable, so this checks slow followers and partitions for every leader."""
         members = [each for each in self.members() if not each.data.is_foreign]
         view, running = self.view(members), set_of(members)
+        self.holders |= view.writes
         for holders in self.holders:
             if running & ~holders and view.can_serve(running & ~holders):
                 names = [host.name for host in self.world.hosts.values() if holders >> host.index & 1]
                 self.world.violate("lost write", f"{self.name} could serve without {', '.join(names)} and their write")
                 break
-        self.holders |= view.writes
 
     def check_recovery(self) -> None:
         """At the end, the members have every acknowledged write that is still on the disk of a reachable host."""
