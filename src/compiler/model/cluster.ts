@@ -9,7 +9,7 @@ import type { Source, Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { NamedPlatform } from "../targets/newer-platform.ts";
-import type { Client } from "./clients/client.ts";
+import type { Client, ClientAddress } from "./clients/client.ts";
 
 export interface Cluster {
   readonly name: string;
@@ -83,10 +83,7 @@ export interface Node {
   readonly settings: ReadonlyMap<string, NodeSetting>;
 }
 
-export interface Address {
-  readonly text: string;
-  readonly kind: "ipv4" | "ipv6" | "name";
-  readonly span: Span;
+export interface Address extends ClientAddress {
   /** Set if a node's address comes from a JSON file or a `-D` list: how it is matched with the node. */
   readonly matchedBy?: "name" | "position";
 }

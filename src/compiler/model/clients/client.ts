@@ -28,7 +28,7 @@ export interface Written<T> {
 }
 
 export interface ClientAddress {
-  /** An address, a network in CIDR notation (`10.30.0.0/24`), or a DNS name. */
+  /** An address or a DNS name. A client can also have a network in CIDR notation (`10.30.0.0/24`). */
   readonly text: string;
   readonly kind: "ipv4" | "ipv6" | "name";
   readonly span: Span;

@@ -69,7 +69,7 @@ IN_STEPS: dict[str, Function] = {
 }
 BETWEEN_STEPS: dict[str, Function] = {
     "check": checkpoint.check,
-    "check_registered": checkpoint.check_registered,
+    "check_registered": lambda task: registration.await_registered(task, task.step - 1),
     "evaluate": checkpoint.evaluate,
     "check_relocation": relocation.check_relocation,
 }

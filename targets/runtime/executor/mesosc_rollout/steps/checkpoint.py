@@ -257,10 +257,6 @@ def check(task: Task) -> None:
             host.note_errors(each.service)
 
 
-def check_registered(task: Task) -> None:
-    registration.await_registered(task, task.step - 1)
-
-
 def evaluate(task: Task) -> Result:
     run, checkpoint = task.run, Checkpoint(task.run, task.step)
     results, checks = checkpoint.results.all(), checkpoint.checks
