@@ -1,5 +1,6 @@
 // Membership changes: observers, and replaced voters.
 import { assert } from "vitest";
+import type { Node } from "../e2e/boot/node.ts";
 import { modeOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
@@ -123,15 +124,30 @@ scenario("a dead voter is replaced", { hosts: 4 }, async (run) => {
   run.verified.push(z4);
 });
 
+async function destroy(host: Node): Promise<void> {
+  const paths = "/var/lib/mesosc /etc/mesosc /var/lib/zookeeper/version-2";
+  await shell(host, `systemctl disable --now zookeeper; rm -r ${paths}; sync`);
+  await host.cut();
+}
+
 scenario("a replaced voter is reinstalled, and joins again as a new one", { hosts: 4 }, async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
-  await shell(
-    z3,
-    "systemctl disable --now zookeeper; rm -r /var/lib/mesosc /etc/mesosc /var/lib/zookeeper/version-2; sync",
-  );
-  await z3.cut();
+  await destroy(z3);
   const replaced = clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
   await assertFinishes(run, replaced, `--set down=${addresses.z3}`, [z1, z2, z4]);
+  await run.boot(z3);
+  await assertFinishes(run, clusterFile());
+});
+
+scenario("a replacement fails, and the reinstalled voter is declared again", { hosts: 4 }, async (run) => {
+  const { z3, z4 } = run.hosts;
+  await destroy(z3);
+  const replaced = clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
+  const dropIn = "/run/systemd/system/zookeeper.service.d";
+  await shell(z4, `mkdir -p ${dropIn}; printf '[Service]\\nExecStartPre=/bin/false\\n' >${dropIn}/broken.conf`);
+  const failed = await run.checkout.rollOut(replaced, `--set down=${addresses.z3}`);
+  assertFailed(failed);
+  assert.include(run.checkout.read("out.deployed"), '"unreached"');
   await run.boot(z3);
   await assertFinishes(run, clusterFile());
 });

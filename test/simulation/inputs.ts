@@ -219,6 +219,13 @@ function withFirewall(rollout: Rollout): Rollout {
   return { ...rollout, name: `firewall, ${rollout.name}`, before: add(rollout.before), after: add(rollout.after) };
 }
 
+/** The new voter's node has another role, so a revert doesn't take it out of the cluster. */
+export function withSpareNode(rollout: Rollout): Rollout {
+  const agents = "agents on j1\n";
+  const before = `${rollout.before}node j1 at 10.0.1.1\n${agents}`;
+  return { ...rollout, name: `spare node, ${rollout.name}`, before, after: rollout.after + agents };
+}
+
 /** With `packages`, the new version replaces the running one, instead of getting its own directory. */
 function withInstallation(rollout: Rollout, source: "tarball" | "packages"): Rollout {
   const section = source === "tarball" ? "" : 'software { command = "true"  packages = ["zk=$2"] }';

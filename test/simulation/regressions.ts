@@ -528,6 +528,13 @@ export const regressions: readonly Regression[] = [
       "firewall, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 9 / j1 loses-ssh during the change on j1 (files placed) in the start of zookeeper / revert",
     ],
   },
+  // The same happened without a firewall, if the node of the new voter stayed in the cluster.
+  {
+    fix: "unreachable_successor",
+    scenarios: [
+      "spare node, masters: 2 stay, 1 join, 1 leave / plan with apply / leader 0 / j1 loses-ssh during the change on j1 (files placed) in the start of mesos-master / revert",
+    ],
+  },
   // A stale checkout resynced a reinstalled voter that an interrupted rollout had already replaced.
   {
     fix: "uncounted_voter",
@@ -583,7 +590,7 @@ export const regressions: readonly Regression[] = [
   {
     fix: "interrupted_check",
     scenarios: [
-      "TLS: s1 j1 l1 o1 n1 r1 / down / leader 1 / l1 is-reinstalled at the start / l1 dies at the start / operator-interrupts after the gather on r1 in the reaction / revert",
+      "a setting: 3 stay, 0 join, 0 leave / check / leader 0 / s1 is-stopped at the start / operator-interrupts after the gather on s1 in the reaction / revert",
     ],
   },
   // A leader's first report counted as health, although its peers were unreachable by then.
@@ -613,6 +620,7 @@ export const regressions: readonly Regression[] = [
     fix: "later_joins",
     scenarios: [
       "TLS: 2 stay, 4 join, 2 leave first / limit / leader 7 / j1 is-reinstalled before the probe of zookeeper on j1 in the check after the 3rd restart of zookeeper in the reaction / repeat",
+      "TLS on another port: 3 stay, 4 join, 2 leave / plan with apply / leader 1 / s3 is-reinstalled during the change on s3 (started) in the 3rd restart of zookeeper / stale-checkout",
     ],
   },
   // In a revert, servers that still have the final list show no progress.
@@ -655,6 +663,13 @@ export const regressions: readonly Regression[] = [
     fix: "removed_in_old_list",
     scenarios: [
       "TLS on another port: 3 stay, 1 join, 3 leave first / down / leader 5 / l3 is-reinstalled at the start / l3 dies at the start / l2 dies at the start / repeat",
+    ],
+  },
+  // If all masters were replaced, the new ones got a different data ID, which blocked a revert.
+  {
+    fix: "id_of_leavers",
+    scenarios: [
+      "another limit: 0 stay, 3 join, 7 leave / down with apply / leader 12 / l6 is-reinstalled at the start / l6 dies at the start / power-fails after the 7th roster on j2 in the check after the stop of mesos-master / revert",
     ],
   },
   // The advice for a former master that returns has to work after a revert too.

@@ -97,9 +97,10 @@ class Survey:
         return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
 
     def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
-        """Omits later joins once a new server shows real progress. Masters, and old servers in a revert, fit later phases too."""
-        joined = {each.host for each in self.cluster.members(group, group.voters) if each.has_joined}
-        return [*joined.union(hosts)] if is_ensemble(group) and joined.difference(group.before) else group.members
+        """Omits later joins if a server may have been reinstalled. Masters, and old servers in a revert, fit later phases too."""
+        joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
+        may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
+        return list({*joined, *hosts}) if is_ensemble(group) and may_be_wiped else group.members
 
     def _phase(self, host: str, service: str) -> int:
         return self.progress[host, service].phase if (host, service) in self.progress else 0

@@ -48,6 +48,7 @@ def _rollout(run: Run) -> Rollout:
     unrecorded = _unrecorded_leavers(cluster, state)
     require_old_majority(cluster, steps, unrecorded)
     _require_leavers_down(run, steps, unrecorded)
+    _require_successors_down(run, steps, state)
     _require_handovers_possible(run)
     _require_zookeeper_data(cluster, steps)
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
@@ -84,20 +85,29 @@ def _unrecorded_leavers(cluster: Cluster, state: State) -> list[str]:
 
 def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
     """A voter that still runs with the old members can form a second quorum with those that haven't changed yet."""
-    unknown = [host for host in unrecorded if not run.cluster.is_down(host)]
-    if unknown and any(step.hosts and run.plan.group(step.group).voters for step in steps):
-        raise RolloutError(
-            f"{listed(unknown)} has left the cluster, can't be reached, and is not in the state file, so it is unknown whether "
-            f"it is still voting. If it is powered off or disconnected, add {offer('down', *unknown)}"
-        )
+    if any(step.hosts and run.plan.group(step.group).voters for step in steps):
+        _require_down(run, unrecorded, "{} has left the cluster, can't be reached, and is not in the state file")
     for index, step in enumerate(steps):
         follows = any(each.group == step.group and each.hosts for each in steps[index:])
-        hosts = [host for host in step.unreachable if not run.cluster.is_down(host)]
-        if step.kind.shrinks and step.changes_membership and follows and hosts:
-            raise RolloutError(
-                f"{step.service} leaves {listed(hosts)}, which can't be reached, so it is unknown whether it is still voting. "
-                f"{_advice_for_return(run, step, hosts)}If it is powered off or disconnected, add {offer('down', *hosts)}"
-            )
+        if step.kind.shrinks and step.changes_membership and follows and step.unreachable:
+            advice = _advice_for_return(run, step, step.unreachable)
+            _require_down(run, step.unreachable, f"{step.service} leaves {{}}, which can't be reached", advice)
+
+
+def _require_successors_down(run: Run, steps: Sequence[Step], state: State) -> None:
+    """An unfinished rollout of a different cluster file has removed a voter, and may have started its successor on any node."""
+    vacated = set() if run.resumed.get() else {record.name for record in state if "ended" in record.fields}
+    for step in [each for each in steps if each.hosts and each.changes_membership and each.service in vacated]:
+        others = sorted(run.plan.nodes.keys() - run.cluster.reached - set(run.plan.group(step.group).members))
+        _require_down(run, others, f"An unfinished run may have started {step.service} on {{}}, which can't be reached")
+
+
+def _require_down(run: Run, hosts: Sequence[str], situation: str, advice: str = "") -> None:
+    if unknown := [host for host in hosts if not run.cluster.is_down(host)]:
+        raise RolloutError(
+            f"{situation.format(listed(unknown))}, so it is unknown whether it is still voting. "
+            f"{advice}If it is powered off or disconnected, add {offer('down', *unknown)}"
+        )
 
 
 def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:

@@ -87,6 +87,8 @@ class Batch:
         is_own_turn = host.name in self.hosts
         rejoin = is_own_turn and self.step.connects_to_peers
         is_leaving = is_own_turn and self.step.kind.shrinks
+        # If no master stays, the first new one gets the ID of the data from those that leave later.
+        is_source = self.step.joins and host.name not in self.group.members and self.joining >= set(self.group.voters)
         # For the step that removes leftovers, any of them shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
         report = host.probe(
@@ -95,7 +97,7 @@ class Batch:
             # A phase can use TLS although neither the deployed nor the final files do.
             self.step.files if rejoin and self.step.starts_service else "",
             rejoin=rejoin,
-            retained=is_leaving and bool(self.group.voters or self.step.quorums),
+            retained=is_source or (is_leaving and bool(self.group.voters or self.step.quorums)),
             **self.identity_variables(host.name),
         )
         # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
