@@ -135,7 +135,7 @@ FIXES: dict[str, Disable] = {
     "wiped_zookeeper": returning(rollout_survey, "_require_zookeeper_data"),
     "even_voters": _edited(Membership.advice, "len(self.voters) % 2", "True"),
     "removed_copy": _edited(state_sync._add_facts, "host in ownership.departed"),
-    "blocked_without_quorum": _edited(rollout_survey._blockers, "group.before"),
+    "blocked_without_quorum": _edited(rollout_survey._blockers, "{False}"),
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
 }
 """By the name that regressions.ts uses."""

@@ -19,7 +19,7 @@ from ..decisions.remaining_steps import Survey
 from ..inputs.plan import Step
 from ..inputs.state_file import State
 from ..mesos import skipped
-from ..run import clients, preflight, removals, review, stopped
+from ..run import clients, history, preflight, removals, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run
 from ..run.task import Result
@@ -96,7 +96,9 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 
 def _require_successors_down(run: Run, steps: Sequence[Step], state: State) -> None:
     """An unfinished rollout of a different cluster file has removed a voter, and may have started its successor on any node."""
-    vacated = set() if run.resumed.get() else {record.name for record in state if "ended" in record.fields}
+    latest = history.standing(run).latest
+    is_abandoned = latest is not None and latest.outcome != "finished" and run.resumed.get() is None
+    vacated = {record.name for record in state if "ended" in record.fields} if is_abandoned else set()
     for step in [each for each in steps if each.hosts and each.changes_membership and each.service in vacated]:
         others = sorted(run.plan.nodes.keys() - run.cluster.reached - set(run.plan.group(step.group).members))
         _require_down(run, others, f"An unfinished run may have started {step.service} on {{}}, which can't be reached")
@@ -157,7 +159,7 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
     for group in filter(lost_majority.is_ensemble, run.plan.groups):
-        if group.before and not run.cluster.serving(group.service, group.members):
+        if {each.is_serving for host in group.before if (each := run.cluster.probed(host, group.service))} == {False}:
             problems.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
 
