@@ -31,9 +31,9 @@ def mark_reinstalled(cluster: Cluster, state: State, owner: str) -> None:
     """Such a host can't show its removal. It has to join as a new member: a resync would add a vote that no quorum counts."""
     for group in cluster.plan.groups:
         wiped = [each for each in cluster.members(group, group.voters) if _is_blank(each)]
+        peers = _peers(cluster, group, owner) if wiped else []
         for member in wiped:
             records = state.find(cluster.plan.address(member.host), group.service)
-            peers = _peers(cluster, group, owner)
             if any(_has_left(cluster, each, owner) or _is_uncounted(each, peers, len(wiped)) for each in records):
                 cluster.gathered.put(replace(member.facts, ended={group.service: 0, **member.facts.ended}), member.host)
 

@@ -346,7 +346,7 @@ def _missing_leavers(turn: Turn) -> str | None:
     leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
-    is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each" and bool(turn.healthy(turn.hosts))
+    is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each"
     stops = turn.hosts if turn.step.kind.shrinks or is_rolling else ()
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
@@ -356,7 +356,7 @@ def _missing_leavers(turn: Turn) -> str | None:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
         return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
     if turn.step.joins and 0 < len(turn.present.voters) <= len(turn.lost_leavers):
-        return f"Without {listed(turn.lost_leavers)}, the masters have no quorum. If that is final, [[restore_log]]."
+        return f"The masters have no quorum without {listed(turn.lost_leavers)}. If none can return, [[restore_log]]."
     if stops and turn.lost_leavers:
         successors = sorted(turn.joining)[: len(turn.lost_leavers)]
         repaired = Membership((*turn.present.voters, *successors))

@@ -17,7 +17,7 @@ _roster: RunTable[list[Roster]] = RunTable("jobs")
 
 
 def groups_of(daemon: str, groups: Iterable[Group]) -> list[Group]:
-    """The service of a further instance has a suffix."""
+    """A service's name is that of its daemon, with an optional suffix."""
     return [each for each in groups if each.service.startswith(daemon)]
 
 

@@ -182,7 +182,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         messages.append(gate.FINISH_FIRST)
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
         restart = offer("full_restart", step.service)
-        messages.append(f"The others trust a different CA. If TLS is the cause, restart all at once: add {restart}")
+        messages.append(f"Its peers trust another CA. If TLS has failed, restart all members at once with {restart}")
     # A master stops for its backup, so a failed backup restarts it with its previous files too.
     has_previous_files = reply.status == ROLLED_BACK or has_failed_backup
     was_undone = has_previous_files and permit.status in HEALTHY and step.kind.restarts_in_place
