@@ -155,6 +155,9 @@ class Shell:
         self.require_space(1)
         self.host.released.append(self.holder)
 
+    def do_pull_image(self) -> None:
+        """Images aren't modeled."""
+
     def do_intend(self, owner: str, *hosts: str) -> None:
         if not self.holds_lock():
             raise ExitError(2, "This run has lost its lock: another run has taken over.")

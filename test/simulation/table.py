@@ -127,6 +127,7 @@ class Case:
             "status": run.status,
             "output": run.output,
             "changed": sorted(changed),
+            "pulls": [each.name for _, each in run.sessions if each.name == "pull_image" or each.is_disruptive],
             "drains": sum(session.name == "drain" for _, session in run.sessions),
             "bundles": sorted(f"{each.name} {host}" for host, each in run.sessions if each.name in BUNDLE_COMMANDS),
             "recordedBundles": [

@@ -114,8 +114,9 @@ refuse_resync() {
 
 # Otherwise, Compose would pull it while the server is down.
 pull_image() {
-  [ -z "${load_image-}" ] || docker image inspect "$load_image" >/dev/null 2>&1 || docker pull --quiet "$load_image" 9>&- ||
-    { echo "The image $load_image can't be pulled. Pull or load it on this host."; return 1; }
+  if [ -z "${load_image-}" ] || docker image inspect "$load_image" >/dev/null 2>&1; then return; fi
+  docker pull --quiet "$load_image" 9>&- || { echo "The image $load_image can't be pulled. Pull or load it on this host."; return 1; }
+  check_permit
 }
 
 # Backs up everything that the change may replace.

@@ -34,6 +34,7 @@
 #   errors_since_change            prints the errors in its log since `change` (logs.sh)
 #   remember OWNER                 stores the facts, and the cluster that the service belongs to
 #   update_scripts OWNER           replaces mesosc's own code in its files, without a restart (scripts.sh)
+#   pull_image                     pulls its container image, unless the host has it (change.sh)
 #   back_up [SERVICE]              takes a backup of the running service (backup.sh)
 #   pause                        * stops it until `change`
 #   hand_over                    * the same, and prints its data

@@ -51,6 +51,13 @@ now; cat /calls 2>/dev/null`;
     expect(lines).toEqual([...Array.from({ length: 6 }, () => expect.stringContaining(message)), "./quorum"]);
   });
 
+  test("checks the permit again after it has pulled an image", async () => {
+    const steps = `roll a quorum; ${take("one")}; pack a port
+printf '#!/bin/sh\\n[ $1 = pull ] && rm /var/lib/mesosc/rollout\\n' >/usr/local/sbin/docker; chmod +x /usr/local/sbin/docker
+load_image=a:2 holder=one ${permit(thisBoot, 600)} bash /programs/a.sh change 'c 1' </dev/null; now`;
+    expect(await printedBy(steps)).toMatch(/This run has lost its lock.*\n\.\/quorum$/s);
+  });
+
   test("flushes new and removed files to the disk before it reports success", async () => {
     const steps = `roll a quorum; echo 'echo $(ls /etc/t) >/flushed' >>/usr/local/sbin/sync
 roll a port; cat /flushed; bash /node.sh stop 'c 1' a; echo "[$(cat /flushed)]"`;

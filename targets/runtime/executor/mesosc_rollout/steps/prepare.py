@@ -10,6 +10,7 @@ from ..base.wording import listed
 from ..facts.report import words_after
 from ..inputs.records import BUNDLE, incomparable_secrets
 from ..run import software
+from ..run.host import INSTALL_SECONDS
 from ..run.run import Run
 from ..run.task import Difference, Result, Task
 
@@ -39,6 +40,9 @@ def prepare(task: Task) -> Result:
         nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
         words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
+    for service in _containers(run, host.name):
+        # A pull at the host's turn could outlast its permit. That turn reports a failure, after any install command.
+        host.call(service, "pull_image", wait=INSTALL_SECONDS)
     removed = _removed_bundles(run, host.name)
     lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
     if not (services or removed) or not run.scope.shows_diff or lacks_tar:
@@ -50,7 +54,7 @@ def prepare(task: Task) -> Result:
 
 
 def _has_work(run: Run, host: str) -> bool:
-    if _records_intent(run, host) or (run.scope.shows_diff and _removed_bundles(run, host)):
+    if _records_intent(run, host) or _containers(run, host) or (run.scope.shows_diff and _removed_bundles(run, host)):
         return True
     is_compared = run.scope.shows_diff or _shares_host(run, host)
     return any(is_compared or _unknown_secrets(run, host, each) for each in _changing(run, host))
@@ -61,6 +65,11 @@ def _changing(run: Run, host: str) -> list[str]:
     services = {step.service for step in run.rollout.steps if step.starts_service and host in step.host_set}
     bundles = [each.bundle for each in run.rollout.bundles if each.host == host and each.kind.delivers]
     return [*sorted(services), *bundles]
+
+
+def _containers(run: Run, host: str) -> list[str]:
+    records = [run.project.record(host, each) for each in _changing(run, host) if not run.scope.is_dry_run]
+    return [each.name for each in records if each and each.service.get("packaging") == "container"]
 
 
 def _removed_bundles(run: Run, host: str) -> list[str]:
