@@ -139,7 +139,7 @@ class Operator:
         observers = next((each.value.split(",") for each in run.advice if each.term == "observers"), [])
         hosts, self.postponed = list(self.world.hosts.values()), self.postponed or self.source
         self.source = procedures.with_members([self.source, *history], service, voters, observers, hosts)
-        for code in [each.argument for each in run.advice if each.term == "allow"]:
+        for code in _allowed_codes(run):
             self.source = procedures.with_allowed(self.source, code)
 
     def _choose(self, run: Invocation) -> Advice:
@@ -147,13 +147,7 @@ class Operator:
         remedies = [
             each for each in run.advice if each.term in PROCEDURES or (each.term == "set" and each.argument in REPAIRS)
         ]
-        # The planner's blockers are prose.
-        later = re.search(r"(\S+): a new member .* without (.*) in the cluster file", run.output)
-        if later := later or re.search(r"(\S+): .* separate ensembles.* take (.*) out of the ensemble", run.output):
-            voters = next(each.voters for each in run.compiled.plan.groups if each.service == later[1])
-            kept = [each for each in voters if each not in re.split(", | and ", later[2])]
-            # For an even number of voters, the compiler's advice is to remove one.
-            remedies.append(Advice("voters", later[1], ",".join(kept if len(kept) % 2 else kept[:-1])))
+        remedies += _remedies_for_blockers(run)
         # The summary can leave it to the operator to fill in a host.
         remedies = [each for each in remedies if "HOST" not in each.value]
         tried = self._tried.setdefault(tuple(each[:2] for each in remedies), [])
@@ -198,6 +192,27 @@ class Operator:
             self._stop_processes(run.output)
         world.violate("no end", run.output)
         return {}
+
+
+def _remedies_for_blockers(run: Invocation) -> list[Advice]:
+    """The planner's blockers are prose. These ask for an intermediate set of voters."""
+    patterns = (
+        r"(\S+): a new member .* without (?P<later>.*) in the cluster file",
+        r"(\S+): .* separate ensembles.* take (?P<later>.*) out of the ensemble",
+        r"(\S+): only .* keep (?P<kept>.*) in the cluster file for one more rollout(?:, and add (?P<later>\S+))?",
+    )
+    for found in filter(None, (re.search(each, run.output) for each in patterns)):
+        kept, later = (re.split(", | and ", found.groupdict().get(name) or "") for name in ("kept", "later"))
+        planned = next(each.voters for each in run.compiled.plan.groups if each.service == found[1])
+        voters = [each for each in (*kept, *planned) if each and each not in later]
+        # For an even number of voters, the compiler's advice is to remove one.
+        is_accepted = len(voters) % 2 or _allowed_codes(run)
+        return [Advice("voters", found[1], ",".join(voters if is_accepted else voters[:-1]))]
+    return []
+
+
+def _allowed_codes(run: Invocation) -> list[str]:
+    return re.findall(r"# mesosc: allow (\w+-even)", run.output)
 
 
 def _without_finished_resyncs(variables: dict[str, object], text: str) -> dict[str, object]:

@@ -26,7 +26,8 @@ def with_members(
     names = {name: host for host in hosts for name in (host.name, host.address)}
     members = [names[each] for each in (*voters, *observers)]
     ids = dict(re.findall(r"(\w+): (\d+)\b", "".join(reversed(sources))))
-    nodes = "".join(f"node {host.name} at {host.address}\n" for host in members)
+    spare = [host for host in hosts if f"agents on {host.name}\n" in source and host not in members]
+    nodes = "".join(f"node {host.name} at {host.address}\n" for host in (*members, *spare))
     source = re.sub(r"^node [a-z]\d+ at .*\n", "", source, flags=re.MULTILINE) + nodes
     source = re.sub(
         rf"^{role} on [^{{]*", f"{role} on {', '.join(each.name for each in members)} ", source, flags=re.MULTILINE

@@ -672,6 +672,12 @@ export const regressions: readonly Regression[] = [
       "another limit: 0 stay, 3 join, 7 leave / down with apply / leader 12 / l6 is-reinstalled at the start / l6 dies at the start / power-fails after the 7th roster on j2 in the check after the stop of mesos-master / revert",
     ],
   },
+  // After the advised step back to one master, the planner's advice leads to the new ones.
+  {
+    scenarios: [
+      "masters: 0 stay, 3 join, 2 leave / down with apply / leader 4 / l1 is-reinstalled at the start / l1 dies at the start / j1 loses-mount after the gather on j3 / check",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [
