@@ -220,7 +220,7 @@ function withFirewall(rollout: Rollout): Rollout {
 }
 
 /** The new voter's node has another role, so a revert doesn't take it out of the cluster. */
-export function withSpareNode(rollout: Rollout): Rollout {
+function withSpareNode(rollout: Rollout): Rollout {
   const agents = "agents on j1\n";
   const before = `${rollout.before}node j1 at 10.0.1.1\n${agents}`;
   return { ...rollout, name: `spare node, ${rollout.name}`, before, after: rollout.after + agents };
@@ -363,6 +363,7 @@ export const typicalRollouts: readonly Rollout[] = [
   redeclaration(membership("servers", 2, 1, 1)),
   imported(membership("a setting", 2, 1, 1)),
   withNewId(membership("servers", 2, 1, 1)),
+  withSpareNode(membership("masters", 2, 1, 1)),
 ];
 
 function withCa(directory: "old" | "new", servers: number, options = "tls = true"): string {

@@ -7,7 +7,6 @@ import {
   observerChangesOf,
   securityChanges,
   typicalRollouts,
-  withSpareNode,
   type Kind,
 } from "./inputs.ts";
 import { restores } from "./restore-inputs.ts";
@@ -20,7 +19,6 @@ export function changesIn(scenarios: readonly string[]): readonly object[] {
   const names = new Set(scenarios.map((each) => each.split(" / ")[0]));
   const all = [
     ...typicalRollouts,
-    ...typicalRollouts.map(withSpareNode),
     ...caRotations,
     ...securityChanges,
     ...kinds.flatMap(membershipChanges),

@@ -55,6 +55,8 @@ interface Result {
   readonly output: string;
   /** The disruptive commands and their hosts. */
   readonly changed: readonly string[];
+  /** The pulls of images among those commands, in their order. */
+  readonly pulls: readonly string[];
   /** The commands that deliver or remove node-level files, and their hosts. */
   readonly bundles: readonly string[];
   /** The node of each bundle in the state file. */
@@ -100,6 +102,14 @@ const replaced: Event = { source: cluster("", "c", "z[1,2,4] at 10.0.0.[1,2,4]")
 const withNewId: Event = { source: cluster("ids = { z4: 4 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 /** z3 is removed, and z4 has not started. */
 const halfReplaced: Event = { ...replaced, killed: "before the start of zookeeper on z4" };
+const mastersOn = (nodes: string): Event => ({
+  source: `${cluster().replace("z*", "z[1..3]")}node z[4..5] at 10.0.0.[4..5]\nmasters on ${nodes}\nagents on z4, z5\n`,
+});
+const halfMovedMaster = [
+  mastersOn("z[1..3]"),
+  { ...mastersOn("z1, z2, z4"), killed: "before the start of mesos-master on z4" },
+];
+const inContainers = (version: string): Event => ({ source: cluster(`packaging = container  version = ${version}`) });
 const killed: Event = { source: changed, killed: "after the survey" };
 const bob: Event = { by: "bob", source: changed, stateOf: "alice" };
 
@@ -1145,6 +1155,26 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, halfReplaced, { ...replaced, hosts: z3IsOff }],
     { status: 0, consents: [], changed: ["change z1", "change z2", "change z4"] },
   ],
+  "the revert of a replacement needs to know about an unreachable successor": [
+    [...halfMovedMaster, { ...mastersOn("z[1..3]"), hosts: { z4: { has_ssh: false } } }],
+    refused("may have started mesos-master on z4,"),
+  ],
+  "but not about another unreachable node": [
+    [...halfMovedMaster, { ...mastersOn("z[1..3]"), hosts: { z5: { has_ssh: false } } }],
+    { status: 0, changed: ["change z3"] },
+  ],
+  "a replacement of version 0.6 resumes without an unreachable agent": [
+    [
+      ...halfMovedMaster,
+      { ...mastersOn("z1, z2, z4"), historyEdit: ['"joining"', '"other"'], hosts: { z5: { has_ssh: false } } },
+    ],
+    { status: 0, changed: expect.arrayContaining(["change z4"]) as string[] },
+  ],
+  "all images are pulled before the first server stops": [
+    [inContainers("3.9.6"), inContainers("3.9.7")],
+    { status: 0, pulls: ["pull_image", "pull_image", "pull_image", "change", "change", "change"] },
+  ],
+  "a dry run pulls no image": [[inContainers("3.9.6"), { ...inContainers("3.9.7"), check: true }], { pulls: [] }],
   "a departed host can be declared gone by its former name": [
     [deployed, { ...replaced, stopped: ["z3"], hosts: z3IsOff, variables: { mesosc_gone: "z3" } }],
     { status: 0, ...matching(/^(?![^]*10\.0\.0\.3)[^]*Started zookeeper on z4/) },

@@ -44,6 +44,8 @@ class Deployment(NamedTuple):
     """Digests of the changes to clients that the operator has confirmed for its goal, separated by spaces."""
     command: str = ""
     """`restart`, `stop` or `start` for a maintenance."""
+    joining: str = ""
+    """`SERVICE@ADDRESS` for each voter that it may have added, separated by spaces. The state file lacks one whose reply was lost."""
 
     @property
     def line(self) -> str:
@@ -72,7 +74,7 @@ class Deployment(NamedTuple):
             _, cluster, run, outcome, details = line.split(" ", 4)
             # Version 0.6 doesn't record why it has paused.
             fields: dict[str, object] = {"awaited_clients": outcome == "paused"}
-            fields.update(client_advice="", changes="", confirmed="", command="")
+            fields.update(client_advice="", changes="", confirmed="", command="", joining="")
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))

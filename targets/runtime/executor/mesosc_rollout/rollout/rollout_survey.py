@@ -48,7 +48,7 @@ def _rollout(run: Run) -> Rollout:
     unrecorded = _unrecorded_leavers(cluster, state)
     require_old_majority(cluster, steps, unrecorded)
     _require_leavers_down(run, steps, unrecorded)
-    _require_successors_down(run, steps, state)
+    _require_successors_down(run, steps)
     _require_handovers_possible(run)
     _require_zookeeper_data(cluster, steps)
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
@@ -94,14 +94,13 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
             _require_down(run, step.unreachable, f"{step.service} leaves {{}}, which can't be reached", advice)
 
 
-def _require_successors_down(run: Run, steps: Sequence[Step], state: State) -> None:
-    """An unfinished rollout of a different cluster file has removed a voter, and may have started its successor on any node."""
-    latest = history.standing(run).latest
-    is_abandoned = latest is not None and latest.outcome != "finished" and run.resumed.get() is None
-    vacated = {record.name for record in state if "ended" in record.fields} if is_abandoned else set()
-    for step in [each for each in steps if each.hosts and each.changes_membership and each.service in vacated]:
-        others = sorted(run.plan.nodes.keys() - run.cluster.reached - set(run.plan.group(step.group).members))
-        _require_down(run, others, f"An unfinished run may have started {step.service} on {{}}, which can't be reached")
+def _require_successors_down(run: Run, steps: Sequence[Step]) -> None:
+    """An unfinished rollout may have added a voter that the cluster file no longer has, on a node that it still has."""
+    joining = history.standing(run).own.joining.split()
+    for step in [each for each in steps if each.hosts and each.changes_membership]:
+        started = {host for host, address in run.plan.nodes.items() if f"{step.service}@{address}" in joining}
+        hosts = sorted(started.difference(run.cluster.reached, run.plan.group(step.group).members))
+        _require_down(run, hosts, f"An unfinished run may have started {step.service} on {{}}, which can't be reached")
 
 
 def _require_down(run: Run, hosts: Sequence[str], situation: str, advice: str = "") -> None:

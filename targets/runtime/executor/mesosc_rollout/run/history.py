@@ -12,6 +12,7 @@ from ..base.errors import RolloutError
 from ..base.store import Table
 from ..inputs.checkout import Checkout
 from ..inputs.deployment import Deployment
+from ..inputs.plan import Step
 from ..inputs.state_file import State
 from . import clients, schedule
 from .run import Run, RunTable
@@ -51,7 +52,7 @@ def inspect(run: Run, state: State) -> None:
         checkout.require_compiled()
     found = [each for host in run.cluster.facts.values() for each in host.deployments if each.cluster == cluster]
     latest = max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
-    inherited = latest.client_advice if latest and latest.outcome != "finished" else ""
+    unfinished = latest if latest and latest.outcome != "finished" else Deployment()
     own = Deployment(
         cluster=cluster,
         run=run.holder.token,
@@ -64,7 +65,8 @@ def inspect(run: Run, state: State) -> None:
         commit=checkout.commit,
         uncommitted=" ".join(checkout.uncommitted),
         overrides=checkout.overrides,
-        client_advice=inherited or _client_advice(run),
+        client_advice=unfinished.client_advice or _client_advice(run),
+        joining=unfinished.joining,
     )
     if latest and _is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
@@ -90,6 +92,7 @@ def begin(run: Run, steps: Sequence[str]) -> None:
         own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
         changes = "\t".join(map(_printable, run.plan.changed_settings if run.scope.operation == "rollout" else ()))
         own = own._replace(changes=changes if len(changes) <= 1000 else f"{changes[:1000]}…")
+        own = own._replace(joining=_joining(run, run.rollout.steps))
         run.deployment.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
 
 
@@ -100,7 +103,8 @@ def final_line(run: Run) -> str:
         is_paused = not run.scope.is_restore and run.has_work_left
         outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
         own = own._replace(awaited_clients=own.awaited_clients or clients.has_reached_stop(run))
-        lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone").line)
+        begun = [step for index, step in enumerate(run.rollout.steps) if run.probes(index).get()]
+        lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone", joining=_joining(run, begun)).line)
     return lines.get() or ""
 
 
@@ -147,6 +151,12 @@ def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: Sta
     if latest.uncommitted:
         advice += " If that change is still uncommitted, its author has to commit and push it first."
     return Standing(own, latest, base, f"This checkout is stale, and would revert the last change {change} {advice}")
+
+
+def _joining(run: Run, steps: Sequence[Step]) -> str:
+    joins = [(step, host) for step in steps if step.kind.grows for host in run.plan.group(step.group).voters]
+    added = {f"{step.service}@{run.plan.address(host)}" for step, host in joins if host in step.hosts}
+    return " ".join(sorted(added.union(standing(run).own.joining.split())))
 
 
 def _has_effect(run: Run) -> bool:
