@@ -10,6 +10,12 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
+/** `a.b` refers to a nested field, unless a field has that name. */
+export function valueAt(json: unknown, path: string): unknown {
+  if (isObject(json) && path in json) return json[path];
+  return path.split(".").reduce((value, key) => (isObject(value) ? value[key] : undefined), json);
+}
+
 /** Empty unless the value is an array. */
 export function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];

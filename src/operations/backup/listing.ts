@@ -29,7 +29,7 @@ export interface UnknownListing {
   readonly unknown: string;
 }
 
-type Block = ReadonlyMap<string, string>;
+export type Block = ReadonlyMap<string, string>;
 
 /** Names each archive as `NODE:PATH`. The caller must have checked that the script ran to its end. */
 export function parseListing(node: string, output: string): BackupListing | UnknownListing {

@@ -1,4 +1,5 @@
 // Finds the values of missing secrets, by matching the generated files, which have placeholders, with the deployed ones.
+import { withoutBackslashes } from "../hosts/syntax/properties.ts";
 import { generateNode } from "../../compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { knownParts, missingIn, revealOutline, Secret } from "../../support/secret.ts";
@@ -79,14 +80,6 @@ function between([first = "", ...parts]: readonly string[], line: string): reado
   }
   values.push(rest);
   return values.includes("") ? undefined : values;
-}
-
-const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", f: "\f" };
-
-function withoutBackslashes(text: string): string {
-  return text.replaceAll(/\\(?:u([\da-f]{4})|(.))/gi, (_, code: string | undefined, character: string) =>
-    code === undefined ? (escapes[character] ?? character) : String.fromCharCode(parseInt(code, 16)),
-  );
 }
 
 /** For plain files, shells, JAAS, JSON and properties, and units. */

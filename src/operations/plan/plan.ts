@@ -142,7 +142,7 @@ export function planChange(
       ...certificates.outside,
       ...clients.outside,
     ],
-    decisions: [...diagnostics.filter(({ code }) => changeCodes.has(code.code)), ...unsafe].filter(isBlocking),
+    decisions: [...diagnostics.filter(isAboutChange), ...unsafe].filter(isBlocking),
     notCompared: [...notCompared, ...bundles.notCompared],
   };
 }
@@ -212,6 +212,10 @@ function nodesThatAre(host: PlannedChange["host"], changes: readonly PlannedChan
 }
 
 const changeCodes = new Set(checks.filter(({ comparesCompiles }) => comparesCompiles === true).map(({ code }) => code));
+
+function isAboutChange({ code }: Diagnostic): boolean {
+  return changeCodes.has(code.code);
+}
 
 function isBlocking({ allowed, code }: Diagnostic): boolean {
   return allowed === undefined && code.severity !== "information";

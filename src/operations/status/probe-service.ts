@@ -1,5 +1,5 @@
 // Probes one service for its health and configuration. The service's target defines the requests.
-import { isObject, parseJson } from "../../support/json.ts";
+import { isObject, parseJson, valueAt } from "../../support/json.ts";
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { featureOf } from "../../compiler/model/cluster.ts";
 import { healthOf, type Health } from "../../compiler/model/health.ts";
@@ -164,14 +164,14 @@ async function probeDetails(
       continue;
     }
     // After a failover between two requests, the service forwards this one to the new leader.
-    const leader = of === "leader" && tells.leader !== undefined ? fieldAt(fields, tells.leader) : undefined;
+    const leader = of === "leader" && tells.leader !== undefined ? valueAt(fields, tells.leader) : undefined;
     if (typeof leader === "string" && !isAt(service, leader, probe.reached)) {
       facts.leader = leader;
       leads = false;
       continue;
     }
     for (const [fact, path] of Object.entries(tells) as [ReportedFact, string][]) {
-      const value = path === "*" ? fields : fieldAt(fields, path);
+      const value = path === "*" ? fields : valueAt(fields, path);
       if (value === undefined || value === null) continue;
       if (fact === "options") options.push({ values: value as Fields, asked });
       else facts[fact] = value;
@@ -296,14 +296,6 @@ function fieldsOf(body: Buffer): Fields | undefined {
   if (isObject(json)) return json;
   const lines = [...text.matchAll(/^([A-Za-z][\w. ]*)(?:\t|=|: ?)(.*)$/gm)];
   return lines.length === 0 ? undefined : Object.fromEntries(lines.map(([, name = "", value = ""]) => [name, value]));
-}
-
-/** `a.b` refers to a nested field. */
-function fieldAt(fields: Fields, path: string): unknown {
-  if (path in fields) return fields[path];
-  let value: unknown = fields;
-  for (const name of path.split(".")) value = isObject(value) ? value[name] : undefined;
-  return value;
 }
 
 /** Extracts the length-prefixed strings from a binary response. */

@@ -1,6 +1,7 @@
 // Links in a file: its includes, and the files that `file(…)`, `json(…)` and `secret(…)` read.
 import { dirname, resolve } from "node:path";
 import type { StringSyntax } from "../../compiler/syntax/syntax.ts";
+import { plainText } from "../../compiler/syntax/write-value.ts";
 import { visit } from "../../compiler/syntax/walk.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import type { AnalyzedFile } from "./session.ts";
@@ -12,7 +13,7 @@ export function linksIn({ file, clusterFile, source }: AnalyzedFile) {
   const own = pathOf(source.uri);
   visit(file, (syntax) => {
     if (syntax.kind === "include" && syntax.path !== undefined) {
-      const found = clusterFile.find(literalText(syntax.path) ?? "", { identity: own, source });
+      const found = clusterFile.find(plainText(syntax.path) ?? "", { identity: own, source });
       if ("reason" in found) return "skip";
       links.push({ span: inner(syntax.path, ""), targets: found.map((each) => each.source.uri) });
       return "skip";
@@ -22,7 +23,7 @@ export function linksIn({ file, clusterFile, source }: AnalyzedFile) {
     // Only the keys after `#` can be interpolated.
     const jsonPath =
       syntax.callee.text === "json" && first?.kind === "text" ? /^(.*?)#/.exec(first.text)?.[1] : undefined;
-    const text = jsonPath ?? literalText(syntax.argument);
+    const text = jsonPath ?? plainText(syntax.argument);
     const prefix = syntax.callee.text === "secret" ? "file:" : "";
     if (text === undefined || text === prefix || !text.startsWith(prefix)) return undefined;
     const path = resolve(dirname(own), text.slice(prefix.length));
@@ -30,12 +31,6 @@ export function linksIn({ file, clusterFile, source }: AnalyzedFile) {
     return undefined;
   });
   return links;
-}
-
-/** The text of a string without interpolations. */
-function literalText({ parts }: StringSyntax): string | undefined {
-  const [part, ...others] = parts;
-  return part?.kind === "text" && others.length === 0 ? part.text : undefined;
 }
 
 function inner({ span }: StringSyntax, prefix: string): Span {

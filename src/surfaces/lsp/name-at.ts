@@ -1,4 +1,5 @@
 // Resolves names: where they are declared, and where they are used.
+import { spanKey } from "../../compiler/model/spans.ts";
 import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
@@ -9,7 +10,7 @@ import type { DeclarationSyntax, SelectorSyntax, WordSyntax } from "../../compil
 import { spanText, type Source, type Span } from "../../compiler/text/source.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { FilePosition } from "./session.ts";
-import { subjectOf } from "../../compiler/link/amend/heads.ts";
+import { declarationAround, subjectOf } from "../../compiler/link/amend/heads.ts";
 import { counterparts, historyOf, itemsIn } from "./amended-items.ts";
 import { userKeys, usesIn, type NameUse } from "./more-references.ts";
 
@@ -40,36 +41,33 @@ export function namedAt({ analysis, file, source, offset }: FilePosition): Named
 function gather(analysis: Analysis, kind: NamedKind, at: Span, targets: readonly Span[]): Named {
   const declarations = new Map<string, Span>();
   const declare = (target: Span): void => {
-    if (declarations.has(placeKey(target))) return;
-    for (const span of withAmendments(analysis, kind, target)) declarations.set(placeKey(span), span);
+    if (declarations.has(spanKey(target))) return;
+    for (const span of withAmendments(analysis, kind, target)) declarations.set(spanKey(span), span);
   };
   targets.forEach(declare);
   const uses = new Map<string, Span>();
   for (let count = 0; count < declarations.size;) {
     count = declarations.size;
     for (const { span, target } of usesIn(analysis)) {
-      if (declarations.has(placeKey(target))) uses.set(placeKey(span), span);
+      if (declarations.has(spanKey(target))) uses.set(spanKey(span), span);
     }
     // `${node.rack}` can refer to the settings of several nodes, each of which can have other references.
     if (kind !== "setting") break;
-    for (const { span, target } of usesIn(analysis)) if (uses.has(placeKey(span))) declare(target);
+    for (const { span, target } of usesIn(analysis)) if (uses.has(spanKey(span))) declare(target);
   }
   return { kind, at, declarations: [...declarations.values()], uses: [...uses.values()] };
 }
 
 /** The name in a declaration and in each change to it. An amendment of a cluster or of nodes has names of its own. */
 function withAmendments(analysis: Analysis, kind: NamedKind, name: Span): readonly Span[] {
-  const declaration = analysis.amendments.size === 0 && kind !== "user" ? undefined : findDeclared(analysis, name);
+  const declaration =
+    analysis.amendments.size === 0 && kind !== "user" ? undefined : declarationAround(name, analysis.files);
   if (declaration === undefined || kind === "cluster" || kind === "node") return [name];
   if (kind === "user") return userKeys(analysis, declaration).filter((key) => spanText(key) === spanText(name));
   const history = historyOf(analysis, declaration).toReversed();
   if (kind !== "setting") return history.flatMap((each) => subjectOf(each)?.span ?? []);
   const own = itemsIn(declaration).filter(({ span }) => span.start === name.start);
   return counterparts(history, own).flatMap((item) => ("key" in item ? (item.key?.span ?? []) : []));
-}
-
-export function placeKey({ source, start, end }: Span): string {
-  return `${start}-${end} ${source.uri}`;
 }
 
 function namesOf(declaration: DeclarationSyntax, analysis: Analysis): readonly Pick<Named, "kind" | "at">[] {
@@ -134,16 +132,11 @@ export function termMatcher(term: string): (name: string) => boolean {
   return (name) => names.has(name) || globs.some((glob) => glob(name));
 }
 
-export function findDeclared({ files }: Analysis, name: Span): DeclarationSyntax | undefined {
-  const file = files.find(({ span }) => span.source === name.source);
-  return file?.declarations.find(({ span }) => span.start <= name.start && name.end <= span.end);
-}
-
 export function declaredNodes(cluster: Cluster, pattern: Span): readonly Node[] {
-  return nodesByPattern(cluster).get(placeKey(pattern)) ?? [];
+  return nodesByPattern(cluster).get(spanKey(pattern)) ?? [];
 }
 
-const nodesByPattern = memoize(({ nodes }: Cluster) => groupBy(nodes, ({ span }) => placeKey(span)));
+const nodesByPattern = memoize(({ nodes }: Cluster) => groupBy(nodes, ({ span }) => spanKey(span)));
 
 export function selectedNodes({ selections }: Analysis, selector: SelectorSyntax | WordSyntax): readonly Node[] {
   return (selections.get(selector)?.nodes ?? []).map(({ draft }) => draft.node);

@@ -1,4 +1,5 @@
 // The hosts that may have a copy of an ensemble's data, the scripts that read them, and their results.
+import type { Block } from "../listing.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
 import { endpointOf } from "../../../compiler/generate/endpoint.ts";
 import { installationOf } from "../../../compiler/generate/installation.ts";
@@ -66,8 +67,6 @@ export interface LastRestore {
   /** Of the archive. */
   readonly properties: Block;
 }
-
-type Block = ReadonlyMap<string, string>;
 
 /** `ensemble` must have members. */
 export function sitesOf(cluster: Cluster, ensemble: Ensemble, state: readonly StateLine[]): readonly Site[] {

@@ -1,5 +1,5 @@
 // Reads the output of `docker inspect` and `podman inspect`, which the collector stores in /mesosc/containers.
-import { isObject, itemsOf, parseJson } from "../../../support/json.ts";
+import { isObject, itemsOf, parseJson, valueAt } from "../../../support/json.ts";
 import { containerWith, type Container, type RunOption } from "./docker-run.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { unknownText } from "../syntax/shell-words.ts";
@@ -146,10 +146,6 @@ function variablesOf(container: unknown, image: unknown): ReadonlyMap<string, st
 
 function option(name: string, value: string): RunOption {
   return { name, value, spelling: `--${name}`, text: `--${name}=${value}` };
-}
-
-function valueAt(json: unknown, path: string): unknown {
-  return path.split(".").reduce((value, key) => (isObject(value) ? value[key] : undefined), json);
 }
 
 function fieldsAt(json: unknown, path: string): Readonly<Record<string, unknown>> {

@@ -1,4 +1,5 @@
 // A read-only view of a host's files, whether they come from a backup, an archive or generated output.
+import { parentOf } from "../../../compiler/emit/output.ts";
 import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { mapText, reveal, Secret, type Text } from "../../../support/secret.ts";
@@ -186,8 +187,4 @@ export function storeOf(files: readonly FileInMemory[]): FileStore {
 
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
-}
-
-function parentOf(path: string): string {
-  return path.slice(0, Math.max(path.lastIndexOf("/"), 0));
 }

@@ -7,12 +7,12 @@ export function parseProperties(text: string): ReadonlyMap<string, string> {
   const lines = text.replaceAll(/(?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*/g, "$1").split(/\r\n?|\n/);
   for (const line of lines) {
     const [, key, value = ""] = /^[ \t\f]*([^#!\s:=](?:\\.|[^\\\s:=])*)[ \t\f]*[:=]?[ \t\f]*(.*)$/.exec(line) ?? [];
-    if (key !== undefined) properties.set(unescape(key), unescape(value).trim());
+    if (key !== undefined) properties.set(withoutBackslashes(key), withoutBackslashes(value).trim());
   }
   return properties;
 }
 
-function unescape(text: string): string {
+export function withoutBackslashes(text: string): string {
   return text.replaceAll(/\\(?:u([\da-f]{4})|(.))/gi, (_, code: string | undefined, character: string) =>
     code === undefined ? (escapes[character] ?? character) : String.fromCharCode(Number.parseInt(code, 16)),
   );

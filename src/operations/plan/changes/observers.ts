@@ -1,11 +1,11 @@
 // Observers before a change, and the servers that are promoted to voters or demoted to observers.
-import type { RecordValue, ServerAddress } from "../../../compiler/record/record.ts";
+import type { RecordValue, ServerAddress, ServiceRecord } from "../../../compiler/record/record.ts";
 import { isAddress } from "../../../compiler/record/value.ts";
 import type { PlannedChange } from "./planned-change.ts";
 
-/** The server's own `server.N` line before the change. */
-export function previousAddress({ previous }: PlannedChange): ServerAddress | undefined {
-  const value = previous?.options[`server.${String(previous.id)}`];
+/** The server's own `server.N` line. */
+export function ownLine(service: ServiceRecord | undefined): ServerAddress | undefined {
+  const value = service?.options[`server.${String(service.id)}`];
   return isAddress(value) ? value : undefined;
 }
 
@@ -15,7 +15,7 @@ export function previousVoterCount({ previous }: PlannedChange): number {
 }
 
 export function wasObserver(change: PlannedChange): boolean {
-  return isObserverLine(previousAddress(change));
+  return isObserverLine(ownLine(change.previous));
 }
 
 /** `voters` are the nodes that vote after the change. */
@@ -26,7 +26,7 @@ export function isPromoted(change: PlannedChange, voters: readonly string[]): bo
 /** `voters` are the nodes that vote after the change. A standalone server has no `server.N` line, but counts as a voter. */
 export function isDemoted(change: PlannedChange, voters: readonly string[]): boolean {
   if (change.target.role !== "ensemble" || change.kind === "removed" || voters.includes(change.node)) return false;
-  return previousAddress(change) === undefined ? wasStandalone(change) : !wasObserver(change);
+  return ownLine(change.previous) === undefined ? wasStandalone(change) : !wasObserver(change);
 }
 
 function wasStandalone({ previous }: PlannedChange): boolean {

@@ -4,10 +4,9 @@ import { addressOf } from "../../../compiler/generate/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { isOtherNetwork } from "../../../compiler/model/clients/client-access.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
-import { isAddress } from "../../../compiler/record/value.ts";
 import { clientOf } from "../../../compiler/record/server-line.ts";
-import type { ServerAddress } from "../../../compiler/record/record.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
+import { ownLine } from "../changes/observers.ts";
 import { timingOf, type Finding } from "./client-change.ts";
 import { appliesTo, settingText, type Server, type Servers, type Timeline } from "./timeline.ts";
 
@@ -29,12 +28,7 @@ export function endpointsOf(servers: Servers, purpose: Purpose, tls: boolean): r
 }
 
 export function isVoter(server: Server): boolean {
-  return ownLine(server)?.ports.includes("observer") !== true;
-}
-
-function ownLine({ service }: Server): ServerAddress | undefined {
-  const line = service.options[`server.${String(service.id)}`];
-  return isAddress(line) ? line : undefined;
+  return ownLine(server.service)?.ports.includes("observer") !== true;
 }
 
 const listenersOf = memoizeByText((server: Server, purpose): readonly Endpoint[] => {
@@ -66,7 +60,7 @@ function listener(
   const { ports, rollout } = server.target;
   const facts = ports.find((each) => each.setting === portOption && appliesTo(each, server));
   if (facts === undefined) return [];
-  const line = portOption === rollout.health?.port ? ownLine(server) : undefined;
+  const line = portOption === rollout.health?.port ? ownLine(server.service) : undefined;
   const port = Number(settingText(server, portOption) ?? (line && clientOf(line).port) ?? facts.fallback);
   const address = settingText(server, addressOption ?? facts.address);
   const host = address !== undefined && isClientAddress(address, server) ? address : server.host;

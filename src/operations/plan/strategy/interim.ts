@@ -7,7 +7,7 @@ import { optionOf } from "../../../compiler/model/member-settings.ts";
 import { clientOf } from "../../../compiler/record/server-line.ts";
 import { Secret, SecretDigest } from "../../../support/secret.ts";
 import { groupOf, groupOfMember } from "../groups.ts";
-import { previousAddress, wasObserver } from "../changes/observers.ts";
+import { ownLine, wasObserver } from "../changes/observers.ts";
 import { changeFinder, type PlannedChange } from "../changes/planned-change.ts";
 import { settingsIn, type InterimSetting, type Phase } from "./phase.ts";
 import { variableFile } from "../../../compiler/model/layout-of.ts";
@@ -81,7 +81,7 @@ function withInterimServers(
 }
 
 function leavingServer(change: PlannedChange, { servers, span }: Ensemble): EnsembleServer | undefined {
-  const address = previousAddress(change);
+  const address = ownLine(change.previous);
   if (address === undefined) return undefined;
   const [peerPort = 0, electionPort = 0] = address.ports.split(":").map(Number);
   const client = clientOf(address);

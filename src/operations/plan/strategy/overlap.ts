@@ -7,7 +7,7 @@ import { isSameValue } from "../../../compiler/record/compare.ts";
 import type { ServerAddress, ServiceRecord } from "../../../compiler/record/record.ts";
 import { suffixOf } from "../../../compiler/record/server-line.ts";
 import { isAddress } from "../../../compiler/record/value.ts";
-import { isObserverLine, previousAddress } from "../changes/observers.ts";
+import { isObserverLine, ownLine } from "../changes/observers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import type { Phase } from "./phase.ts";
 import { changesOnlyServers, lineOf, mixedListsBlocker } from "./mixed-lists.ts";
@@ -28,7 +28,7 @@ export function overlapFor(changes: readonly PlannedChange[], voters: readonly s
   // A removed server that is still a member moves to another ensemble.
   if (leaving === undefined || leaving.member !== undefined || voters.length !== 3) return undefined;
   if (changes.some((change) => change !== leaving && change !== joining && !kept.includes(change))) return undefined;
-  const [address, running] = [previousAddress(leaving), [...kept, leaving]];
+  const [address, running] = [ownLine(leaving.previous), [...kept, leaving]];
   if (address === undefined || isObserverLine(address) || !kept.every(changesOnlyServers)) return undefined;
   if (running.some(({ previous }) => previous?.predecessor !== undefined)) return undefined;
 

@@ -1,4 +1,5 @@
 // Hovers for names of nodes, groups, roles, clients and lets, and for `${…}`.
+import { declarationAround } from "../../../compiler/link/amend/heads.ts";
 import type { Cluster, Node } from "../../../compiler/model/cluster.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import type { DeclarationSyntax, LetSyntax, WordSyntax } from "../../../compiler/syntax/syntax.ts";
@@ -6,7 +7,7 @@ import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { clientOf, roleOf, type BlockContext } from "../block-context.ts";
 import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "./cluster-cards.ts";
-import { declaredNodes, findDeclared, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
+import { declaredNodes, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 
 export function hoverName(position: FilePosition, context: BlockContext): HoverText | undefined {
@@ -30,7 +31,7 @@ export function hoverName(position: FilePosition, context: BlockContext): HoverT
   // `${cluster.name}` is handled as an interpolation below, like node settings.
   const target =
     reference === undefined || reference.kind === "cluster" || reference.kind === "user" ? undefined : reference.target;
-  const declared = isName ? declaration : target && findDeclared(analysis, target);
+  const declared = isName ? declaration : target && declarationAround(target, analysis.files);
   const span = reference?.span ?? leaf.span;
   const text = declared && declarationCard(declared, analysis);
   if (text !== undefined) return { text, span };

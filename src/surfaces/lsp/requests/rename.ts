@@ -1,4 +1,5 @@
 // `textDocument/rename`, in every cluster that includes the file, and `prepareRename`, which checks the name at the cursor.
+import { spanKey } from "../../../compiler/model/spans.ts";
 import {
   LSPErrorCodes,
   PrepareRenameRequest,
@@ -10,7 +11,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import { applyEdits } from "../../../compiler/diagnostics/fixes.ts";
 import type { Edit } from "../../../compiler/diagnostics/code.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
-import { subjectOf } from "../../../compiler/link/amend/heads.ts";
+import { declarationAround, subjectOf } from "../../../compiler/link/amend/heads.ts";
 import { findProduct, scraper } from "../../../compiler/link/clients/clients.ts";
 import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
@@ -19,7 +20,7 @@ import { spanText, type Span } from "../../../compiler/text/source.ts";
 import { addedErrors, analyzeEdited } from "../../../compiler/workspace/fix-all.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { historyOf } from "../amended-items.ts";
-import { findDeclared, isLabel, namedAt, namesIn, placeKey, sameSpan, type Named } from "../name-at.ts";
+import { isLabel, namedAt, namesIn, sameSpan, type Named } from "../name-at.ts";
 import { renameNodes } from "../rename-nodes.ts";
 import { declareRequest } from "../request.ts";
 import { type FilePosition, isInherited, type Session, workspaceEdit } from "../session.ts";
@@ -84,7 +85,7 @@ function renameable(position: FilePosition): Named | undefined {
 function withOriginalPatterns(named: Named | undefined, analysis: Analysis): Named | undefined {
   if (named?.kind !== "node") return named;
   const declarations = named.declarations.map((span) => {
-    const declaration = findDeclared(analysis, span);
+    const declaration = declarationAround(span, analysis.files);
     return (declaration && subjectOf(historyOf(analysis, declaration)[0] ?? declaration)?.span) ?? span;
   });
   return { ...named, declarations };
@@ -100,7 +101,7 @@ interface Renaming {
 function nameRenaming(named: Named, name: string, session: Session): Renaming {
   // `${cluster.name}` doesn't contain the name.
   if (named.kind === "cluster") return { edits: [{ span: named.at, text: name }] };
-  const edits = new Map(named.declarations.map((span): [string, Edit] => [placeKey(span), { span, text: name }]));
+  const edits = new Map(named.declarations.map((span): [string, Edit] => [spanKey(span), { span, text: name }]));
   const visited = new Map<Analysis, Set<string>>();
   for (const [key, { span }] of edits) {
     for (const file of session.analyzedFiles(span.source.uri)) {
@@ -109,8 +110,8 @@ function nameRenaming(named: Named, name: string, session: Session): Renaming {
       const same = seen.has(key) ? undefined : namedAt({ ...file, offset: span.start });
       if (same?.kind !== named.kind) continue;
       for (const each of [...same.declarations, ...same.uses]) {
-        seen.add(placeKey(each));
-        edits.set(placeKey(each), {
+        seen.add(spanKey(each));
+        edits.set(spanKey(each), {
           span: each,
           text: isKind(each, file.analysis) ? `${spanText(each)} as ${name}` : name,
         });
@@ -122,7 +123,7 @@ function nameRenaming(named: Named, name: string, session: Session): Renaming {
 
 /** Whether a name also selects a framework or a product, as in `client kafka`, so that it must be kept. */
 function isKind(span: Span, analysis: Analysis): boolean {
-  const declaration = findDeclared(analysis, span);
+  const declaration = declarationAround(span, analysis.files);
   if (declaration === undefined || !("target" in declaration) || declaration.target?.span !== span) return false;
   // `amend` and `drop` need only the name.
   if (declaration.modifier !== undefined) return false;
@@ -152,7 +153,7 @@ function nodeRenaming({ declarations: [declared] }: Named, text: string, session
   );
   const all = [...terms, ...[...renamed.values()].flatMap(({ unlinked }) => unlinked)];
   return {
-    edits: firstOfEach(all, ({ span }) => placeKey(span)).filter((edit) => edit.text !== spanText(edit.span)),
+    edits: firstOfEach(all, ({ span }) => spanKey(span)).filter((edit) => edit.text !== spanText(edit.span)),
     nodeNames: new Map([...renamed].map(([analysis, { names }]) => [analysis, names])),
   };
 }

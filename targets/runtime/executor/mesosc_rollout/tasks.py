@@ -41,7 +41,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "fetch_tarballs": software_tasks.fetch,
     "prepare": prepare.prepare,
     "add_software": software_tasks.add,
-    "open_ports": lambda task: bundle_tasks.update(task, is_early=True),
+    "open_ports": partial(bundle_tasks.update, is_early=True),
     "enable": boot.enable,
 }
 IN_STEPS: dict[str, Function] = {

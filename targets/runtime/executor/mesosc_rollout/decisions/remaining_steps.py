@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster, Member
 from ..cluster.lost_majority import is_ensemble
 from ..facts.report import Report
@@ -234,10 +234,9 @@ class Survey:
         """Removes the services that neither the cluster file nor the plan has."""
         covered = {step.service for step in steps} | {group.service for group in self.plan.groups}
         services = [each for each in self.unwanted if each[1] not in covered]
-        hosts = dict.fromkeys(host for host, _ in services)
-        leftovers = {host: tuple(name for where, name in services if where == host) for host in hosts}
+        leftovers = {host: tuple(names) for host, names in by_key(services).items()}
         text = f"stop {', '.join(sorted({name for _, name in services}))}"
-        return Step("stop", text=text, hosts=tuple(hosts), leftovers=leftovers)
+        return Step("stop", text=text, hosts=tuple(leftovers), leftovers=leftovers)
 
 
 def _with_resync_text(step: Step) -> Step:

@@ -63,9 +63,12 @@ class Project:
         file = self.directory / path
         if file not in self._records:
             try:
-                content = node_file(lambda each: (self.directory / each).read_bytes(), path) if file.exists() else b""
+                content = node_file(self._read, path) if file.exists() else b""
                 records = [Record.parse(line.decode()) for line in content.splitlines()]
                 self._records[file] = {each.name: each for each in records}
             except (OSError, ValueError) as error:
                 raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
         return self._records[file]
+
+    def _read(self, path: str) -> bytes:
+        return (self.directory / path).read_bytes()

@@ -93,8 +93,7 @@ def record(task: Task, lines: Sequence[str]) -> None:
     facts = run.cluster.facts_of(host)
     for service, name in _abandoned(run, run.step(task.step), host).items():
         bundle = facts.bundles.get(f"{BUNDLE}{service}-backup")
-        settings = bundle.record.service.get("settings") if bundle and bundle.record else None
-        backups = f", and its backups in {settings.get('to')}" if isinstance(settings, dict) else ""
+        backups = f", and its backups in {bundle.record.settings.get('to')}" if bundle and bundle.record else ""
         if directories := words_after(f"kept {service}", lines):
             _kept(run).put((host, f"The data of {name} stays in {listed(directories)}{backups}"), f"{host} {service}")
 
