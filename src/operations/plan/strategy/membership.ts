@@ -52,11 +52,13 @@ export function voterChange(changes: readonly PlannedChange[], voters: readonly 
 export function deployedQuorum(changes: readonly PlannedChange[], voters: readonly string[]): number {
   const { staying, leaving } = voterChange(changes, voters);
   // A leaving voter may have missed earlier changes, so its settings count only if no other voter has any.
-  const quorums = (staying.length > 0 ? staying : leaving).map((node) => {
-    const change = changes.find((each) => each.node === node);
-    return change === undefined ? majority(voters.length) : previousQuorum(change);
-  });
+  const quorums = (staying.length > 0 ? staying : leaving).map((node) => quorumOn(node, changes, voters));
   return Math.max(majority(staying.length + leaving.length), ...quorums);
+}
+
+function quorumOn(node: string, changes: readonly PlannedChange[], voters: readonly string[]): number {
+  const change = changes.find((each) => each.node === node);
+  return change === undefined ? majority(voters.length) : previousQuorum(change);
 }
 
 export function previousQuorum(change: PlannedChange): number {
@@ -92,6 +94,7 @@ export function votersByPhase(
     { staying, joining, leaving: stopFirst ? [] : leaving },
     promotes ? 1 : maxPerPhase,
     deployedQuorum(changes, voters),
+    Math.min(...[...staying, ...leaving].map((node) => quorumOn(node, changes, voters))),
   );
 }
 
@@ -106,6 +109,7 @@ function incrementalPhases(
   { staying, joining, leaving }: VoterChange,
   mostJoins: number,
   firstQuorum: number,
+  lowestQuorum: number,
 ): readonly (readonly string[])[] {
   const phases: (readonly string[])[] = [];
   const members = [...staying];
@@ -116,7 +120,10 @@ function incrementalPhases(
     if (count === 0) break;
     const spare = Math.max(0, count - (phases.length === 0 ? firstQuorum : majority(count)));
     const leaves = Math.min(toLeave.length, maxPerPhase, spare);
-    const room = count === 1 ? maxPerPhase : Math.min(mostJoins, count - leaves - 1);
+    // A master that leaves later isn't restarted, so its quorum has to remain a majority.
+    const mostVoters = leaves < toLeave.length ? 2 * Math.max(lowestQuorum, majority(count)) - 1 : Infinity;
+    const remaining = count - leaves;
+    const room = count === 1 ? maxPerPhase : Math.min(mostJoins, remaining - 1, mostVoters - remaining);
     const joins = Math.min(toJoin.length, room);
     // The last ones get the voters of the cluster file, which needs no phase.
     if (joins === toJoin.length && leaves === toLeave.length) break;

@@ -1,6 +1,7 @@
 // Each step of a membership change counts the votes that the running servers require, also after an interruption.
 import { expect, test } from "vitest";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
+import { majority } from "../../../../src/compiler/model/voters.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { planChange } from "../../../../src/operations/plan/plan.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -42,4 +43,42 @@ test("no master leaves while the deployed quorum needs all of them", () => {
   const analysis = analysisOf(masters(5).replaceAll("1..5", "2..6"));
   const [first] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
   expect(first?.action).not.toBe("stop");
+});
+
+/** Every change from `count` masters, some of which an interrupted rollout has given the next higher quorum. */
+function* changesFrom(count: number) {
+  const comment = "# mesosc: allow masters-even it is a test\nmasters";
+  const record = recordOf(analysisOf(masters(count).replace("masters", comment)).cluster as CheckedCluster);
+  for (const final of [3, 5, 7]) {
+    for (let leaving = Math.max(0, count - final); leaving <= count; leaving++) {
+      const analysis = analysisOf(masters(final).replaceAll(`1..${final}`, `${leaving + 1}..${leaving + final}`));
+      for (let raised = 0; raised < 2 ** count; raised++) {
+        const quorums = new Map<string, number>();
+        for (let index = 0; index < count; index++)
+          quorums.set(`z${index + 1}`, majority(count) + ((raised >> index) & 1));
+        const nodes = record.nodes.map((node) => {
+          const quorum = String(quorums.get(node.name));
+          const services = node.services.map((each) => ({ ...each, options: { ...each.options, quorum } }));
+          return quorums.has(node.name) ? { ...node, services } : node;
+        });
+        const { steps } = planChange({ ...record, nodes }, analysis.checked as CheckedCluster, analysis);
+        yield { steps, quorums, final, title: `${[...quorums.values()].join()} to ${final}, without ${leaving}` };
+      }
+    }
+  }
+}
+
+test.each([3, 4, 5])("each master's quorum stays a majority, whichever of %i have a higher one", (count) => {
+  const unsafe = new Set<string>();
+  for (const { steps, quorums, final, title } of changesFrom(count)) {
+    for (const { action, nodes, phase } of steps) {
+      for (const node of nodes) {
+        if (action === "stop") quorums.delete(node);
+        else quorums.set(node, Number(phase?.settings["quorum"] ?? majority(final)));
+        if (2 * Math.min(...quorums.values()) <= quorums.size) unsafe.add(title);
+      }
+    }
+    expect([...quorums.values()], title).toEqual(Array.from({ length: final }, () => majority(final)));
+  }
+  expect([...unsafe].slice(0, 5), `${unsafe.size} changes`).toEqual([]);
 });
