@@ -1,11 +1,6 @@
 // Renders a source line for a terminal: handles tabs, wide characters and control characters, and crops long lines.
+import type { Range } from "../text/source.ts";
 import { visible } from "./visible.ts";
-
-/** A half-open range of UTF-16 offsets into one line. */
-export interface Range {
-  readonly start: number;
-  readonly end: number;
-}
 
 export interface DrawnLine {
   readonly text: string;

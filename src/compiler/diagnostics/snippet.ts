@@ -2,8 +2,8 @@
 import { maskValues } from "../../support/json.ts";
 import { memoize } from "../../support/memoize.ts";
 import { lineAt, lineStart, position } from "../text/line-column.ts";
-import type { Source, Span } from "../text/source.ts";
-import { drawLine, type Range, type DrawnLine } from "./drawn-line.ts";
+import type { Source, Span, Range } from "../text/source.ts";
+import { drawLine, type DrawnLine } from "./drawn-line.ts";
 import { visible } from "./visible.ts";
 
 export interface Pointer extends Pick<Mark, "kind" | "label"> {

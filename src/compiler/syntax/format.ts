@@ -1,17 +1,11 @@
 // Formats files in the canonical style.
 import type { Diagnostic, Edit } from "../diagnostics/code.ts";
-import type { Source } from "../text/source.ts";
+import type { Source, Range } from "../text/source.ts";
 import { align } from "./format/align.ts";
 import { arrange } from "./format/arrange.ts";
 import { print, type Replacement } from "./format/print.ts";
 import { parse } from "./parse.ts";
 import type { FileSyntax } from "./syntax.ts";
-
-/** A half-open range of UTF-16 offsets. */
-export interface Range {
-  readonly start: number;
-  readonly end: number;
-}
 
 /** Files with syntax errors are not formatted. */
 export interface Unformatted {

@@ -1,7 +1,7 @@
 // Decodes strings: escapes, `${…}`, and the indentation of multi-line strings.
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { stripInvisible } from "../text/decode.ts";
-import { partOf, spanText, type Source, type Span } from "../text/source.ts";
+import { partOf, spanText, type Source, type Span, type Range } from "../text/source.ts";
 import { invalidEscape, unterminatedString, type EscapeError } from "./codes.ts";
 import { excerpt } from "./problem.ts";
 import type { InterpolationSyntax, StringSyntax, TextSyntax } from "./syntax.ts";
@@ -89,10 +89,7 @@ function characterOf(code = ""): string | undefined {
 }
 
 /** Offsets in the source, without the line break. */
-export interface Line {
-  readonly start: number;
-  readonly end: number;
-}
+export type Line = Range;
 
 /** The lines of a `"""` string between two offsets, without their common indentation. */
 export function dedentedLines(source: Source, start: number, end: number): readonly Line[] {

@@ -12,10 +12,13 @@ export interface Source {
 }
 
 /** A half-open range of UTF-16 offsets: `start` inclusive, `end` exclusive. */
-export interface Span {
-  readonly source: Source;
+export interface Range {
   readonly start: number;
   readonly end: number;
+}
+
+export interface Span extends Range {
+  readonly source: Source;
 }
 
 /** A part of a span. `start` and `end` are relative to the start of the span. */

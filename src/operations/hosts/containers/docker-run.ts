@@ -1,4 +1,5 @@
 // Parses `docker run`: the image, and the settings that the container receives from the host. Unrecognized options are reported.
+import type { NumberRange } from "../../../compiler/catalog/types/ranges.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { unknownText } from "../syntax/shell-words.ts";
 
@@ -18,16 +19,11 @@ export interface Container {
   /** `open_files`, `restart` and `stop_timeout`, named as in a cluster file's `service` section. */
   readonly behavior: ReadonlyMap<string, string>;
   /** The ports that other hosts can reach. Undefined if all ports are reachable. */
-  readonly openPorts: readonly PortRange[] | undefined;
+  readonly openPorts: readonly NumberRange[] | undefined;
   /** Options that a cluster file can't express, without values that could be secret: `--memory=2g`, `--log-opt`. */
   readonly unsupported: readonly string[];
   /** Options that grant privileges which a daemon outside a container has anyway, such as `--privileged`. */
   readonly privileges: readonly string[];
-}
-
-export interface PortRange {
-  readonly first: number;
-  readonly last: number;
 }
 
 export interface RunOption {
@@ -270,7 +266,7 @@ function isOnOtherNetwork(options: readonly RunOption[]): boolean {
   return valuesOf("network", options).some((network) => /^(?:host$|container:|service:)/.test(network));
 }
 
-function openPortsOf(options: readonly RunOption[]): readonly PortRange[] | undefined {
+function openPortsOf(options: readonly RunOption[]): readonly NumberRange[] | undefined {
   if (isOnOtherNetwork(options) || valuesOf("publish-all", options).includes("true")) return undefined;
   return valuesOf("publish", options).map((published) => {
     // `127.0.0.1:2182:2181/tcp`, `5050-5051:5050-5051`
