@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
@@ -103,6 +103,9 @@ class Operator:
         variables = {name: each for name, each in run.flags.variables.items() if name in LASTING}
         for each in [each for each in run.advice if each.argument == "resync"]:
             self.suspects.update(name.partition(":")[0] for name in each.value.split(","))
+        if term == "stop" and "with its init system, and run `mesosc restore`" in text:
+            self._on_each(Service.stop, argument, value)
+            term = "restore"
         if term in ("restore", "restore_log", "voters") or "but in this cluster it applies to" in text:
             variables.pop("mesosc_resync", None)
         if term == "restore":
@@ -111,9 +114,7 @@ class Operator:
             procedures.restore_logs(self)
             variables["mesosc_full_restart"] = self.world.masters.name
         elif term in ("start", "stop"):
-            act = self._start if term == "start" else Service.stop
-            for name in value.split(","):
-                act(self.world.host(name).service(argument))
+            self._on_each(self._start if term == "start" else Service.stop, argument, value)
         elif term == "former_hosts" and self.source != history[-1]:
             self.postponed = self.postponed or self.source
             self.compile(history[-1])
@@ -154,6 +155,10 @@ class Operator:
         choice = min(remedies, key=tried.count, default=Advice("", "", ""))
         tried.append(choice)
         return choice
+
+    def _on_each(self, act: Callable[[Service], object], service: str, hosts: str) -> None:
+        for name in hosts.split(","):
+            act(self.world.host(name).service(service))
 
     def _start(self, service: Service) -> None:
         if service.placed:

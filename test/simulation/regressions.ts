@@ -678,6 +678,48 @@ export const regressions: readonly Regression[] = [
       "masters: 0 stay, 3 join, 2 leave / down with apply / leader 4 / l1 is-reinstalled at the start / l1 dies at the start / j1 loses-mount after the gather on j3 / check",
     ],
   },
+  // After an interrupted change of the quorum, a revert added more masters than the lowest quorum allowed.
+  {
+    scenarios: [
+      "masters: 3 stay, 4 join, 2 leave first / restart / leader 10 / all-are-overloaded before the probe on s2 in the restart of mesos-master on j1 / revert",
+    ],
+  },
+  // A stale plan repeated a step with downtime for a reinstalled server, and no advice asked for a new plan.
+  {
+    fix: "stale_resync",
+    scenarios: [
+      "TLS: s1 j1 j2 l1 d1 n1 / down / leader 3 / l1 is-reinstalled at the start / l1 dies at the start / s1 is-reinstalled during the change on j1 (started) in the restart of zookeeper / stale-checkout",
+    ],
+  },
+  // A stopped master was removed, although the others could never form a quorum without it.
+  {
+    fix: "stopped_last_vote",
+    scenarios: [
+      "masters: 2 stay, 5 join, 3 leave / down / leader 11 / l3 is-reinstalled at the start / l3 dies at the start / l2 is-stopped after the release on j1 in the reaction / stale-checkout",
+    ],
+  },
+  // A host kept the lock if the command that reads its drift got no reply.
+  {
+    fix: "unread_drift",
+    scenarios: [
+      "a setting with TLS: s1 s2 p1 d1 r1 / plan / leader 10 / s1 serves-foreign-data after the 2nd probe on d1 in the restart of zookeeper / command-is-stuck after the gather on s1 in the reaction / repeat",
+    ],
+  },
+  // Too few servers had the data for a resync, but they still served, so `mesosc restore` recommended nothing.
+  {
+    fix: "serving_minority",
+    scenarios: [
+      "first rollout: three servers / check with apply / leader 11 / s2 reboots during the change on s1 (stopped) in the start of zookeeper in the reaction / s3 loses-data after the release on s3 in the reaction / no-state",
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 12 / j1 has-foreign-data before the probe of zookeeper on l1 in the check after the start of zookeeper on j1 / l1 serves-foreign-data after the probe on l1 in the yield of zookeeper in the reaction / stale-checkout",
+    ],
+  },
+  // The others waited for the stopped server whose turn it was, and no advice said to start it.
+  {
+    fix: "awaited_host",
+    scenarios: [
+      "imported, servers: 2 stay, 1 join, 1 leave / plan / leader 6 / s1 crashes before the probe of zookeeper on s2 in the check after the start of zookeeper on j1 / repeat",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -33,6 +33,10 @@ const regressions: readonly string[] = [
   "sequence: 3 servers with backups / leader 0 / replace z3 by z4 with a new ID / z4 dies / restore / z2 dies / remove",
   // A server that had caught up with a leaving one counted as outdated, so the advice was to restore a serving ensemble.
   "sequence: 3 servers / leader 2 / z1 dies / replace z3 by z4 with a new ID / z1 returns / stop z4 / z1 dies / restore / z4 dies / remove / replace z4 by z3 with a new ID",
+  // The cluster got a new ID when it was declared again on other hosts, so a server that had left earlier counted as foreign.
+  "sequence: 3 servers / leader 0 / z1 dies / replace z1 by z4 with a new ID / remove / replace z4 by z5 / z1 returns / restore",
+  // `stop` asked for a rollout that had nothing to do while a server that had missed the restore was down.
+  "sequence: 3 servers with backups / leader 1 / remove / z1 dies / restore / stop",
 ];
 
 interface Outcome {

@@ -83,14 +83,14 @@ def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
     """The nodes' services count first. If all nodes are new, the cluster is on the hosts that the plan removes."""
     nodes = [facts[host] for host in plan.nodes if host in facts]
     removed = [facts[address] for address in plan.left.values() if address in facts]
-    known = {*plan.nodes.values(), *plan.left.values()}
+    own, left = set(plan.nodes.values()), set(plan.left.values())
     for owners in (
         [owner for each in nodes for owner in each.owners.values()],
         [owner for each in removed for owner in each.owners.values()],
         [owner for each in nodes for owner in each.intended],
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
-        # All services were removed. A list with other hosts may be that of a cluster with the same name, which still runs.
-        [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= known],
+        # All services were removed. A list with only unknown other hosts may be that of a cluster with the same name, which still runs.
+        [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= own or hosts & left],
     ):
         counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
         if counts:

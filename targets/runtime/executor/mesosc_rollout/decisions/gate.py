@@ -350,7 +350,8 @@ def _missing_leavers(turn: Turn) -> str | None:
     stops = turn.hosts if turn.step.kind.shrinks or is_rolling else ()
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
-    if remaining_votes >= turn.configured_quorum or not turn.step.ends_healthy or stops_only_unhealthy:
+    is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= turn.configured_quorum)
+    if remaining_votes >= turn.configured_quorum or not turn.step.ends_healthy or is_harmless:
         return None
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
@@ -385,7 +386,8 @@ def quorum_remains(turn: Turn) -> str | None:
         if (expired := turn.report(host).expired_peers) and not turn.damaged and turn.are_waiting(others):
             return f"{problem} The certificate of {expired[0]} has expired. {_advice_for_expiry(turn)}"
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
-            return " ".join([problem, *_advice_for_members(turn, others)])
+            needed = [*others, host] if turn.are_waiting(others) else others
+            return " ".join([problem, *_advice_for_members(turn, needed)])
         if any(turn.report(each).is_serving is None for each in others):
             return (
                 f"{problem} They may still be serving, with a full connection limit for example. Find out why the checks fail. "
@@ -551,12 +553,16 @@ def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
 def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
     """`hosts` are unhealthy. A damaged member comes first: starting it could spread its data."""
     if turn.damaged:
-        return [f"{_describe_damage(turn)}. Restore that data, or [[again]] with {turn.resync}"]
+        return [f"{_describe_damage(turn)}. Restore that data, or [[recompile]] with {turn.resync}"]
     return _advice_to_start(turn, hosts)
 
 
 def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
     """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
+    if sources and turn.healthy(sources) == sources and not turn.group.is_registrar:
+        return [
+            f"If no other member has the data, {placeholder('stop', turn.step.service, *sources)}, and [[restore]]."
+        ]
     if set(sources).isdisjoint(turn.damaged):
         return _advice_to_start(turn, sources)
     unusable = set(turn.damaged).difference(turn.caught_up)

@@ -305,7 +305,8 @@ class _Survey:
             )
         deployed = [host for host, name in self.cluster.ownership.own if name == service]
         has_leavers = any(each.planned is None for each in self.cluster.members(group, deployed))
-        is_changing = any(each.changes_membership for each in plan.steps if each.group == group.name)
+        # If only starts are planned, the deployed voters already count those members.
+        is_changing = any(each.changes_membership and not each.joins for each in plan.steps if each.group == group.name)
         if group.voters and (has_leavers or is_changing):
             raise RolloutError(
                 f"The members of {service} in the cluster file aren't the deployed ones, so its quorum is unknown.",

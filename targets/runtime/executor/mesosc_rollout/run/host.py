@@ -177,9 +177,14 @@ class Host:
             if record is None:
                 continue
             command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
-            lines = self.connection.run(command).lines
+            lines: Sequence[str] = ()
+            # A host that counted as unreachable would keep the lock.
+            with suppress(UnreachableError):
+                lines = self.connection.run(command).lines
             if "end" not in lines:
-                return replace(facts, problem=f"The drifted files of {subject} on {self.name} can't be read.")
+                return replace(
+                    facts, problem=f"The drifted files of {subject} on {self.name} can't be read. [[Again]]."
+                )
             drift += parse_drift(subject, lines, record.options)
         return replace(facts, drift=tuple(drift)) if drift else facts
 
