@@ -87,6 +87,15 @@ class Campaign:
         if singles is None:
             self._run_sample(_Sample(self, change, chance, not is_apply), singles, pairs)
 
+    def abandon(self, change: Change) -> None:
+        """Kills the run after each host's turn, and reverts the cluster file. The planner then starts from mixed settings."""
+        self.counts["changes"] += 1
+        favorite = random.Random(f"{self.seed} {change.name}").randrange(14)
+        plain = self.record(Scenario(change.name, favorite=favorite, is_apply=True))
+        for moment in plain.later_moments:
+            if moment.startswith(("after the change on", "after the stop on")):
+                self.record_with(plain, Fault("controller-is-killed", moment), reaction="revert")
+
     def draws_apply(self, chance: random.Random) -> bool:
         """Whether the sample of a change uses `mesosc apply`. The playbook has no reviews to compare with."""
         return not self.compares and chance.random() < 0.5

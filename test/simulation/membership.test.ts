@@ -13,6 +13,14 @@ describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
     const changes = [...voters, ...observers].filter((change) => planOf(change).unsafe.length === 0);
     await expectNoFailures("membership changes", { changes, singles: 1, pairs: scale === 1 ? 0 : 1 });
   });
+
+  test("keeps the invariants if a membership change is reverted after any host", async () => {
+    const voters = kinds.filter(({ title }) => title === "servers" || title === "masters");
+    const all = voters.flatMap((kind) => changesOf(kind, scale === 1 ? 5 : 7));
+    const safe = sampleOf(all, 8 * scale).filter((change) => planOf(change).unsafe.length === 0);
+    const changes = sampleOf(safe, 2 * scale);
+    await expectNoFailures("reverted membership changes", { changes, abandons: true });
+  });
 });
 
 test.skipIf(lacks("python3")).each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {
