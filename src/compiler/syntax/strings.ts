@@ -88,13 +88,10 @@ function characterOf(code = ""): string | undefined {
   return number > 0x10ffff || (number >= 0xd800 && number <= 0xdfff) ? undefined : String.fromCodePoint(number);
 }
 
-/** Offsets in the source, without the line break. */
-export type Line = Range;
-
 /** The lines of a `"""` string between two offsets, without their common indentation. */
-export function dedentedLines(source: Source, start: number, end: number): readonly Line[] {
+export function dedentedLines(source: Source, start: number, end: number): readonly Range[] {
   const text = source.text.slice(start, end);
-  const lines: Line[] = [];
+  const lines: Range[] = [];
   let lineStart = 0;
   for (const lineEnd of text.matchAll(/\r\n|\n|\r/g)) {
     lines.push({ start: lineStart, end: lineEnd.index });
@@ -113,7 +110,7 @@ export function dedentedLines(source: Source, start: number, end: number): reado
 }
 
 /** The length of the common indentation. Blank lines don't count, except for the last line. */
-function sharedIndentation(text: string, lines: readonly Line[]): number {
+function sharedIndentation(text: string, lines: readonly Range[]): number {
   let shared: string | undefined;
   lines.forEach((line, index) => {
     const written = text.slice(line.start, line.end);

@@ -1,4 +1,5 @@
 // Generates a cluster file from the files of a running cluster, and verifies that the two are equivalent.
+import type { NewFile } from "../../compiler/emit/whole-file.ts";
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
@@ -19,7 +20,7 @@ import { replacedNames, withRunningNames } from "./nodes/running-names.ts";
 import { separateClusters } from "./roles/separate-clusters.ts";
 import { allSkipped, type Skipped } from "./report/skipped.ts";
 import { importedRecord, withoutIgnoredOptions } from "./imported-record.ts";
-import { createExtractedFiles, type ExtractedFile, type ExtractedFiles } from "./settings/extracted-files.ts";
+import { createExtractedFiles, type ExtractedFiles } from "./settings/extracted-files.ts";
 import { printQuestion } from "./report/question.ts";
 import { withoutStopped } from "./roles/stopped-services.ts";
 import { compareNames } from "../../compiler/link/names/collapse-ranges.ts";
@@ -39,7 +40,7 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
   /** The cluster file. */
   readonly text: string;
   /** The secrets and other files that the cluster file references. */
-  readonly files: readonly ExtractedFile[];
+  readonly files: readonly NewFile[];
   /** Questions for the user. The cluster file has them as `TODO` comments. */
   readonly questions: readonly string[];
   /** Says which nodes have settings that no running process confirms. */

@@ -1,12 +1,10 @@
 // Finds the cause of a failure in the messages of `ssh` and sudo, and the remedy for it.
+import type { ScriptFailure } from "../preflight/results.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { passwordVariable } from "./settings.ts";
 import type { Route } from "./route.ts";
 
-export interface Failure {
-  readonly reason: string;
-  readonly help: string | undefined;
-}
+export type Failure = ScriptFailure;
 
 export interface LoginFailure extends Failure {
   /** Who rejected the login, or presented an untrusted key. Trying again could get the operator blocked. */

@@ -1,4 +1,5 @@
 // Builds the record of a running service from its probe. An unreported setting is assumed to be in sync, and is listed as unknown.
+import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { entryForVersion, type Version } from "../../compiler/catalog/version.ts";
 import { readText } from "../../compiler/catalog/types.ts";
@@ -139,7 +140,7 @@ function readReported(option: Option, text: string, expected: RecordValue | unde
 /** ZooKeeper sorts a server's addresses, and some versions append the client port from zoo.cfg to the server's own line. */
 function reportedLine(reported: ServerAddress, expected: ServerAddress): ServerAddress {
   const hasSameAddresses = addressesIn(reported) === addressesIn(expected);
-  const host = canonicalHost(reported.host) === canonicalHost(expected.host) ? expected.host : reported.host;
+  const host = normalHost(reported.host) === normalHost(expected.host) ? expected.host : reported.host;
   const { others, ...line } = hasSameAddresses ? expected : { ...reported, host };
   const isSameClient =
     expected.client === undefined || canonicalHosts(reported.client) === canonicalHosts(expected.client);
@@ -155,8 +156,9 @@ function addressesIn(line: ServerAddress): string {
     .join();
 }
 
+/** Java prints all eight groups of an IPv6 address. */
 function canonicalHosts(text = ""): string {
-  return text.replace(/^\[(.*)\]/, (_, host: string) => canonicalHost(host));
+  return text.replace(/^\[(.*)\]/, (_, host: string) => normalHost(host));
 }
 
 /** For a value that the option's type doesn't parse into parts: JSON, or a value that the type rejects. */
@@ -187,12 +189,6 @@ function isReformatted(option: Option, reported: string, desired: string): boole
 /** Java removes repeated and trailing slashes. */
 function canonicalPath(path: string): string {
   return path.replaceAll(/\/+/g, "/").replace(/(?<=.)\/$/, "");
-}
-
-/** Java prints all eight groups of an IPv6 address. */
-function canonicalHost(host: string): string {
-  const url = `http://[${host}]`;
-  return URL.canParse(url) ? new URL(url).hostname : host;
 }
 
 /** Mesos prints numbers with 6 digits, and durations with 15: `3700secs` becomes `1.02777777777778hrs`. */

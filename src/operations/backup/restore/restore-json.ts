@@ -1,7 +1,7 @@
 // The output of `mesosc restore --format json`. `npm run generate` derives its JSON Schema from these types.
 import type { BackupJson } from "../backup-json.ts";
 import type { DeclaredClient } from "./declared-clients.ts";
-import type { RestorePlan } from "./plan.ts";
+import type { RestoreClient, RestorePlan } from "./plan.ts";
 
 export interface RestoreJson {
   readonly cluster: string;
@@ -16,7 +16,7 @@ export interface RestoreJson {
   /** When the ensemble is unavailable, as a sentence. */
   readonly downtime: string;
   /** The services in the cluster file that must restart afterwards, in that order. */
-  readonly clients: readonly ClientJson[];
+  readonly clients: readonly RestoreClient[];
   /** The declared clients of the ensemble, which must restart afterwards. Omitted if empty. */
   readonly declaredClients?: readonly DeclaredClient[];
   /** What the clients outside the cluster file must do, as a sentence. */
@@ -28,14 +28,6 @@ interface StepJson {
   readonly nodes: readonly string[];
   readonly text: string;
   readonly hasDowntime: boolean;
-}
-
-interface ClientJson {
-  readonly role: string;
-  readonly service: string;
-  readonly nodes: readonly string[];
-  /** What the restore and the restart mean for it. */
-  readonly effect: string;
 }
 
 export function restoreJson(

@@ -1,15 +1,10 @@
 // Collects the files that are written next to an imported cluster file: secrets and daemon configuration.
+import type { NewFile } from "../../../compiler/emit/whole-file.ts";
 import { reveal, Secret, type Text } from "../../../support/secret.ts";
 import type { NewValue } from "../../../compiler/syntax/write-value.ts";
 
-export interface ExtractedFile {
-  /** Relative to the cluster file. */
-  readonly path: string;
-  readonly content: Text;
-}
-
 export interface ExtractedFiles {
-  readonly all: () => readonly ExtractedFile[];
+  readonly all: () => readonly NewFile[];
   /** Returns a file's contents, as the cluster file will read them. */
   readonly read: (path: string) => string | undefined;
   /** Returns the reference for the cluster file: `secret("file:secrets/main-credentials")`. */
