@@ -58,6 +58,20 @@ async function assertReturned(run: Scenario): Promise<void> {
 
 const baseline = declared("1..3");
 
+scenario("reinstalled servers without a state file are reminded of their backups", { baseline }, async (run) => {
+  const { z1, z3 } = run.hosts;
+  await abandon(run, withoutEnsemble, run.servers);
+  for (const host of run.servers) await shell(host, "mv /var/lib/mesosc /var/lib/zookeeper/version-2 /root");
+  await shell(z3, "rm /backup/*.tar");
+  await run.checkout.run("rm -r out out.deployed");
+  const review = await run.checkout.rollOut(baseline, "--dry-run");
+  assert.include(review.output, "starts without data, but there are backups of it on z1 and z2,");
+  assert.isFalse(isListening(z1));
+  for (const host of run.servers) await shell(host, "mv /root/mesosc /var/lib; mv /root/version-2 /var/lib/zookeeper");
+  await assertFinishes(run, baseline);
+  await assertReturned(run);
+});
+
 scenario(
   "an ensemble is removed, its cluster is decommissioned, and it returns each time",
   { baseline },

@@ -506,6 +506,7 @@ class Shell:
 
     def do_probe(self, name: str) -> Waiting[None]:
         service = self.host.service(name)
+        self.report_fact(service, "archives" if self.variables.get("archives") and service.archived else "")
         if (yield from self.is_busy(5)):
             self.lines.append(f"report {name} status busy")
             self.report_host(service)

@@ -93,6 +93,10 @@ class Operator:
         run.run()
         return run
 
+    def is_warned_of_backups(self) -> bool:
+        """That is only a warning, so an operator who reads no review starts an empty ensemble."""
+        return "but there are backups of it" in self.run(Flags(check=True, title="dry run")).output
+
     def follow_advice(self, run: Invocation, history: Sequence[str]) -> Flags:
         """Follows the advice in the summary, but never overrides a safety check. Returns the flags for the next run.
 

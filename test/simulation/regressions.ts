@@ -720,6 +720,21 @@ export const regressions: readonly Regression[] = [
       "imported, servers: 2 stay, 1 join, 1 leave / plan / leader 6 / s1 crashes before the probe of zookeeper on s2 in the check after the start of zookeeper on j1 / repeat",
     ],
   },
+  // Without a state file, a reinstalled server started empty, and nothing mentioned its backups.
+  {
+    fix: "unused_backups",
+    scenarios: [
+      "backup, a data move: 1 stay, 0 join, 0 leave / plan / leader 12 / s1 is-reinstalled after the probe on s1 in the restart of zookeeper / no-state",
+      "backup, a data move: 1 stay, 0 join, 0 leave / plan with apply / leader 12 / s1 is-reinstalled after the deliver of zookeeper-backup on s1 / no-state",
+    ],
+  },
+  // Masters without a leader were rolled back, although one of them had lost its log.
+  {
+    fix: "rollback_with_lost_log",
+    scenarios: [
+      "masters with agents / plan with apply / leader 1 / s1 loses-data before the 6th roster on s1 in the check after the restart of mesos-master / repeat",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -126,6 +126,8 @@ FIXES: dict[str, Disable] = {
     "unread_drift": _edited(Host._with_drift, "suppress(UnreachableError)", "suppress()"),
     "serving_minority": _edited(gate._advice_for_sources, "turn.healthy(sources) == sources"),
     "awaited_host": _edited(gate.quorum_remains, "[*others, host]", "others"),
+    "unused_backups": _edited(rollout_survey._unused_backups, "each.has_archives"),
+    "rollback_with_lost_log": _edited(gate._rolls_back_leaderless_masters, " and not turn.damaged", ""),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, " or is_rolling", ""),

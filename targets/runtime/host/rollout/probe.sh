@@ -4,12 +4,14 @@
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
 #   retained=True   check its data and its peers with the stored facts, because the script has none
-#: environment patience proves rejoin retained
+#   archives=GLOB   also report whether such files exist
+#: environment archives patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption peer_host peer_tls peers port position probe_seconds records request service
 #: reads sole_page switched_off verified_tls
 #: sets answer service work
 probe() {
   local service=$1
+  [ -z "${archives-}" ] || ! compgen -G "$archives" >/dev/null || report_fact archives
   if is_busy 5; then report_fact status busy && report_host
   elif [ "${retained-}" = True ]; then as_deployed report awaited_state
   else report awaited_state

@@ -631,7 +631,7 @@ def _resync_before_membership_change(turn: Turn) -> str:
 def _rolls_back_leaderless_masters(turn: Turn) -> bool:
     """If the new settings keep every master from leading, the elected one is never ready, and there is no service to protect."""
     is_leaderless = all(turn.report(host).status in ("working", "starting", "restarting") for host in turn.group.voters)
-    return turn.step.kind.undoes and turn.group.is_registrar and is_leaderless
+    return turn.step.kind.undoes and turn.group.is_registrar and is_leaderless and not turn.damaged
 
 
 def _is_expendable(turn: Turn, host: str) -> bool:

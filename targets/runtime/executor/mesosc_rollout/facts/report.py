@@ -47,6 +47,7 @@ class Report:
     """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
     data_detail: str = ""
     data_id: str = ""
+    has_archives: bool = False
     is_corrupt: bool = False
     """Whether it is down, and has logged that it can't load its data. Only advice relies on this: the log may be outdated."""
     epoch: int | None = None
@@ -139,6 +140,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         data=data or "unknown",
         data_detail=detail,
         data_id=fact("data-id"),
+        has_archives="archives" in own,
         is_corrupt="corrupt" in own,
         epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         undo=fact("undo"),

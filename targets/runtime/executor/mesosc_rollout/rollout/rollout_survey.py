@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ..base.advice import flag, offer, placeholder
@@ -52,7 +52,7 @@ def _rollout(run: Run) -> Rollout:
     _require_handovers_possible(run)
     _require_zookeeper_data(cluster, steps)
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
-    warnings = [*_warnings(run), *stops, *skipped.check(run, steps)]
+    warnings = [*_warnings(run), *_unused_backups(cluster, steps), *stops, *skipped.check(run, steps)]
     firewalls = FirewallSurvey(cluster, steps)
     bundles = firewalls.staged(bundle_changes(cluster)) + script_updates(cluster, steps)
     rollout = rollout_of(run, steps, warnings, bundles)
@@ -172,6 +172,18 @@ def _kept_drift(run: Run, rollout: Rollout) -> str:
         f"The variable keep_drift forbids overwriting the manual edits of {listed(files)}. "
         f"To keep the edits, add them to the cluster file. To overwrite them, add {offer('keep_drift', 'false')}"
     )
+
+
+def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
+    """After all servers were reinstalled, only their backups may show that the ensemble isn't new."""
+    for step in [each for each in steps if each.joins and not each.returning and not each.needs_count]:
+        reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
+        hosts = [host for host, each in reports.items() if each and each.has_archives]
+        if hosts and not cluster.plan.group(step.group).before and step.group != cluster.plan.registrar:
+            yield (
+                f"{step.service} starts without data, but there are backups of it on {listed(hosts)}, "
+                "which scheduled backups will replace. To start from one of them, [[restore]]."
+            )
 
 
 def _warnings(run: Run) -> list[str]:

@@ -14,6 +14,8 @@ from ..facts.facts import Facts, parse_facts
 from ..facts.findings import Results, parse_requirements, parse_results
 from ..facts.report import Report, parse_report, words_after
 from ..facts.roster import NoRoster, Roster, parse_roster
+from ..inputs.plan import Group
+from ..inputs.records import BUNDLE
 from ..inputs.scripts import ANY_SERVICE, node_file
 from ..inputs.types_generated import LoggedErrors
 from .connection import Command, Connection, Reply
@@ -165,9 +167,14 @@ class Host:
         unrecorded = [each for each in new if self.name in each.before]
         return replace(
             facts,
-            unused_data={each.service: self.probe(each.service) for each in returning},
+            unused_data={each.service: self.probe(each.service, archives=self._archives(each)) for each in returning},
             unrecorded_members={each.service: self.probe(each.service) for each in unrecorded},
         )
+
+    def _archives(self, group: Group) -> str:
+        """A pattern for the host's backups; empty if the group declares none."""
+        bundle = self.run.project.record(self.name, f"{BUNDLE}{group.service}-backup")
+        return f"{bundle.settings['to']}/{self.run.plan.cluster}-{group.role}-{self.name}-*.tar" if bundle else ""
 
     def _with_drift(self, facts: Facts) -> Facts:
         bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
