@@ -695,7 +695,7 @@ export const regressions: readonly Regression[] = [
   {
     fix: "stopped_last_vote",
     scenarios: [
-      "masters: 2 stay, 5 join, 3 leave / down / leader 11 / l3 is-reinstalled at the start / l3 dies at the start / l2 is-stopped after the release on j1 in the reaction / stale-checkout",
+      "masters: 2 stay, 5 join, 3 leave / down / leader 11 / l3 is-reinstalled at the start / l3 dies at the start / l1 is-stopped at the start / l2 is-stopped at the start / repeat",
     ],
   },
   // A host kept the lock if the command that reads its drift got no reply.
@@ -733,6 +733,13 @@ export const regressions: readonly Regression[] = [
     fix: "rollback_with_lost_log",
     scenarios: [
       "masters with agents / plan with apply / leader 1 / s1 loses-data before the 6th roster on s1 in the check after the restart of mesos-master / repeat",
+    ],
+  },
+  // A removal of two masters began although it couldn't end, which left no vote to spare.
+  {
+    fix: "whole_removal",
+    scenarios: [
+      "another limit: 3 stay, 2 join, 3 leave / down / leader 4 / l3 is-reinstalled at the start / l3 dies at the start / s1 corrupts-data at the start / repeat",
     ],
   },
   // The advice for a former master that returns has to work after a revert too.

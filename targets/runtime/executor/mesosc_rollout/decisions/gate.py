@@ -343,11 +343,11 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
 
 def _missing_leavers(turn: Turn) -> str | None:
     """The plan counts on the votes of masters that leave later. Their data can't be checked, so a start isn't advised."""
-    leaving = [host for host in turn.leaving if host in turn.reports and host not in turn.hosts]
+    is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each"
+    stops = turn.hosts if is_rolling else [host for host in turn.leaving if host in turn.step.hosts]
+    leaving = [host for host in turn.leaving if host in turn.reports and host not in (*turn.hosts, *stops)]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
-    is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each"
-    stops = turn.hosts if turn.step.kind.shrinks or is_rolling else ()
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
     is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= turn.configured_quorum)
