@@ -5,11 +5,18 @@ from __future__ import annotations
 import unittest
 from dataclasses import fields
 from types import SimpleNamespace
+from unittest.mock import Mock, patch
 
+from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.membership import Membership
+from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Group, Step
+from mesosc_rollout.inputs.records import Record
+from mesosc_rollout.mesos.reelection import unverified_election
+from mesosc_rollout.steps.batch import Batch
+from mesosc_rollout.steps.step_tasks import _skips_rotation
 
 CURRENT = Report("working", data="present", data_id="a")
 UNREADABLE = Report("working", data="unknown", data_detail="Input/output error")
@@ -31,19 +38,22 @@ class Removal(unittest.TestCase):
         self.assertIsNone(current_data_remains(removal_that_leaves(s1=UNREADABLE, s2=CURRENT)))
 
 
+def turn_with(**known: object) -> Turn:
+    return Turn(**{each.name: known.get(each.name, ()) for each in fields(Turn)})
+
+
 def restart_beside_a_stopped_leaver(status: str) -> Turn:
     reports = {"s1": Report(status), "s2": CURRENT, "leaver": Report("stopped")}
-    known = {
-        "step": Step("restart", wait="each"),
-        "group": Group("masters", voters=("s1", "s2"), is_registrar=True),
-        "hosts": ("s1",),
-        "owner": "c",
-        "reports": reports,
-        "leaving": ["leaver"],
-        "configured_quorum": 2,
-        "present": Membership(tuple(reports)),
-    }
-    return Turn(**{each.name: known.get(each.name, ()) for each in fields(Turn)})
+    return turn_with(
+        step=Step("restart", wait="each"),
+        group=Group("masters", voters=("s1", "s2"), is_registrar=True),
+        hosts=("s1",),
+        owner="c",
+        reports=reports,
+        leaving=["leaver"],
+        configured_quorum=2,
+        present=Membership(tuple(reports)),
+    )
 
 
 class RestartOfMaster(unittest.TestCase):
@@ -52,3 +62,32 @@ class RestartOfMaster(unittest.TestCase):
 
     def test_loses_no_vote_if_it_is_down(self) -> None:
         self.assertIsNone(membership_change_reaches_all(restart_beside_a_stopped_leaver("stopped")))
+
+
+def skips_rotation(deployed: dict[str, str]) -> bool:
+    batch = Mock(group=Group("main"))
+    batch.run.cluster.members.return_value = [Mock(record=Record({}, deployed), planned=Record({}, {"ca": "new"}))]
+    return _skips_rotation(batch)
+
+
+class AdviceAboutTrust(unittest.TestCase):
+    def test_requires_a_recorded_ca_that_differs(self) -> None:
+        self.assertEqual([skips_rotation(each) for each in ({"ca": "old"}, {"ca": "new"}, {})], [True, False, False])
+
+
+def expects_election(**statuses: str) -> bool:
+    """Whether a restart of s1 makes the next health check look at Chronos."""
+    turn = turn_with(reports={host: Report(each) for host, each in statuses.items()}, now=1.0)
+    group = Group("main", voters=tuple(statuses), interrupts="chronos")
+    batch = Mock(group=group, step=Step("restart"), run=Mock(store=MemoryStore()), facts=Mock(return_value=turn))
+    with patch.object(gate, "permit"):
+        Batch.permit(batch, "s1", None)
+    return bool(unverified_election(batch.run).get())
+
+
+class Election(unittest.TestCase):
+    def test_is_expected_after_a_server_that_may_lead(self) -> None:
+        self.assertTrue(expects_election(s1="unknown", s2="working"))
+
+    def test_is_not_expected_if_another_server_leads(self) -> None:
+        self.assertFalse(expects_election(s1="unknown", s2="leading"))
