@@ -89,7 +89,7 @@ def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
         [owner for each in removed for owner in each.owners.values()],
         [owner for each in nodes for owner in each.intended],
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
-        # All services were removed. A list with only unknown other hosts may be that of a cluster with the same name, which still runs.
+        # All services were removed. If the plan knows none of its other hosts, a list may be that of a cluster with the same name.
         [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= own or hosts & left],
     ):
         counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)

@@ -182,7 +182,7 @@ def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
         if hosts and not cluster.plan.group(step.group).before and step.group != cluster.plan.registrar:
             yield (
                 f"{step.service} starts without data, but there are backups of it on {listed(hosts)}, "
-                "which scheduled backups will replace. To start from one of them, [[restore]]."
+                "which its schedule may prune. To start from one of them, [[restore]]."
             )
 
 
