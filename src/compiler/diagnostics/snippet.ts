@@ -67,8 +67,7 @@ function lineOffset(line: Line, offset: number): number {
 
 /** The range of a line, without its line ending or byte order mark. */
 function lineNumbered(source: Source, number: number): Line {
-  const first = lineStart(source, number);
-  const start = first === 0 && source.text.startsWith("\ufeff") ? 1 : first;
+  const start = lineStart(source, number);
   return { number, start, end: start + lineAt(source, number).length };
 }
 

@@ -23,16 +23,12 @@ export function position(source: Source, offset: number): Position {
 
 /** The text of a line (from 1), without its line ending or a byte order mark. Empty if the line doesn't exist. */
 export function lineAt(source: Source, line: number): string {
-  const { starts } = linesOf(source);
-  const start = starts[line - 1];
-  if (start === undefined) return "";
-  const end = starts[line] ?? source.text.length;
-  const text = source.text.slice(start, end).replace(/(?:\r\n|\n|\r)$/, "");
-  return start === 0 && text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text;
+  return source.text.slice(lineStart(source, line), lineStart(source, line + 1)).replace(/(?:\r\n|\n|\r)$/, "");
 }
 
-/** The UTF-16 offset at which a line (from 1) starts, or the length of the source if the line doesn't exist. */
+/** The UTF-16 offset at which a line (from 1) starts, or the length of the source if the line doesn't exist. Skips a byte order mark. */
 export function lineStart(source: Source, line: number): number {
+  if (line === 1 && source.text.startsWith(BYTE_ORDER_MARK)) return 1;
   return linesOf(source).starts[line - 1] ?? source.text.length;
 }
 

@@ -6,12 +6,12 @@ import type { Source, Span } from "../../compiler/text/source.ts";
 /** Offsets outside the text are clamped. */
 export function positionOf(source: Source, offset: number): Position {
   const { line } = position(source, offset);
-  return { line: line - 1, character: Math.max(0, Math.min(offset, source.text.length) - textStart(source, line)) };
+  return { line: line - 1, character: Math.max(0, Math.min(offset, source.text.length) - lineStart(source, line)) };
 }
 
 /** Positions after the end of a line are clamped to it. */
 export function offsetOf(source: Source, { line, character }: Position): number {
-  return textStart(source, line + 1) + Math.max(0, Math.min(character, lineAt(source, line + 1).length));
+  return lineStart(source, line + 1) + Math.max(0, Math.min(character, lineAt(source, line + 1).length));
 }
 
 export function rangeOf({ source, start, end }: Span): Range {
@@ -21,10 +21,4 @@ export function rangeOf({ source, start, end }: Span): Range {
 export function spanOf(source: Source, { start, end }: Range): Span {
   const [first, last] = [offsetOf(source, start), offsetOf(source, end)];
   return { source, start: Math.min(first, last), end: Math.max(first, last) };
-}
-
-/** Skips a byte order mark, which editors don't count. */
-function textStart(source: Source, line: number): number {
-  const start = lineStart(source, line);
-  return start === 0 && source.text.startsWith("\uFEFF") ? 1 : start;
 }

@@ -58,7 +58,7 @@ function pieceText(source: Source, piece: Piece, place: Position): string {
 
 /** Shifts the other lines of a comment as far as its first line. */
 function shifted(source: Source, { start, line }: Piece, text: string, column: number): string {
-  const distance = column - widthOf(source.text.slice(lineStart(source, line), start).replace(/^\uFEFF/, ""));
+  const distance = column - widthOf(source.text.slice(lineStart(source, line), start));
   const [first = "", ...rest] = text.split("\n").map((each) => each.trimEnd());
   return [first, ...rest.map((each) => (each === "" ? "" : moved(each, distance)))].join("\n");
 }

@@ -43,4 +43,5 @@ test("lineAt returns a line without its line end", () => {
 
 test("lineStart returns the offset of a line", () => {
   expect([1, 2, 3].map((line) => lineStart(source("a\nb"), line))).toEqual([0, 2, 3]);
+  expect([1, 2].map((line) => lineStart(source("\uFEFFa\nb"), line))).toEqual([1, 3]);
 });
