@@ -742,6 +742,13 @@ export const regressions: readonly Regression[] = [
       "another limit: 3 stay, 2 join, 3 leave / down / leader 4 / l3 is-reinstalled at the start / l3 dies at the start / s1 corrupts-data at the start / repeat",
     ],
   },
+  // After a power failure, the peers ran a later phase than their records showed, so a revert failed without advice.
+  {
+    fix: "interrupted_peers",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / full-restart / leader 2 / power-fails during the change on s1 (started) in the 2nd restart of zookeeper / stale-revert",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -129,6 +129,7 @@ FIXES: dict[str, Disable] = {
     "unused_backups": _edited(rollout_survey._unused_backups, "each.has_archives"),
     "rollback_with_lost_log": _edited(gate._rolls_back_leaderless_masters, " and not turn.damaged", ""),
     "whole_removal": _edited(gate._missing_leavers, "turn.step.hosts", "turn.hosts"),
+    "interrupted_peers": returning(step_tasks, "_interrupted_peers"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

@@ -5,9 +5,10 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable
 
-from ..base.advice import offer
+from ..base.advice import flag, offer
 from ..base.errors import RolloutError
 from ..base.store import Table
+from ..base.wording import listed
 from ..cluster import lost_majority
 from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
@@ -183,6 +184,9 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
         restart = offer("full_restart", step.service)
         messages.append(f"Its peers trust another CA. If TLS has failed, restart all members at once with {restart}")
+    elif unhealthy and not step.changes_membership and (peers := _interrupted_peers(batch)):
+        restart = f"If that is the cause, restart all members at once with {flag('full_restart', step.service)}"
+        messages.append(f"{listed(peers)} may run with the settings of an interrupted change. {restart}")
     # A master stops for its backup, so a failed backup restarts it with its previous files too.
     has_previous_files = reply.status == ROLLED_BACK or has_failed_backup
     was_undone = has_previous_files and permit.status in HEALTHY and step.kind.restarts_in_place
@@ -200,6 +204,12 @@ def _skips_rotation(batch: Batch) -> bool:
     records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
     differ = ["ca" in old and "ca" in new and old["ca"] != new["ca"] for old, new in records]
     return bool(differ) and all(differ) and not group.files
+
+
+def _interrupted_peers(batch: Batch) -> list[str]:
+    later = set(batch.run.remaining(batch.index)).difference(batch.hosts)
+    voters = batch.run.cluster.members(batch.group, batch.group.voters)
+    return [each.host for each in voters if each.pending and each.host in later]
 
 
 def _note_rollback(task: Task, batch: Batch, began: float) -> None:
