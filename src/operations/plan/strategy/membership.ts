@@ -64,7 +64,7 @@ function quorumOn(node: string, changes: readonly PlannedChange[], voters: reado
 export function previousQuorum(change: PlannedChange): number {
   const option = quorumOption(change);
   if (option === undefined) return majority(previousVoterCount(change));
-  return Number(printRecordValue(change.previous?.options[option] ?? "0"));
+  return Number(printRecordValue(change.previous?.options[option] ?? "0")) || 0;
 }
 
 /** The option that sets the quorum size, if the daemon doesn't derive it itself. */

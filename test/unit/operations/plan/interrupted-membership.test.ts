@@ -45,6 +45,18 @@ test("no master leaves while the deployed quorum needs all of them", () => {
   expect(first?.action).not.toBe("stop");
 });
 
+test("an unreadable quorum counts as the majority", () => {
+  const source = masters(2).replace("masters", "# mesosc: allow masters-even it is a test\nmasters");
+  const record = recordOf(analysisOf(source).cluster as CheckedCluster);
+  const nodes = record.nodes.map((node) => {
+    const services = node.services.map((each) => ({ ...each, options: { ...each.options, quorum: "file:///q" } }));
+    return node.name === "z1" ? { ...node, services } : node;
+  });
+  const analysis = analysisOf(masters(3).replaceAll("1..3", "2..4"));
+  const { steps } = planChange({ ...record, nodes }, analysis.checked as CheckedCluster, analysis);
+  expect(steps.map(({ action }) => action)).toEqual(["start", "stop", "start"]);
+});
+
 /** Every change from `count` masters, some of which an interrupted rollout has given the next higher quorum. */
 function* changesFrom(count: number) {
   const comment = "# mesosc: allow masters-even it is a test\nmasters";
