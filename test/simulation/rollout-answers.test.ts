@@ -1174,6 +1174,10 @@ const cases: Readonly<Record<string, Case>> = {
     [inContainers("3.9.6"), inContainers("3.9.7")],
     { status: 0, pulls: ["pull_image", "pull_image", "pull_image", "change", "change", "change"] },
   ],
+  "a resync of two intact servers doesn't lead to stopping the third": [
+    [deployed, { variables: { mesosc_resync: "z1:zookeeper,z2:zookeeper" } }],
+    { status: 2, ...matching(/can only be resynced(?![^]*with its init system)/) },
+  ],
   "a dry run pulls no image": [[inContainers("3.9.6"), { ...inContainers("3.9.7"), check: true }], { pulls: [] }],
   "a departed host can be declared gone by its former name": [
     [deployed, { ...replaced, stopped: ["z3"], hosts: z3IsOff, variables: { mesosc_gone: "z3" } }],

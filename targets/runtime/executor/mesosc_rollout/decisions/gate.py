@@ -559,10 +559,10 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
 
 def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
     """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
-    if sources and turn.healthy(sources) == sources and not turn.group.is_registrar:
-        return [
-            f"If no other member has the data, {placeholder('stop', turn.step.service, *sources)}, and [[restore]]."
-        ]
+    current = set(DataOrder(turn.owner, turn.group, turn.reports).hosts("current")).intersection(turn.step.resync)
+    if sources and turn.healthy(sources) == sources and not current and not turn.group.is_registrar:
+        stop = placeholder("stop", turn.step.service, *sources)
+        return [f"If no other member has the data, {stop}, and [[restore]]."]
     if set(sources).isdisjoint(turn.damaged):
         return _advice_to_start(turn, sources)
     unusable = set(turn.damaged).difference(turn.caught_up)
