@@ -27,6 +27,7 @@ const gapsByReason = {
   "is a step of a restore that has the name of a shell function": ["finish", "restart", "retire", "swap"].flatMap(
     (name) => [`success of ${name}`, `failure of ${name}`],
   ),
+  "needs Docker, as in matrix.scenario.ts": ["success of pull_image", "failure of pull_image"],
   "keeps commands from reaching the host": ["fault dies", "fault drops-connection", "fault hangs", "fault loses-ssh"],
   "equals a blank host": ["fault is-reinstalled"],
   "equals the event `runs-imported-loop`": ["fault respawns"],
