@@ -24,6 +24,7 @@ from mesosc_rollout.run.task import Result
 from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
 from mesosc_rollout.steps.batch import Batch
 
+from . import operators
 from .ansible import Connection, Invocation
 from .campaign import Campaign
 from .commands import Shell
@@ -148,6 +149,15 @@ FIXES: dict[str, Disable] = {
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
 }
 """By the name that regressions.ts uses."""
+
+_DETOURS = {
+    "interrupted_host": FIXES["interrupted_peers"],
+    "caught_up_server": FIXES["serving_minority"],
+    "skipped_leaver": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
+    "blocked_without_quorum": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
+}
+"""Without these fixes, other advice still leads to the end, so that is disabled too."""
+FIXES.update({name: _all_of(FIXES[name], detour) for name, detour in _DETOURS.items()})
 
 
 @contextmanager
