@@ -95,7 +95,7 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 
 
 def _require_successors_down(run: Run, steps: Sequence[Step]) -> None:
-    """An unfinished rollout may have added a voter that the cluster file no longer has, on a node that it still has."""
+    """An unfinished rollout may have started a voter on a node that the cluster file declares without that role."""
     joining = history.standing(run).own.joining.split()
     for step in [each for each in steps if each.hosts and each.changes_membership]:
         started = {host for host, address in run.plan.nodes.items() if f"{step.service}@{address}" in joining}
