@@ -13,7 +13,7 @@ export function memoize<Of extends object, T extends object | string>(compute: (
 }
 
 /** Caches one result per string for as long as the returned function lives. */
-export function memoizeText<T>(compute: (text: string) => T): (text: string) => T {
+export function memoizeText<T, Key extends string = string>(compute: (text: Key) => T): (text: Key) => T {
   const cache = new Map<string, T>();
   return (text) => {
     const found = cache.get(text);

@@ -116,7 +116,8 @@ class Apply(Invocation):
             raise RuntimeError(summary)
 
     def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
-        self._fork(function, hosts)
+        if hosts:
+            self._fork(function, hosts)
 
     def is_interrupted(self) -> bool:
         return self.has_interruption

@@ -22,8 +22,6 @@ export interface BackupMetadata {
   readonly time: string;
   /** `scheduled`, `manual`, `upgrade`, `data-move` or `membership`. */
   readonly reason: string;
-  /** Identifies the step of a rollout that took the backup. */
-  readonly id: string | undefined;
   /** Set if the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
   readonly stale?: true;
   /** Set if the ensemble's only voter was stopped, which corrupt data may have caused. */
@@ -67,7 +65,6 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
     zxid: value("zxid") || undefined,
     time: value("time"),
     reason: value("reason"),
-    id: value("id") || undefined,
     ...(value("stale") === "true" && !wasHealthy && { stale: true }),
     ...(value("stopped") === "true" && !wasHealthy && { stopped: true }),
     ...((loadable === "yes" || loadable === "no") && { loadable }),

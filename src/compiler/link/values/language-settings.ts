@@ -46,12 +46,8 @@ export function describeSetting(
 }
 
 /** The names of mesosc's settings in a kind of block. */
-export function languageNames(place: Place): readonly string[] {
-  return namesIn(place);
-}
-
-const namesIn = memoizeText((place) =>
-  settings.filter(({ places }) => places.includes(place as Place)).map(({ facts }) => facts.name),
+export const languageNames = memoizeText((place: Place): readonly string[] =>
+  settings.filter(({ places }) => places.includes(place)).map(({ facts }) => facts.name),
 );
 
 /** The names of the settings that enable a feature in a kind of block. */

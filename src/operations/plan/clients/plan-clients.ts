@@ -1,8 +1,7 @@
 // Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
 import { needsExistingPath, type Client } from "../../../compiler/model/clients/client.ts";
-import type { Cluster } from "../../../compiler/model/cluster.ts";
+import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
-import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
@@ -30,10 +29,7 @@ export interface ClientPlan {
   readonly outside: readonly TimedAction[];
 }
 
-interface RoleName {
-  readonly kind: RoleKind;
-  readonly name: string;
-}
+type RoleName = Pick<Role, "kind" | "name">;
 
 export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonly BundleChange[]): ClientPlan {
   const timelines = new Map<string, Timeline>();

@@ -90,8 +90,7 @@ def _add_software(runner: Runner) -> None:
 
     if hosts and runner.stops():
         raise RolloutError("The run was interrupted before it installed anything.")
-    if hosts:
-        runner.driver.in_parallel(add, hosts)
+    runner.driver.in_parallel(add, hosts)
 
 
 def _take_steps(runner: Runner) -> None:
@@ -154,8 +153,7 @@ def _enable_at_boot(runner: Runner) -> None:
         for action in actions:
             action.end(host, result)
 
-    if hosts:
-        runner.driver.in_parallel(enable, hosts)
+    runner.driver.in_parallel(enable, hosts)
 
 
 def _restore(runner: Runner) -> None:

@@ -1,4 +1,5 @@
 // `mesosc client-config`: prints the settings that Kafka, Solr and other clients need to connect to an ensemble.
+import { scraper } from "../../../../compiler/link/clients/clients.ts";
 import { statSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts";
@@ -22,9 +23,6 @@ import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
-
-/** Not a ZooKeeper client: Prometheus scrapes the metrics of all services. */
-const monitor = "prometheus";
 
 export const clientConfig: CliCommand = {
   name: "client-config",
@@ -57,7 +55,7 @@ export const clientConfig: CliCommand = {
     const clientName = single(flags, "for");
     if (flags["acls"] === true) rejectWithAcls(flags, ensembleOperand);
     else if (clientName === undefined) {
-      const help = flags["alerts"] === true ? `use --for ${monitor}` : "use --for kafka, for example";
+      const help = flags["alerts"] === true ? `use --for ${scraper}` : "use --for kafka, for example";
       throw new UsageError("client-config: missing --for", help);
     }
     const analysis = await analyzeFile(shell, file, flags);
@@ -65,15 +63,15 @@ export const clientConfig: CliCommand = {
     if (cluster === undefined) {
       printDiagnostics(shell, analysis);
       // An unknown name is a usage error, which takes precedence.
-      if (clientName !== undefined && clientName !== monitor && !mayDeclare(analysis.sources, clientName))
+      if (clientName !== undefined && clientName !== scraper && !mayDeclare(analysis.sources, clientName))
         await clientNamed(clientName, flags, shell);
       return 1;
     }
     if (clientName === undefined) return printAcls(shell, cluster, ensembleNamed(ensembleOperand, cluster));
-    const declared = clientName === monitor ? undefined : declaredClient(clientName, cluster, ensembleOperand);
-    if (clientName === monitor || (declared !== undefined && onlyScrapes(declared)))
+    const declared = clientName === scraper ? undefined : declaredClient(clientName, cluster, ensembleOperand);
+    if (clientName === scraper || (declared !== undefined && onlyScrapes(declared)))
       return printPrometheusConfig(shell, cluster, ensembleOperand, flags);
-    if (flags["alerts"] === true) throw new UsageError("--alerts applies only to Prometheus", `use --for ${monitor}`);
+    if (flags["alerts"] === true) throw new UsageError("--alerts applies only to Prometheus", `use --for ${scraper}`);
     if (declared !== undefined && declared.zk === undefined && ensembleOperand === undefined)
       throw new UsageError(
         `client ${declared.name} has no ZooKeeper settings, because it doesn't set \`zk\``,
@@ -94,7 +92,7 @@ function printPrometheusConfig(
   flags: Flags,
 ): ExitCode {
   if (ensembleOperand !== undefined)
-    throw new UsageError(`--for ${monitor} applies to the whole cluster`, "remove the ensemble argument");
+    throw new UsageError(`--for ${scraper} applies to the whole cluster`, "remove the ensemble argument");
   if (flags["part"] !== undefined) throw new UsageError("--part applies only to ZooKeeper clients", "remove --part");
   shell.results.write(flags["alerts"] === true ? alertRules(cluster) : scrapeConfig(cluster));
   return 0;

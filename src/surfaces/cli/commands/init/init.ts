@@ -33,12 +33,13 @@ export const init: CliCommand = {
     withClients(command);
   },
   async run(shell, { flags }): Promise<ExitCode> {
-    const nodes = wordsOf(flags, "nodes");
+    const nodes = flags["nodes"] === undefined ? undefined : repeated(flags, "nodes");
     const output = single(flags, "output");
     const file = output === "-" ? undefined : output;
     const name = file === undefined ? undefined : basename(file);
     const clients = await requestedClients(flags, shell);
-    const [os, admitted] = [await requestedOs(flags, shell), wordsOf(flags, "clients")];
+    const os = await requestedOs(flags, shell);
+    const admitted = flags["clients"] === undefined ? undefined : repeated(flags, "clients");
     const production = flags["production"] === true ? { admitted } : undefined;
     if (admitted !== undefined && production === undefined)
       throw new UsageError("--clients requires --production", "to declare a product, use --for");
@@ -60,11 +61,6 @@ export const init: CliCommand = {
     return 0;
   },
 };
-
-function wordsOf(flags: Flags, name: string): readonly string[] | undefined {
-  const value = flags[name];
-  return Array.isArray(value) ? value.map(String) : undefined;
-}
 
 async function requestedOs(flags: Flags, shell: Shell): Promise<string | undefined> {
   const os = single(flags, "os");
