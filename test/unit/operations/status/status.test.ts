@@ -373,8 +373,8 @@ test("a ZooKeeper leader's /zookeeper/config is not read: it can be from before 
   expect(details(results)).toEqual([expect.stringMatching(/^z\[2\.\.3\] zookeeper server\.4 /)]);
 });
 
-test("ZooKeeper's own spelling of paths, groups and IPv6 addresses is in sync", async () => {
-  const hosts = ["127.0.93.21", "[2001:db8:0:0:0:0:0:2]", "[2001:db8:0:0:0:0:0:3]"];
+test("ZooKeeper's own spelling of paths, groups, host names and IPv6 addresses is in sync", async () => {
+  const hosts = ["127.0.93.21", "[2001:db8:0:0:0:0:0:2]", "Z3.invalid."];
   const members = hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888:participant\n`).join("");
   const answers: Readonly<Record<string, string>> = {
     srvr: "Zookeeper version: 3.8.0-1\nMode: follower\n",
@@ -386,7 +386,7 @@ test("ZooKeeper's own spelling of paths, groups and IPv6 addresses is in sync", 
   const file = `cluster c { os = debian12 }
 node z1 at 127.0.93.21
 node z2 at "2001:db8::2"
-node z3 at "2001:db8::3"
+node z3 at z3.invalid
 ensemble main on z* { dataLogDir = "/srv//log/"  group.1 = "3:1:2" }
 `;
   const folder = temporaryFolder({ "c.mesos": file });
