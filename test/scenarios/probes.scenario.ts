@@ -1,7 +1,8 @@
 // Healthy servers that don't answer the health check.
 import { once } from "node:events";
+import { assert } from "vitest";
 import { responseOf } from "../e2e/boot/zookeeper.ts";
-import { assertFinishes, assertNoOutage } from "./harness/assertions.ts";
+import { assertFailed, assertFinishes, assertNoOutage } from "./harness/assertions.ts";
 import {
   clusterFile,
   controllerAddress,
@@ -27,6 +28,20 @@ scenario("a local process uses up the connection limit", {}, async (run) => {
   leaks.forEach(killGroup);
   await assertFinishes(run, harmlessChange);
   assertNoOutage(run);
+});
+
+scenario("a new server votes, but its health check gets no response", { baseline: false }, async (run) => {
+  const { z2, z3 } = run.hosts;
+  const chain = "type filter hook input priority 0; iif lo tcp dport 2181 drop;";
+  await shell(z3, `nft 'table inet cut { chain input { ${chain} }; }'`);
+  const first = await run.checkout.rollOut(clusterFile());
+  assertFailed(first);
+  assert.include(first.output, "It keeps running");
+  await shell(z2, "systemctl stop zookeeper");
+  await run.workload.writes(10);
+  await shell(z2, "systemctl start zookeeper");
+  await shell(z3, "nft delete table inet cut");
+  await assertFinishes(run, clusterFile());
 });
 
 scenario("the first name server is silent", { baseline: clusterFile({ nodes: nodesByName }) }, async (run) => {

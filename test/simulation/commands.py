@@ -700,6 +700,9 @@ class Shell:
         reached = (yield from self.await_health(service, identity, is_urgent=True)) if is_started else None
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
+            is_new_voter = self._is_set("fresh") and self.files.peers and service.pid and service.process.is_listening
+            if is_new_voter and (yield from self.state(service)) in ("refused", "unknown"):
+                raise ExitError(3, "It keeps running, because it may be healthy.")
             status = 1 if (yield from self.roll_back(service)) else 3
             if service.logs_corruption and (status == 3 or attempt.before not in HEALTHY):
                 raise ExitError(status, f"report {service.name} corrupt")
