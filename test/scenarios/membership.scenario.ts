@@ -1,8 +1,16 @@
 // Membership changes: observers, and replaced voters.
+import { readFileSync } from "node:fs";
 import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { modeOf } from "../e2e/boot/zookeeper.ts";
-import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
+import {
+  assertFailed,
+  assertFinishes,
+  assertNoOutage,
+  assertRefuses,
+  assertSucceeded,
+  untilServing,
+} from "./harness/assertions.ts";
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { assertInSync } from "./harness/collector.ts";
 import { applyWithoutDowntime } from "./harness/driver.ts";
@@ -79,6 +87,28 @@ for (const mode of ["follower", "leader"] as const) {
     await assertInSync(run.checkout, hosts);
   });
 }
+
+scenario(
+  "the revert of a replacement that a power failure has interrupted announces downtime",
+  { hosts: 4 },
+  async (run) => {
+    const { z1, z2, z3 } = run.hosts;
+    await z3.cut();
+    const file = clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
+    const job = run.checkout.rollOut(file, "--set down=z3");
+    const listsSuccessor = (host: Node): boolean =>
+      readFileSync(`${host.proc()}/root/etc/zookeeper/conf_example/zoo.cfg`).includes("server.4");
+    await waitFor("the new lists", () => [z1, z2].every(listsSuccessor));
+    await Promise.all([z1.cut(), z2.cut()]);
+    assertFailed(await job, "the interrupted run");
+    for (const host of [z1, z2, z3]) await run.boot(host);
+    await untilServing(run, [z1, z2]);
+    const refused = await run.checkout.rollOut(clusterFile(), "", { driver: applyWithoutDowntime });
+    assertFailed(refused);
+    assert.match(refused.output, /possibly\s+a\s+few\s+seconds\s+of\s+downtime/);
+    await assertFinishes(run, clusterFile());
+  },
+);
 
 function withObserver(third: number): string {
   const settings = `ids = { z1: 1, z2: 2, z${third}: ${third}, z4: 4 }  observers = [z4]`;

@@ -55,3 +55,18 @@ scenario("the healthy leader is resynced, and then a server that hangs", {}, asy
   await shell(leader, "systemctl kill --kill-whom=main --signal=STOP zookeeper");
   await assertResyncs(run, leader, leader.name);
 });
+
+scenario("a full restart requires a resync of a waiting server whose data has no ID", {}, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  const chain = `type filter hook input priority 0; ip saddr { ${z2.address}, ${z3.address} } drop;`;
+  await shell(z1, `nft 'table inet cut { chain input { ${chain} }; }'`);
+  await shell(z1, "rm /var/lib/zookeeper/version-2/mesosc.id; systemctl restart zookeeper");
+  await untilServing(run, [z2, z3]);
+  const before = await pids(run.servers);
+  const refused = await run.checkout.rollOut(clusterFile(), "--set full_restart=zookeeper");
+  assertFailed(refused);
+  assert.match(refused.output, /lacks\s+their\s+ID[^]*resync=z1/);
+  await assertUntouched(run.servers, before);
+  await shell(z1, "systemctl stop zookeeper; nft delete table inet cut");
+  await assertFinishes(run, clusterFile(), "--set full_restart=zookeeper --set resync=z1");
+});

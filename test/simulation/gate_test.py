@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import unittest
 from dataclasses import fields
-from types import SimpleNamespace
 from unittest.mock import Mock, patch
 
 from mesosc_rollout.base.store import MemoryStore
@@ -22,12 +21,9 @@ CURRENT = Report("working", data="present", data_id="a")
 UNREADABLE = Report("working", data="unknown", data_detail="Input/output error")
 
 
-def removal_that_leaves(**staying: Report) -> SimpleNamespace:
-    reports = {**staying, "leaver": CURRENT}
-    group = SimpleNamespace(name="main", voters=tuple(staying))
-    return SimpleNamespace(
-        owner="c", group=group, step=Step("stop"), reports=reports, report=reports.get, joining=(), healthy=list
-    )
+def removal_that_leaves(**staying: Report) -> Turn:
+    group = Group("main", voters=tuple(staying))
+    return turn_with(owner="c", group=group, step=Step("stop"), reports={**staying, "leaver": CURRENT})
 
 
 class Removal(unittest.TestCase):
@@ -51,7 +47,7 @@ def restart_beside_a_stopped_leaver(status: str) -> Turn:
         owner="c",
         reports=reports,
         leaving=["leaver"],
-        configured_quorum=2,
+        planned_quorum=2,
         present=Membership(tuple(reports)),
     )
 
@@ -62,6 +58,19 @@ class RestartOfMaster(unittest.TestCase):
 
     def test_loses_no_vote_if_it_is_down(self) -> None:
         self.assertIsNone(membership_change_reaches_all(restart_beside_a_stopped_leaver("stopped")))
+
+
+def refusal_of_two_resyncs(data: str) -> str:
+    reports = {"s1": Report("stopped", data="lost"), "s2": Report("stopped", data=data), "s3": CURRENT}
+    step, group = Step("restart", resync=("s1", "s2")), Group("main", voters=tuple(reports))
+    return gate.no_empty_majority(turn_with(owner="c", step=step, group=group, hosts=("s1",), reports=reports))
+
+
+class ResyncWithoutSources(unittest.TestCase):
+    def test_advises_a_restore_only_if_the_data_is_known_to_be_lost(self) -> None:
+        self.assertIn("[[restore]]", refusal_of_two_resyncs("lost"))
+        for data in ("unknown", "unmounted"):
+            self.assertIn("on s2 can't be checked", refusal_of_two_resyncs(data))
 
 
 def skips_rotation(deployed: dict[str, str]) -> bool:

@@ -749,6 +749,33 @@ export const regressions: readonly Regression[] = [
       "TLS: 3 stay, 0 join, 0 leave / full-restart / leader 2 / power-fails during the change on s1 (started) in the 2nd restart of zookeeper / stale-revert",
     ],
   },
+  // A full restart let a server with foreign data, which hadn't been able to join, win the election.
+  {
+    fix: "unjoined_data",
+    scenarios: [
+      "a setting with TLS: 3 stay, 0 join, 0 leave / plan / leader 8 / s2 serves-foreign-data after the probe of zookeeper on s1 in the check after the restart of zookeeper / certificates-expire after the probe of zookeeper on s1 in the check after the restart of zookeeper / recompile",
+    ],
+  },
+  // The leader ran with the list of an interrupted replacement, so a rolling restart had downtime.
+  {
+    fix: "pending_voters",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / down / leader 3 / l1 is-reinstalled at the start / l1 dies at the start / power-fails during the change on s1 (files placed) in the restart of zookeeper / revert",
+    ],
+  },
+  // Without a state file, a reinstalled master counted as new, and the advice couldn't bring back the quorum.
+  {
+    fix: "too_few_logs",
+    scenarios: [
+      "backup, masters: 3 stay, 2 join, 0 leave / plan / leader 1 / s1 is-reinstalled after the 8th probe of mesos-master on s1 in the check after the restart of mesos-master / no-state",
+    ],
+  },
+  // A host stopped a new server whose health was unknown, although the quorum had come to depend on it.
+  {
+    scenarios: [
+      "first rollout: three servers / plan / leader 10 / s3 rejects-probes after the probe on s1 in the start of zookeeper / s2 dies after the probe on s3 in the start of zookeeper in the reaction / check",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

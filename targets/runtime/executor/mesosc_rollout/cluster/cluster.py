@@ -192,6 +192,12 @@ class Member:
         return new is not None and (old is None or old.voters != new.voters or quorum_in(old) != quorum_in(new))
 
     @property
+    def may_lack_spare_vote(self) -> bool:
+        """Whether an interrupted change may have given it a list in which the planned voters are at most a bare majority."""
+        pending, planned = (each.voters.keys() if each else set() for each in (self.pending, self.planned))
+        return bool(pending - planned) and len(pending & planned) <= len(pending) // 2 + 1
+
+    @property
     def voter_lists(self) -> list[Mapping[str, object]]:
         """After an interrupted change, a server may run with either of two lists."""
         return [each.voters for each in (self.record if self.has_joined else None, self.pending) if each]

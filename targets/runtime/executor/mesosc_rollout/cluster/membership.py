@@ -21,6 +21,8 @@ class Membership:
     """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
     waiting_observers: tuple[str, ...] = ()
     """The hosts that neither vote nor serve clients."""
+    quorum: int = 0
+    """For masters: their highest setting."""
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
@@ -38,7 +40,8 @@ class Membership:
             elif role != "absent":
                 voters.append(node_of(host))
         idle = tuple(host for host in waiting if node_of(host) in observers)
-        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle)
+        quorum = max(map(quorum_in, records.values()), default=0)
+        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum)
 
     def differ_from(self, group: Group) -> bool:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
@@ -54,9 +57,9 @@ class Membership:
         )
 
 
-def quorum_in(record: Record) -> int:
+def quorum_in(record: Record | None) -> int:
     """0 unless it is a master's."""
-    quorum = str(record.options.get("quorum"))
+    quorum = str(record.options.get("quorum")) if record else ""
     return int(quorum) if quorum.isdecimal() else 0
 
 

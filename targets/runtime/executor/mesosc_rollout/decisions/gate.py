@@ -72,8 +72,8 @@ class Turn:
     lost_leavers: Sequence[str]
     """The nodes that the plan removes in this or a later step, but whose hosts are down or were wiped."""
     departed: Sequence[str]
-    configured_quorum: int
-    """For masters: the setting that applies after this turn."""
+    planned_quorum: int
+    """For masters: the setting in the files of this step."""
     present: Membership
     owner: str
     first_data_id: str
@@ -109,17 +109,14 @@ class Turn:
         return DataOrder(self.owner, self.group, {h: each for h, each in self.reports.items() if self.holds_history(h)})
 
     @property
-    def foreign(self) -> list[str]:
-        return self.order.replaceable
-
-    @property
-    def caught_up(self) -> list[str]:
-        return DataOrder(self.owner, self.group, self.reports).caught_up
+    def all_copies(self) -> DataOrder:
+        """Unlike `order`, this includes data that the step discards."""
+        return DataOrder(self.owner, self.group, self.reports)
 
     @property
     def damaged(self) -> list[str]:
         """The members that need a resync."""
-        hosts = {*self.foreign, *self.step.resync}.difference(self.previous)
+        hosts = {*self.order.replaceable, *self.step.resync}.difference(self.previous)
         for host, report in self.reports.items():
             if (report.has_lost_data or report.is_corrupt) and host not in self.joining:
                 hosts.add(host)
@@ -128,7 +125,7 @@ class Turn:
     @property
     def resync(self) -> str:
         """A server with foreign data may be healthy, and `resync` spares that unless it names the service."""
-        foreign = self.foreign
+        foreign = self.order.replaceable
         names = [f"{host}:{self.step.service}" if host in foreign else host for host in self.damaged]
         names = [name for name in names if name not in self.step.resync]
         if not names:
@@ -225,7 +222,7 @@ def data_is_in_place(turn: Turn) -> str | None:
 def no_empty_majority(turn: Turn) -> str | None:
     """Members without data must not be able to elect a leader, if another member has data."""
     step, group = turn.step, turn.group
-    synced = {*turn.previous, *turn.caught_up}
+    synced = {*turn.previous, *turn.all_copies.caught_up}
     for host in [host for host in turn.hosts if host in step.resync]:
         waiting = [each for each in step.resync if each == host or each not in synced]
         sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
@@ -273,6 +270,11 @@ def members_share_one_history(turn: Turn) -> str | None:
             continue
         if report.status == "sole" and ids:
             return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
+        if report.status == "starting" and host in turn.hosts and turn.step.wait == "together" and turn.healthy([*ids]):
+            return (
+                f"{service} on {host} hasn't joined the others, and its data lacks their ID. It could win the next election, "
+                f"and replace their data. To copy theirs instead, add {offer('resync', host)}"
+            )
         if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
             return (
                 f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
@@ -288,8 +290,8 @@ def members_share_one_history(turn: Turn) -> str | None:
 
 
 def _advice_for_different_data(turn: Turn) -> str:
-    if turn.foreign:
-        return f"To replace the data on {listed(turn.foreign)} with that of the others, add {turn.resync}"
+    if foreign := turn.order.replaceable:
+        return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
         # A member that the cluster file has dropped may show whose data is current.
@@ -305,13 +307,13 @@ def _awaiting_sources(turn: Turn) -> list[str]:
         return late
     if turn.step.kind.grows and all(map(turn.step.is_fresh, turn.hosts)):
         # An empty member gets a whole snapshot, never the old logs of a server that has caught up.
-        return [host for host in late if host in turn.caught_up]
+        return [host for host in late if host in turn.all_copies.caught_up]
     return []
 
 
 def current_data_remains(turn: Turn) -> str | None:
     """The voters that stay can agree with each other, and still have the wrong data."""
-    order = DataOrder(turn.owner, turn.group, turn.reports)
+    order = turn.all_copies
     staying = [host for host in turn.group.voters if host not in turn.joining]
     wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
     serving = turn.healthy(order.hosts("current"))
@@ -348,10 +350,11 @@ def _missing_leavers(turn: Turn) -> str | None:
     leaving = [host for host in turn.leaving if host in turn.reports and host not in (*turn.hosts, *stops)]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
+    quorum = turn.planned_quorum if turn.step.starts_service else turn.present.quorum
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
-    is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= turn.configured_quorum)
-    if remaining_votes >= turn.configured_quorum or not turn.step.ends_healthy or is_harmless:
+    is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= quorum)
+    if remaining_votes >= quorum or not turn.step.ends_healthy or is_harmless:
         return None
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
@@ -423,7 +426,7 @@ def retained_server_can_vote(turn: Turn) -> str | None:
     step, report = turn.step, turn.report(turn.step.retained)
     if not step.retained:
         return None
-    if not report.is_serving or report.data != "present" or step.retained in turn.foreign:
+    if not report.is_serving or report.data != "present" or step.retained in turn.order.replaceable:
         problem = (
             f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
         )
@@ -559,13 +562,15 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
 
 def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
     """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
-    current = set(DataOrder(turn.owner, turn.group, turn.reports).hosts("current")).intersection(turn.step.resync)
+    current = set(turn.all_copies.hosts("current")).intersection(turn.step.resync)
+    if unread := [host for host in turn.step.resync if turn.report(host).data in ("unknown", "unmounted")]:
+        return [f"The data on {listed(unread)} can't be checked, and may be intact. Repair that, and [[again]]."]
     if sources and turn.healthy(sources) == sources and not current and not turn.group.is_registrar:
         stop = placeholder("stop", turn.step.service, *sources)
         return [f"If no other member has the data, {stop}, and [[restore]]."]
     if set(sources).isdisjoint(turn.damaged):
         return _advice_to_start(turn, sources)
-    unusable = set(turn.damaged).difference(turn.caught_up)
+    unusable = set(turn.damaged).difference(turn.all_copies.caught_up)
     has_quorum = len(turn.healthy([host for host in turn.group.voters if host not in unusable])) >= turn.group.quorum
     return _advice_for_members(turn, sources) if has_quorum else []
 
@@ -581,6 +586,8 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
+    if is_waiting and turn.step.joins and len(turn.present.voters) < turn.present.quorum:
+        return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
     if is_waiting and turn.step.changes_membership:
         return [_advice_for_election(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
@@ -604,7 +611,7 @@ def _advice_for_election(turn: Turn) -> str:
 
 def _describe_damage(turn: Turn) -> str:
     def describe(host: str) -> str:
-        if host in turn.foreign:
+        if host in turn.order.replaceable:
             return f"{host} has different data from the others"
         if turn.report(host).is_corrupt:
             return f"{host} has corrupt data"

@@ -228,7 +228,15 @@ class Survey:
         if self._is_full_restart(steps[index], steps):
             text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
             step = replace(step, wait="together", is_full_restart=True, text=text)
+        elif step.wait == "each" and not step.changes_membership and (hosts := self._needing_all_votes(step, group)):
+            risk = f"possibly a few seconds of downtime: an interrupted change gave {listed(hosts)} other voters"
+            step = replace(step, text=f"{step.text} ({risk})", may_end_quorum=True)
         return _with_resync_text(step)
+
+    def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
+        """As the leader, such a server would lose its quorum when another one restarts."""
+        voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
+        return [each.host for each in voters if each.may_lack_spare_vote]
 
     def _leftovers(self, steps: Sequence[Step]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""

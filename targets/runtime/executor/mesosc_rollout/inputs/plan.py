@@ -38,6 +38,7 @@ class Step(PlannedStep):
     shut_out: tuple[str, ...] = ()
     """The voters that can't follow it, because they no longer list it."""
     is_full_restart: bool = False
+    may_end_quorum: bool = False
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
 

@@ -179,7 +179,7 @@ def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
     for step in [each for each in steps if each.joins and not each.returning and not each.needs_count]:
         reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
         hosts = [host for host, each in reports.items() if each and each.has_archives]
-        if hosts and not cluster.plan.group(step.group).before and step.group != cluster.plan.registrar:
+        if hosts and not cluster.plan.group(step.group).before:
             yield (
                 f"{step.service} starts without data, but there are backups of it on {listed(hosts)}, "
                 "which its schedule may prune. To start from one of them, [[restore]]."

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import glob
+import re
 import shlex
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -55,6 +57,7 @@ class Host:
         command = Command(ANY_SERVICE, ("gather", *words), variables, COMMAND_SECONDS + 60)
         try:
             reply, results = self._with_preflight(command) if with_preflight else (self.connection.run(command), None)
+            self.run.answered.put(True, self.name)
             lines = self.run.project.with_current_digests(reply.lines)
             facts = self._with_retained(parse_facts(self.name, lines, self.run.controller.now()))
             return self._with_undeployed_voters(self._with_drift(facts)), results
@@ -172,9 +175,10 @@ class Host:
         )
 
     def _archives(self, group: Group) -> str:
-        """A pattern for the host's backups; empty if the group declares none."""
+        """A pattern for the backups of a server, as `archivePrefix` names them; empty if none are declared."""
         bundle = self.run.project.record(self.name, f"{BUNDLE}{group.service}-backup")
-        return f"{bundle.settings['to']}/{self.run.plan.cluster}-{group.role}-{self.name}-*.tar" if bundle else ""
+        prefix = re.sub(r"[^A-Za-z0-9_.-]", "_", f"{self.run.plan.cluster}-{group.role}-{self.name}")
+        return glob.escape(f"{bundle.settings['to']}/{prefix}") + "-*.tar" if bundle and not group.is_registrar else ""
 
     def _with_drift(self, facts: Facts) -> Facts:
         bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
@@ -184,10 +188,7 @@ class Host:
             if record is None:
                 continue
             command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
-            lines: Sequence[str] = ()
-            # A host that counted as unreachable would keep the lock.
-            with suppress(UnreachableError):
-                lines = self.connection.run(command).lines
+            lines = self.connection.run(command).lines
             if "end" not in lines:
                 return replace(
                     facts, problem=f"The drifted files of {subject} on {self.name} can't be read. [[Again]]."

@@ -268,7 +268,7 @@ def _consents(run: Run, step: Step) -> Iterator[Consent]:
     group = run.plan.group(step.group)
     # Observers restart together while the voters keep serving.
     spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
-    is_down = not step.ends_healthy or (step.wait == "together" and not spares_voters)
+    is_down = not step.ends_healthy or step.may_end_quorum or (step.wait == "together" and not spares_voters)
     if is_down and step.kind.disrupts and not step.kind.grows:
         yield Consent(kind="downtime", reason=step.text)
 

@@ -147,6 +147,8 @@ class Run:
         """The leading master's view at the latest checkpoint."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
+        self.answered: Table[bool] = Table(store, "answered")
+        """The hosts that have answered the request for the lock. One of them may count as unreachable after a later command."""
         self.released: Table[bool] = Table(store, "released")
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step, and the service."""

@@ -14,11 +14,11 @@ from ..run.task import Call, Task
 def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     """`close` is the operation's last work under the lock, and returns the arguments of the host's command."""
     run = task.run
-    if run.scope.is_dry_run or run.cluster.facts_of(task.host.name).unreachable:
+    if run.scope.is_dry_run or not run.answered.get(task.host.name):
         return
     words: Sequence[str] = ()
     try:
-        words = close(task)
+        words = () if run.cluster.facts_of(task.host.name).unreachable else close(task)
     finally:
         _release_lock(task, words)
     has_failed_step = any(each.step is not None for each in run.failures.all().values())
@@ -31,7 +31,7 @@ def release_calls(run: Run) -> list[Call]:
     if run.scope.is_dry_run:
         return []
     facts, in_play = run.cluster.gathered.all(), set(run.scope.hosts)
-    calls = [Call("release", host) for host in facts if host not in in_play and not facts[host].unreachable]
+    calls = [Call("release", host) for host in facts if host not in in_play and run.answered.get(host)]
     released = run.released.all()
     may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
     witnesses = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import cached_property
 
-from ..cluster.cluster import Member
 from ..cluster.data_order import DataOrder, first_data_id
 from ..cluster.lost_majority import is_ensemble
 from ..cluster.membership import Membership, quorum_in
@@ -134,7 +133,7 @@ class Batch:
             leaving=self._leaving if self.group.voters else (),
             lost_leavers=self._lost_leavers(),
             departed=run.cluster.ownership.departed,
-            configured_quorum=self._configured_quorum(host),
+            planned_quorum=quorum_in(run.project.record(host, step.service, step.files)),
             present=self._present(reports),
             owner=run.cluster.ownership.owner,
             first_data_id=self._first_data_id(reports),
@@ -193,19 +192,6 @@ class Batch:
         stops = [each for each in planned if each.group == self.group.name and each.kind.shrinks]
         return [node for each in stops for node in each.nodes if self.run.plan.host(node) not in each.hosts]
 
-    def _configured_quorum(self, host: str) -> int:
-        run, step = self.run, self.step
-        if not self.group.is_registrar:
-            return 0
-        planned = [run.project.record(host, step.service, step.files)]
-        records = planned if step.starts_service else [each.record for each in self._present_members]
-        return max((quorum_in(each) for each in records if each), default=0)
-
-    @property
-    def _present_members(self) -> list[Member]:
-        hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
-        return self.run.cluster.members(self.group, hosts)
-
     def _first_data_id(self, reports: dict[str, Report]) -> str:
         """A member that has become unreachable still has the ID that it reported at first."""
         cluster, step, owner = self.run.cluster, self.step, self.run.cluster.ownership.owner
@@ -219,7 +205,8 @@ class Batch:
     def _present(self, reports: dict[str, Report]) -> Membership:
         if not self.group.voters:
             return Membership()
-        members = self._present_members
+        hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
+        members = self.run.cluster.members(self.group, hosts)
         waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
