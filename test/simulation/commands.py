@@ -696,14 +696,17 @@ class Shell:
         self.stop_service(service)
         yield Stage("stopped")
         identity = "" if self._is_set("fresh") else attempt.identity
-        is_started = self.restart_cleanly(service)
+        is_started, self.reached = self.restart_cleanly(service), ""
         reached = (yield from self.await_health(service, identity, is_urgent=True)) if is_started else None
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             is_new_voter = self._is_set("fresh") and self.files.peers and service.pid and service.process.is_listening
-            if is_new_voter and (yield from self.state(service)) in ("refused", "unknown"):
-                raise ExitError(3, "It keeps running, because it may be healthy.")
+            if is_new_voter and self.reached in ("refused", "unknown"):
+                raise ExitError(5, "It keeps running, because it may be healthy.")
+            was_refused = self.reached == "refused" and attempt.before in HEALTHY
             status = 1 if (yield from self.roll_back(service)) else 3
+            if was_refused and (yield from self.state(service)) == "refused":
+                raise ExitError(5, "It may be healthy.")
             if service.logs_corruption and (status == 3 or attempt.before not in HEALTHY):
                 raise ExitError(status, f"report {service.name} corrupt")
             raise ExitError(status, f"report {service.name} log journalctl -u {service.name} -n 200")
@@ -753,7 +756,7 @@ class Shell:
             yield wait
             if service.process is not process:
                 return None
-            now = yield from self.state(service)
+            now = self.reached = yield from self.state(service)
             has_identity = (
                 service.identity == identity if identity else service.identity or not self._is_set("identifies")
             )

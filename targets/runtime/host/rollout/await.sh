@@ -1,29 +1,29 @@
 # Waits for a service that has just started. If a function fails, $outcome has the reason.
 #: environment deadline expects identifies silent_deadline tries
-#: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
+#: reads deadline down_since identifies reached record release_field release_pages request silent_deadline tls_endpoint
 #: sets advice answer outcome reached
 
-# Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its state.
+# Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its last state.
 await() {
-  local first now polls=0 started=$SECONDS
+  local first polls=0 started=$SECONDS
   first=$(daemon_process)
   while :; do
     if [ $((polls += 1)) -le 40 ]; then sleep 0.1; else sleep 0.3; fi
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
-    if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi
-    if is_healthy "$now"; then
-      if { has_health_check || stays_up "$first"; } && has_identity "$1"; then reached=$now && return; fi
+    if has_health_check && has_no_listener; then reached=unknown; else reached=$(state); fi
+    if is_healthy "$reached"; then
+      if { has_health_check || stays_up "$first"; } && has_identity "$1"; then return; fi
     elif [ "${expects-}" = runs ] && stays_up "$first"; then
-      reached=$now && return
+      return
     fi
-    if is_overdue "$now"; then
-      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$now") Waiting longer would have put its tasks at risk."
+    if is_overdue "$reached"; then
+      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$reached") Waiting longer would have put its tasks at risk."
       return 1
     fi
     [ $((SECONDS - started)) -lt "${tries:-300}" ] || break
   done
-  outcome="After ${tries:-300} s, $(describe "$now")"
+  outcome="After ${tries:-300} s, $(describe "$reached")"
   return 1
 }
 

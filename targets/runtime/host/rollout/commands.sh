@@ -75,6 +75,7 @@
 #   2   the change was refused, and nothing was changed
 #   3   the service is healthy neither with its new files nor with its previous ones
 #   4   the new files could not be put in place
+#   5   its health is unknown, which is no evidence against the change
 #
 # A restore replaces a ZooKeeper server's data (restore.sh). BACKUP is the SHA-256 of the archive's member SHA256SUMS. Together with
 # EPOCH, it identifies the restore. Each command leads to a phase, and does nothing if the host is in that phase or a later one:

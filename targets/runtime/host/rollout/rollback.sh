@@ -1,6 +1,6 @@
 # Restores the previous files of a service.
 #: environment fresh
-#: reads advice before directories former fresh outcome peers problem records resumed retired service since stopped who work
+#: reads advice before directories former fresh outcome peers problem reached records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
 advice=""
@@ -12,11 +12,15 @@ fail_and_roll_back() {
   echo "$service is not healthy with its new files. $outcome"
   print_logged "$since"
   # The others may need its vote by now, and a rollback would also discard the writes that it has acknowledged.
-  if [ "${fresh-}" = True ] && [ -n "${peers-}" ] && is_running && is_port_taken && [[ $(state) =~ refused|unknown ]]; then
+  if [ "${fresh-}" = True ] && [ -n "${peers-}" ] && [[ ${reached-} =~ refused|unknown ]] && is_running && is_port_taken; then
     echo "It keeps running, because it may be healthy."
-    exit 3
+    exit 5
   fi
   roll_back || status=3
+  if [ "${reached-}" = refused ] && is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
+    echo "It may be healthy, because it rejects the health check with its previous files too."
+    exit 5
+  fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
   if { [ $status = 3 ] || ! is_healthy "$before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
   elif [ -n "$advice" ]; then echo "$advice"
