@@ -776,6 +776,20 @@ export const regressions: readonly Regression[] = [
       "first rollout: three servers / plan / leader 10 / s3 rejects-probes after the probe on s1 in the start of zookeeper / s2 dies after the probe on s3 in the start of zookeeper in the reaction / check",
     ],
   },
+  // A join had begun when another server needed a resync, and the advice for each was to do the other first.
+  {
+    fix: "join_before_resync",
+    scenarios: [
+      "firewall, servers: 3 stay, 2 join, 0 leave / plan with apply / leader 10 / j2 rejects-probes before the restart of zookeeper on s2 / s1 has-foreign-data before the probe on j2 in the start of zookeeper in the reaction / recompile",
+    ],
+  },
+  // A host reported a service as broken, although it only rejected the health check.
+  {
+    scenarios: [
+      "agents: 20 change, 1 leaves / plan / leader 2 / a12 rejects-probes before the probe on a13 in the restart of mesos-slave / repeat",
+      "first rollout: an observer / plan / leader 9 / s2 rejects-probes after the intend on s1 / repeat",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -134,6 +134,7 @@ FIXES: dict[str, Disable] = {
     "unjoined_data": _edited(gate.members_share_one_history, 'report.status == "starting"'),
     "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
     "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins"),
+    "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

@@ -300,14 +300,14 @@ def _advice_for_different_data(turn: Turn) -> str:
 
 
 def _awaiting_sources(turn: Turn) -> list[str]:
-    """The members that have missed a restore, and whose resync needs the hosts of this turn."""
+    """The members with wrong data whose resync has to wait for the hosts of this turn."""
     late = [host for host in turn.order.late if host not in turn.hosts or turn.report(host).status == "starting"]
     if turn.step.kind.resumes:
         # The stopped members have a later epoch, so the old data can't prevail.
         return late
     if turn.step.kind.grows and all(map(turn.step.is_fresh, turn.hosts)):
         # An empty member gets a whole snapshot, never the old logs of a server that has caught up.
-        return [host for host in late if host in turn.all_copies.caught_up]
+        return [host for host in late if host in turn.all_copies.caught_up] + [*turn.step.resync_follows]
     return []
 
 

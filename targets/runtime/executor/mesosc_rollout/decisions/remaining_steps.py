@@ -222,7 +222,7 @@ class Survey:
             resync = tuple(host for host in self._to_resync(group) if host in step.hosts)
             return _with_resync_text(replace(step, resync=resync))
         if not step.kind.restarts_in_place:
-            return step
+            return self._before_resync(step, group) if step.joins else step
         restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
         step = replace(step, resync=tuple(host for host in self._to_resync(group) if host not in restarted))
         if self._is_full_restart(steps[index], steps):
@@ -232,6 +232,14 @@ class Survey:
             risk = f"possibly a few seconds of downtime: an interrupted change gave {listed(hosts)} other voters"
             step = replace(step, text=f"{step.text} ({risk})", may_end_quorum=True)
         return _with_resync_text(step)
+
+    def _before_resync(self, step: Step, group: Group) -> Step:
+        """A join that has begun can't be postponed, so a quorum of the other members has to be enough for it."""
+        damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
+        intact = tuple(host for host in step.needs_of if host not in damaged)
+        if not damaged or (count := min(step.needs_count, len(intact))) < group.quorum:
+            return step
+        return replace(step, needs_of=intact, needs_count=count, resync_follows=tuple(sorted(damaged)))
 
     def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
         """As the leader, such a server would lose its quorum when another one restarts."""

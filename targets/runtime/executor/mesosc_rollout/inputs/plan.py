@@ -27,6 +27,7 @@ class Step(PlannedStep):
     unreachable: tuple[str, ...] = ()
     resync: tuple[str, ...] = ()
     """The hosts whose data is moved aside at the operator's request."""
+    resync_follows: tuple[str, ...] = ()
     returning: tuple[str, ...] = ()
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""
