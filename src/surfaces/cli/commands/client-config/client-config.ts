@@ -1,7 +1,7 @@
 // `mesosc client-config`: prints the settings that Kafka, Solr and other clients need to connect to an ensemble.
-import { scraper } from "../../../../compiler/link/clients/clients.ts";
 import { statSync } from "node:fs";
 import { posix, resolve } from "node:path";
+import { scraper } from "../../../../compiler/link/clients/clients.ts";
 import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";

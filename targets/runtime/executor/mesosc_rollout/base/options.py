@@ -19,6 +19,8 @@ class Variable(NamedTuple):
     kind: Literal["names", "flag", "count", "commands", "internal"]
     question: str = ""
     """For a refusal that offers the variable. `{}` is the value."""
+    default: int = 0
+    unit: str = "seconds"
 
 
 VARIABLES = {
@@ -27,8 +29,8 @@ VARIABLES = {
     "confirm": Variable("internal"),
     "confirm_restore": Variable("internal"),
     "down": Variable("names", "Continue without {}, which must be powered off or disconnected?"),
-    "drain_batch": Variable("count"),
-    "drain_timeout": Variable("count"),
+    "drain_batch": Variable("count", unit="agents"),
+    "drain_timeout": Variable("count", default=600),
     "full_restart": Variable("names", "Restart all members of {} at once, with downtime?"),
     "gone": Variable("names", "Are these hosts permanently gone, with their data: {}?"),
     "ignore_lost_tasks": Variable("flag", "Drain the other agents, even if their tasks aren't replaced?"),
@@ -38,17 +40,17 @@ VARIABLES = {
     "keep_drift": Variable("flag", "Overwrite these manual edits?"),
     "pause": Variable("count"),
     "playbook": Variable("internal"),
-    "reboot_timeout": Variable("count"),
+    "reboot_timeout": Variable("count", default=600),
     "replace_secrets": Variable("flag", "Replace the hosts' secrets with yours?"),
     "restart": Variable("names"),
     "restore_again": Variable("count", "Restore the backup again, and lose the writes since the last restore?"),
     "resync": Variable("names", "Copy the data to {} from the other members?"),
     "revert": Variable("flag", "Revert that change?"),
-    "run_timeout": Variable("count"),
+    "run_timeout": Variable("count", default=3600),
     "skip_backup": Variable("names", "Continue without a backup ({})?"),
     "start_empty": Variable("names"),
     "step": Variable("internal"),
-    "tries": Variable("count"),
+    "tries": Variable("count", default=300),
     "unchecked": Variable("names", "Change {} without health checks?"),
     "unlock": Variable("flag", "Take over the lock?"),
     "unsafe": Variable("flag", "Continue anyway, at the risk of downtime, lost tasks or lost data?"),
@@ -86,33 +88,13 @@ class Options:
     def flag(self, name: str) -> bool:
         return self._read(name, False, _flag, "true or false")
 
+    def count(self, name: str) -> int:
+        return self._read(name, VARIABLES[name].default, _count, f"a number of {VARIABLES[name].unit}")
+
     @property
     def timeout(self) -> int:
         """How many seconds a service has to become healthy."""
-        return self._read("tries", 300, _count, "a number of seconds")
-
-    @property
-    def drain_timeout(self) -> int:
-        """How many seconds the tasks of a drained agent have to exit."""
-        return self._read("drain_timeout", 600, _count, "a number of seconds")
-
-    @property
-    def drain_batch(self) -> int:
-        """How many agents are drained at the same time; 0 if that depends on the size of their group."""
-        return self._read("drain_batch", 0, _count, "a number of agents")
-
-    @property
-    def reboot_timeout(self) -> int:
-        return self._read("reboot_timeout", 600, _count, "a number of seconds")
-
-    @property
-    def run_timeout(self) -> int:
-        """For the command of `mesosc restart --run`."""
-        return self._read("run_timeout", 3600, _count, "a number of seconds")
-
-    @property
-    def pause(self) -> int:
-        return self._read("pause", 0, _count, "a number of seconds")
+        return self.count("tries")
 
     def install_command(self, service: str) -> str:
         nothing: dict[str, str] = {}

@@ -28,6 +28,7 @@ class Step(PlannedStep):
     resync: tuple[str, ...] = ()
     """The hosts whose data is moved aside at the operator's request."""
     resync_follows: tuple[str, ...] = ()
+    """The members that a later step resyncs, and that this join does without."""
     returning: tuple[str, ...] = ()
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""

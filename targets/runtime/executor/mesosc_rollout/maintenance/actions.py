@@ -29,7 +29,7 @@ def pass_gates(task: Task) -> None:
 def retire_agents(task: Task) -> Result:
     """Each returns with a new ID, which the masters haven't deactivated."""
     for batch in [each for each in _batches(task) if each.step.drains]:
-        permit, seconds = _permit(task, [batch]), STOP_SECONDS + task.run.options.drain_timeout
+        permit, seconds = _permit(task, [batch]), STOP_SECONDS + task.run.options.count("drain_timeout")
         variables = retirement(task, batch, permit)
         _disrupt(task, permit, Command(ANY_SERVICE, ("retire_agent", batch.step.service), variables, seconds))
     return {"changed": True, "msg": ["has no tasks left"]}
@@ -37,7 +37,7 @@ def retire_agents(task: Task) -> Result:
 
 def run_command(task: Task) -> Result:
     run, host = task.run, task.host
-    permit, began, timeout = _permit(task, _batches(task)), run.controller.now(), run.options.run_timeout
+    permit, began, timeout = _permit(task, _batches(task)), run.controller.now(), run.options.count("run_timeout")
     variables, line = restart_progress.variables(run), run.maintenance["run"].encode()
     try:
         _disrupt(task, permit, Command(ANY_SERVICE, ("run_command",), variables, timeout, line))
@@ -60,7 +60,7 @@ def run_command(task: Task) -> Result:
 
 def reboot_host(task: Task) -> Result:
     run, host, batches = task.run, task.host, _batches(task)
-    permit, began, timeout = _permit(task, batches), run.controller.now(), run.options.reboot_timeout
+    permit, began, timeout = _permit(task, batches), run.controller.now(), run.options.count("reboot_timeout")
     services = [each.step.service for each in reversed(batches)]
     mark, boot = restart_progress.current(run).mark(run.cluster.facts_of(host.name)), permit.expires[0]
     if mark.phase == "rebooting" and mark.boot != boot:
@@ -95,7 +95,7 @@ def start_with(command: str, task: Task) -> Result:
 def stop_service(task: Task) -> Result:
     run, own = task.run, history.standing(task.run).own
     stop = f"{datetime.fromtimestamp(own.time, timezone.utc):%Y-%m-%dT%H:%M:%SZ} {own.by} {run.maintenance['reason']}"
-    words, seconds = ("stop_service", run.step(task.step).service), STOP_SECONDS + run.options.drain_timeout
+    words, seconds = ("stop_service", run.step(task.step).service), STOP_SECONDS + run.options.count("drain_timeout")
     return _act(task, Command(ANY_SERVICE, words, {"stopped_by": stop.strip()}, seconds))
 
 
@@ -109,7 +109,7 @@ def note_done(task: Task) -> None:
     run = task.run
     service = "" if run.maintenance["run"] or run.maintenance["reboots"] else run.step(task.step).service
     _checked(task, task.host.call("", "note_progress", "done", variables=restart_progress.variables(run, service)))
-    run.controller.sleep(run.options.pause)
+    run.controller.sleep(run.options.count("pause"))
 
 
 def _batches(task: Task) -> list[Batch]:

@@ -101,7 +101,7 @@ class _Turn:
         if not request["reboots"]:
             self._act_on_services("restart_service", Batch.gate_calls)
             return
-        text = f"wait up to {run.options.reboot_timeout} s for the reboot of"
+        text = f"wait up to {run.options.count('reboot_timeout')} s for the reboot of"
         self._act("reboot_host", text, () if has_rebooted else self.hosts, self._probe_all)
         self._act_on_services("await_service", lambda _: [])
 

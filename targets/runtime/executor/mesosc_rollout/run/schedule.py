@@ -60,7 +60,7 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
         return [len(together), 1]
     group = run.plan.group(step.group)
     if step.drains:
-        return [1, run.options.drain_batch or min(MAX_DRAINS, max(1, len(group.members) // 10))]
+        return [1, run.options.count("drain_batch") or min(MAX_DRAINS, max(1, len(group.members) // 10))]
     if not group.is_batched:
         return [1]
     # If the canary fails, the others are left alone.

@@ -104,6 +104,8 @@ def _check_variables(run: Run) -> None:
                 f"[[variable {variable}]] is {', '.join(given)}, but in this cluster it applies to {choices}."
             )
     # These raise for a value of the wrong type.
-    _ = run.options.timeout, run.options.pause, run.options.flag("unsafe"), run.options.flag("replace_secrets")
-    _ = run.options.drain_timeout, run.options.drain_batch, run.options.names("ignore_preflight")
-    _ = run.options.flag("ignore_lost_tasks"), run.options.reboot_timeout, run.options.run_timeout
+    run.options.names("ignore_preflight")
+    for name in ("tries", "pause", "drain_timeout", "drain_batch", "reboot_timeout", "run_timeout"):
+        run.options.count(name)
+    for name in ("unsafe", "replace_secrets", "ignore_lost_tasks"):
+        run.options.flag(name)

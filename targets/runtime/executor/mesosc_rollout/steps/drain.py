@@ -86,7 +86,7 @@ REFUSALS = {
 
 def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
     """Returns the hosts whose agents the masters report as drained."""
-    run, timeout = task.run, task.run.options.drain_timeout
+    run, timeout = task.run, task.run.options.count("drain_timeout")
     remaining, shown, last_busy = "", 0.0, 0.0
     for elapsed in run.polls(timeout):
         roster = list_agents(task, task.step, "The drain continues. [[Again]].", "frameworks")

@@ -85,7 +85,7 @@ def act(task: Task) -> Result:
         run.warnings.put(f"On {host}, {warning}", f"{host} {task.step} {number}")
     outcome = done.report.describe(host) if done.report else f"{host} {WITHOUT_REPORT.get(step.kind.task, 'is done')}"
     if step.starts_service and step.wait == "each" and not step.kind.undoes:
-        run.controller.sleep(run.options.pause)
+        run.controller.sleep(run.options.count("pause"))
     was_needless = step.kind.task == "step_down" and not done.report
     return {"changed": True, "msg": [outcome if was_needless else f"{outcome} after {done.time - began:.1f} s", *lines]}
 
@@ -160,7 +160,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     words = ("revert",) if is_rollback else ("change", owner)
     # A service that fails is rolled back, and gets the same time again.
     seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
-    seconds += run.options.drain_timeout if step.drains else 0
+    seconds += run.options.count("drain_timeout") if step.drains else 0
     began = run.controller.now()
     command = Command(host.script(step.service, step.files), words, variables, seconds)
     reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if run.saves_log(step, host.name) else command)
@@ -262,7 +262,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     services = (step.service,) if step.service else step.leftovers[host.name]
     # Leftover services can be agents too. The host determines that from its stored facts.
     variables = retirement(task, batch, permit) if step.drains or not step.service else {}
-    seconds = STOP_SECONDS + (run.options.drain_timeout if variables else 0)
+    seconds = STOP_SECONDS + (run.options.count("drain_timeout") if variables else 0)
     variables["last_quorum"] = removals.last_quorum(run, step, host.name, is_stray=permit.is_stray)
     if batch.group.voters:
         variables["probed"] = permit.status
@@ -288,7 +288,7 @@ def retirement(task: Task, batch: Batch, permit: gate.Permit) -> dict[str, str]:
         warning = f"{batch.step.service} on {host} wasn't running, so it couldn't end its tasks. Check for leftover processes."
         run.warnings.put(warning, host)
     return {
-        "drain_seconds": str(run.options.drain_timeout),
+        "drain_seconds": str(run.options.count("drain_timeout")),
         "drained": str(bool(drain.drained(run).get(host))),
         **batch.identity_variables(host),
     }
