@@ -206,6 +206,7 @@ class Deployment(Apply):
             self._review(count)
             # The command only handles Ctrl-C while it has the lock. Before that, the signal ends it without a summary.
             if self.is_interrupted():
+                self.status = None
                 self.kill()
                 self.check_killed()
             self.backups = self.events[-1].get("backups", self.backups)

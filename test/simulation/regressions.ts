@@ -790,6 +790,12 @@ export const regressions: readonly Regression[] = [
       "first rollout: an observer / plan / leader 9 / s2 rejects-probes after the intend on s1 / repeat",
     ],
   },
+  // The model of `apply` kept the state file of a review that Ctrl-C had ended.
+  {
+    scenarios: [
+      "imported, a setting: 2 stay, 1 join, 1 leave / plan with apply / leader 13 / j1 rival-unlocks-all-but before the 2nd probe on l1 in the stop of zookeeper / operator-interrupts after the gather on s2 in the review in the reaction / stale-checkout",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [
