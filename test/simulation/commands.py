@@ -702,7 +702,7 @@ class Shell:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             is_new_voter = self._is_set("fresh") and self.files.peers and service.pid and service.process.is_listening
             if is_new_voter and self.reached in ("refused", "unknown"):
-                raise ExitError(5, "It keeps running, because it may be healthy.")
+                raise ExitError(5, "It keeps running, because it may already vote.")
             was_refused = self.reached == "refused" and attempt.before in HEALTHY
             status = 1 if (yield from self.roll_back(service)) else 3
             if was_refused and (yield from self.state(service)) == "refused":

@@ -7,18 +7,18 @@ advice=""
 
 # Rolls back a service that isn't healthy with its new files, and exits.
 fail_and_roll_back() {
-  local status=1
+  local status=1 result=0
   has_taken_over
   echo "$service is not healthy with its new files. $outcome"
   print_logged "$since"
   # The others may need its vote by now, and a rollback would also discard the writes that it has acknowledged.
   if [ "${fresh-}" = True ] && [ -n "${peers-}" ] && [[ ${reached-} =~ refused|unknown ]] && is_running && is_port_taken; then
-    echo "It keeps running, because it may be healthy."
+    echo "It keeps running, because it may already vote."
     exit 5
   fi
-  roll_back || status=3
-  if [ "${reached-}" = refused ] && is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
-    echo "It may be healthy, because it rejects the health check with its previous files too."
+  roll_back || result=$? status=3
+  if [ $result = 1 ] && [ "${reached-}" = refused ] && is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
+    echo "It rejects the health check with its previous files too, so the change may not be at fault."
     exit 5
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
@@ -44,7 +44,7 @@ revert() {
   report current_state
 }
 
-# Fails unless the service is as it was before the change.
+# Returns 2 if the previous files can't be put back, and 1 if the service isn't as healthy with them as before.
 roll_back() {
   local problem other result=0 deadline=0 silent_deadline=0
   stop_now
@@ -52,7 +52,7 @@ roll_back() {
   if ! problem=$(restore_files 2>&1); then
     restart
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
-    return 1
+    return 2
   fi
   has_predecessor || ! changes_user || as_deployed chown_data
   [ "$before" = paused ] || enable_predecessor

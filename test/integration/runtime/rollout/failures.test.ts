@@ -4,6 +4,24 @@ import { isFull } from "../../../helpers/fuzz.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { printedBy } from "./host-scripts.ts";
 
+/** Replaces the stub with a service that answers every request with 401. */
+const rejectingService = `cat >/server.py <<'END'
+import http.server, os
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_GET(self): self.send_error(401)
+server = http.server.HTTPServer(("127.0.0.1", 5050), Handler)
+if pid := os.fork(): open("/pid", "w").write(str(pid))
+else: server.serve_forever()
+END
+cat >/usr/local/sbin/service <<'END'
+#!/bin/sh
+case $2 in
+  start) /usr/bin/python3 /server.py >/dev/null 2>&1 ;;
+  stop) [ ! -e /pid ] || { kill "$(cat /pid)"; rm /pid; /bin/sleep 0.5; } ;;
+  status) [ -e /pid ] ;;
+esac
+END`;
+
 /**
  * A service gets new files, and its data moves to another directory. The host has drifted: a file was edited, and an
  * option added. `reset` restores the state before the change, and `see` prints the relevant state.
@@ -137,6 +155,15 @@ Rolled back; the service is stopped, as before.
 3
 a is not healthy with its new files. It exited after 0 s.
 Rolled back, but the service is not healthy with its previous files either. It exited after 0 s.`);
+  });
+
+  test.skipIf(lacks("python3"))("doesn't call a service broken that only rejects the health check", async () => {
+    const steps = `${rejectingService}
+export port=5050 request=/ works=ok
+unchecked=a roll a port; probed=working roll a quorum; echo $?; tail -n 1 /changed; now; service a stop`;
+    expect(await printedBy(steps)).toBe(`5
+It rejects the health check with its previous files too, so the change may not be at fault.
+./port`);
   });
 
   test("requires root", async () => {
