@@ -213,6 +213,12 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
     });
   });
 
+  test("a connection that a busy host doesn't even begin is unknown", () => {
+    const before = `${patience}\necho 'exec sleep 60' >/srv/slow; export BASH_ENV=/srv/slow`;
+    const outcome = "unknown the host is too busy to open a connection within 1 s";
+    expectOutcomes("", { "connect 127.0.0.1 2181 1": outcome }, { before });
+  });
+
   test("memory, cgroups and the operating system", () => {
     const setup = `rm -f /etc/os-release /usr/lib/os-release; echo 'CentOS release 6.10 (Final)' >/etc/redhat-release`;
     expectOutcomes(setup, {

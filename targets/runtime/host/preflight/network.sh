@@ -80,6 +80,7 @@ test_connect() {
   case $?:$output in
     0:*) outcome ok ;;
     124:connecting*) outcome silent "no response within $3 s" ;;
+    124:) outcome unknown "the host is too busy to open a connection within $3 s" ;;
     *"Connection refused"*) outcome refused ;;
     *"No route to host"* | *"is unreachable"* | *"not permitted"* | *"Permission denied"*) outcome unreachable "${output##*: }" ;;
     *) outcome unknown "can't open a connection: ${output##*: }" ;;
