@@ -40,8 +40,8 @@ export function playbookDriver(mesosc: string): Driver {
 }
 
 /** A script that logs in to the first hosts of a /24 network, as many at once as mesosc does. */
-export function sshTrue(network: string, count: number): string {
-  return `seq ${count} | xargs -P 100 -I N ssh -F ssh_config ${network}.N true`;
+export function sshTrue(network: string, count: number, parallel = 100): string {
+  return `seq ${count} | xargs -P ${parallel} -I N ssh -F ssh_config ${network}.N true`;
 }
 
 const sshConfig = (key: string): string => `User root

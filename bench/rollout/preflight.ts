@@ -15,6 +15,9 @@ export interface Times {
   readonly hosts: number;
 }
 
+/** With more hosts on a few cores, their connection tests time out. */
+const parallel = 20;
+
 const network = "10.84.0";
 
 const clusterFile = `cluster bench {
@@ -55,9 +58,9 @@ export async function measurePreflight(mesosc: string): Promise<{ preflight: Tim
   const rounds = [];
   while (rounds.length < roundCount) {
     rounds.push({
-      ssh: await measure(sshTrue(network, hostCount)),
+      ssh: await measure(sshTrue(network, hostCount, parallel)),
       preflight: await measure(
-        `"${process.execPath}" "${mesosc}" preflight prod.mesos --ssh-config ssh_config --deadline 600`,
+        `"${process.execPath}" "${mesosc}" preflight prod.mesos --ssh-config ssh_config --deadline 600 --parallel ${parallel}`,
       ),
     });
   }
