@@ -13,6 +13,7 @@ import { allTokens, Any, Comma, type Token, type TokenType } from "./tokens.ts";
 /** The parts that a rule has matched so far. The result of each token and subrule is added under its name in the rule. */
 export interface Match {
   readonly first: Token;
+  readonly parent: Match | undefined;
   /** The items of the rule's list. A rule has at most one list. */
   readonly items: unknown[];
   /** The kind of element that was last read in the list. */
@@ -99,7 +100,7 @@ export abstract class GrammarParser<M extends Match> extends EmbeddedActionsPars
         // Chevrotain first calls each rule without input, to record its structure. No hook runs in that phase.
         if (this.RECORDING_PHASE) return body();
         const parent = this.current;
-        const match: Match = { first: this.LA(1), items: [], previous: "nothing" };
+        const match: Match = { first: this.LA(1), parent, items: [], previous: "nothing" };
         this.current = match as M;
         try {
           return hooks.build(this.current, body());
