@@ -1,6 +1,6 @@
 # Waits for a service that has just started. If a function fails, $outcome has the reason.
 #: environment deadline expects identifies silent_deadline tries
-#: reads deadline down_since identifies reached record release_field release_pages request silent_deadline tls_endpoint
+#: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
 #: sets advice answer outcome reached
 
 # Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its last state.
