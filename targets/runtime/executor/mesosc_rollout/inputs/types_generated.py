@@ -147,7 +147,6 @@ class BackupMetadata(TypedDict):
     zxid: NotRequired[str]
     time: str
     reason: str
-    id: NotRequired[str]
     stale: NotRequired[bool]
     stopped: NotRequired[bool]
     loadable: NotRequired[Literal["no", "yes"]]
