@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..cluster.data_order import restored_data_id
 from ..decisions.bundles import BundleChange, bundle_changes
 from ..decisions.firewall import FirewallSurvey, is_firewall
@@ -56,13 +56,9 @@ class Restore:
         """Whether an earlier run has begun to bring back the previous data. Then this one does nothing else."""
         return bool(self.in_phases(*UNDO_PHASES))
 
-    def in_phases(self, *phases: str) -> dict[str, tuple[str, ...]]:
+    def in_phases(self, *phases: str) -> dict[str, list[str]]:
         """The services, by host."""
-        found: dict[str, tuple[str, ...]] = {}
-        for (host, service), phase in self.phases.items():
-            if phase in phases:
-                found[host] = (*found.get(host, ()), service)
-        return found
+        return by_key(member for member, phase in self.phases.items() if phase in phases)
 
     @property
     def again(self) -> str:

@@ -6,7 +6,7 @@ final: later runs finish the undo, and the hosts continue independently.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -98,7 +98,7 @@ def _is_complete(run: Run, restore: Restore, step: str) -> bool:
     return bool(restore.servers) and set(finished(run, step).names()) >= set(restore.servers)
 
 
-def _restored(restore: Restore) -> Mapping[str, tuple[str, ...]]:
+def _restored(restore: Restore) -> Mapping[str, Sequence[str]]:
     if restore.is_undoing:
         return restore.in_phases("withdrawn", "reverting", "reverted")
     return {host: (restore.plan.services[host],) for host in restore.servers}

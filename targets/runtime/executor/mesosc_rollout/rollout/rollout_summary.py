@@ -16,7 +16,7 @@ def describe(run: Run) -> Account:
         refusal = [*run.rollout.refusal, *backup_tasks.describe(run, is_refused=True)] if run.rollout.refusal else []
         return Account(
             [*(todo or [stopped.deferred(run) or "No changes."]), *clients.planned_lines(run), *refusal],
-            would_change=_has_changes(run),
+            would_change=review.has_steps(run),
         )
     lines = _failed(run) if run.has_failed else _paused(run) if run.has_work_left else _finished(run)
     return Account([*lines, *backup_tasks.describe(run)], repeated=_repeated(run))
@@ -27,11 +27,6 @@ def _repeated(run: Run) -> list[str]:
     plain = [index for index, step in enumerate(run.rollout.steps) if not step.drains and not step.installs]
     steps = [_taken(run, index) for index in plain if run.done(index).names()]
     return [*boot.describe_done(run), *around(steps, run.finished_bundles(), describe_done)]
-
-
-def _has_changes(run: Run) -> bool:
-    others = run.rollout.bundles or boot.entries(run) or software_tasks.entries(run)
-    return any(step.hosts for step in run.rollout.steps) or bool(others)
 
 
 def _failed(run: Run) -> list[str]:
@@ -61,10 +56,8 @@ def _finished(run: Run) -> list[str]:
 def _pause_reason(run: Run, pending: list[int]) -> str:
     if run.interrupted.get():
         return "To resume, [[again]]."
-    if not pending and (request := clients.awaited(run)):
-        return request
     if not pending:
-        return "[[selection]] left out some node-level files. [[Again]] for the whole cluster."
+        return clients.awaited(run) or "[[selection]] left out some node-level files. [[Again]] for the whole cluster."
     return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
 
 

@@ -190,9 +190,8 @@ class Host:
             command = Command(self.script(subject), ("drift",), self._common(), COMMAND_SECONDS, has_secret_output=True)
             lines = self.connection.run(command).lines
             if "end" not in lines:
-                return replace(
-                    facts, problem=f"The drifted files of {subject} on {self.name} can't be read. [[Again]]."
-                )
+                problem = f"The drifted files of {subject} on {self.name} can't be read. [[Again]]."
+                return replace(facts, problem=problem)
             drift += parse_drift(subject, lines, record.options)
         return replace(facts, drift=tuple(drift)) if drift else facts
 
