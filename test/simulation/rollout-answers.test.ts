@@ -769,6 +769,14 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, { hosts: { z2: { disabled: ["zookeeper"] } } }],
     { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },
   ],
+  "--tags ignores the findings of another service, also if the selected one has no step": [
+    [threeMasters, { source: `${changed}masters on z*`, tags: ["mesos-master"], hosts: { z2: broken } }],
+    { ...unchanged, ...saying("The rollout has paused") },
+  ],
+  "--tags with all checks the health of every service": [
+    [threeMasters, { tags: ["all", "mesos-master"], hosts: { z2: { rejects_probes: true } } }],
+    { status: 2, ...saying("zookeeper: z2 rejects") },
+  ],
   "the tag of an importing playbook selects all services": [
     [{ source: managed() }, { tags: ["site"], hosts: { z2: { disabled: ["zookeeper"] } } }],
     { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },

@@ -137,13 +137,11 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
 def _require_handovers_possible(run: Run) -> None:
     """Ignores what --limit or --tags excludes, so that the operator can clear one host at a time, or repair another service."""
     left_out = set(run.plan.nodes) - set(run.scope.hosts)
-    services = {group.service for group in run.plan.groups} | {step.service for step in run.plan.steps}
-    tags = services & set(run.scope.tags)
     obstacles = [
         f"{host}: {text}"
         for host, facts in run.cluster.facts.items()
         for service, text in facts.obstacles
-        if host not in left_out and (not tags or service in tags)
+        if host not in left_out and not run.skips(service)
     ]
     if obstacles:
         raise RolloutError("\n".join(obstacles[:5]))

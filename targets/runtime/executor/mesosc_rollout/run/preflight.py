@@ -9,7 +9,7 @@ from typing import Literal
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.firewall import is_firewall
 from ..facts.findings import Finding, Results, skewed_clocks
 from ..inputs.plan import Step
@@ -60,9 +60,8 @@ class Preflight:
     @cached_property
     def _steps(self) -> dict[int, Step]:
         """The steps that start a service, unless --tags excludes them."""
-        tags = {step.service for step in self.rollout.steps} & set(self.run.scope.tags)
         steps = enumerate(self.rollout.steps)
-        return {index: step for index, step in steps if step.starts_service and (step.service in tags or not tags)}
+        return {index: step for index, step in steps if step.starts_service and not self.run.skips(step.service)}
 
     @cached_property
     def _changes_firewall(self) -> bool:
@@ -213,7 +212,5 @@ def _explained(title: str, blockers: Found) -> list[str]:
 
 def _lines(found: Found, names: Callable[[Iterable[str]], str] = listed) -> list[str]:
     """Hosts with the same finding share a line."""
-    hosts: dict[str, dict[str, None]] = {}
-    for host, finding in found:
-        hosts.setdefault(f"{finding.problem}. Remedy: {finding.remedy}", {})[host] = None
-    return [f"{names(each)}: {text}" for text, each in hosts.items()]
+    hosts = by_key((f"{finding.problem}. Remedy: {finding.remedy}", host) for host, finding in found)
+    return [f"{names(dict.fromkeys(each))}: {text}" for text, each in hosts.items()]

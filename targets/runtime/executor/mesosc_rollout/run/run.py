@@ -201,12 +201,17 @@ class Run:
     def has_work_left(self) -> bool:
         return any(self.remaining(index) for index in range(len(self.rollout.steps))) or bool(self.remaining_bundles())
 
+    def skips(self, service: str) -> bool:
+        """Whether --tags selects only other services. Ignores the tags of a playbook that imports this one."""
+        tags, services = set(self.scope.tags), [each.service for each in (*self.plan.groups, *self.plan.steps)]
+        return tags.isdisjoint({"all", service}) and not tags.isdisjoint(services)
+
     def is_tagged(self, rollout: Rollout, *names: str) -> bool:
-        """Whether --tags selects one of these services or bundles. Ignores the tags of a playbook that imports this one."""
+        """Whether --tags selects one of these services or bundles."""
         tags, plan = set(self.scope.tags), self.plan
         if tags & {"all", *names}:
             return True
-        if tags & {*(group.service for group in plan.groups), *(step.service for step in plan.steps)}:
+        if all(map(self.skips, names)):
             return False
         bundles = {str(each.service["name"]) for host in plan.nodes for each in self.project.bundles(host).values()}
         return not tags & {*bundles, *(each.name for each in rollout.bundles)}

@@ -112,9 +112,9 @@ def pending_groups(run: Run) -> set[str]:
 
 def finished_groups(run: Run) -> list[Group]:
     """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
-    services, pending = {group.service for group in run.plan.groups}, pending_groups(run)
-    checked = ((services & set(run.scope.tags)) or services) - set(run.options.names("unchecked"))
-    return [group for group in run.plan.groups if group.name not in pending and group.service in checked]
+    pending, unchecked = pending_groups(run), run.options.names("unchecked")
+    selected = [group for group in run.plan.groups if not run.skips(group.service)]
+    return [group for group in selected if group.name not in pending and group.service not in unchecked]
 
 
 def undrained_agents(run: Run, host: str) -> list[str]:
