@@ -73,6 +73,21 @@ class ResyncWithoutSources(unittest.TestCase):
             self.assertIn("on s2 can't be checked", refusal_of_two_resyncs(data))
 
 
+def refusal_of_full_restart(imported: list[str]) -> str | None:
+    reports = {"s1": Report("starting", data="present"), "s2": CURRENT, "s3": CURRENT}
+    step, group = Step("restart", wait="together"), Group("main", voters=tuple(reports))
+    turn = turn_with(owner="c", step=step, group=group, hosts=group.voters, reports=reports, imported=imported)
+    return gate.members_share_one_history(turn)
+
+
+class WaitingServerWithoutId(unittest.TestCase):
+    def test_needs_a_resync_if_mesosc_has_deployed_it(self) -> None:
+        self.assertIn("lacks their ID", refusal_of_full_restart([]))
+
+    def test_is_restarted_if_its_adoption_is_pending(self) -> None:
+        self.assertIsNone(refusal_of_full_restart(["s1"]))
+
+
 def skips_rotation(deployed: dict[str, str]) -> bool:
     batch = Mock(group=Group("main"))
     batch.run.cluster.members.return_value = [Mock(record=Record({}, deployed), planned=Record({}, {"ca": "new"}))]

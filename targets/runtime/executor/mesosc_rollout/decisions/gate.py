@@ -72,6 +72,7 @@ class Turn:
     lost_leavers: Sequence[str]
     """The nodes that the plan removes in this or a later step, but whose hosts are down or were wiped."""
     departed: Sequence[str]
+    imported: Sequence[str]
     planned_quorum: int
     """For masters: the setting in the files of this step."""
     present: Membership
@@ -270,7 +271,8 @@ def members_share_one_history(turn: Turn) -> str | None:
             continue
         if report.status == "sole" and ids:
             return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
-        if report.status == "starting" and host in turn.hosts and turn.step.wait == "together" and turn.healthy([*ids]):
+        may_be_elected = report.status == "starting" and host in turn.hosts and turn.step.wait == "together"
+        if may_be_elected and host not in turn.imported and turn.healthy([*ids]):
             return (
                 f"{service} on {host} hasn't joined the others, and its data lacks their ID. It could win the next election, "
                 f"and replace their data. To copy theirs instead, add {offer('resync', host)}"

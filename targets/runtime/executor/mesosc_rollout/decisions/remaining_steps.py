@@ -237,14 +237,15 @@ class Survey:
         """A join that has begun can't be postponed, so a quorum of the other members has to be enough for it."""
         damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
         intact = tuple(host for host in step.needs_of if host not in damaged)
-        if not damaged or (count := min(step.needs_count, len(intact))) < group.quorum:
+        has_begun = any(each.pending for each in self.cluster.members(group, step.hosts))
+        if not has_begun or not damaged or (count := min(step.needs_count, len(intact))) < group.quorum:
             return step
         return replace(step, needs_of=intact, needs_count=count, resync_follows=tuple(sorted(damaged)))
 
     def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
         """As the leader, such a server would lose its quorum when another one restarts."""
         voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
-        return [each.host for each in voters if each.may_lack_spare_vote]
+        return [each.host for each in voters if each.may_lack_spare_vote and each.report.status != "working"]
 
     def _leftovers(self, steps: Sequence[Step]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""

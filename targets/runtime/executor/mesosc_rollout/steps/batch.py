@@ -116,6 +116,7 @@ class Batch:
         probes = [*(run.probes(self.index).get() or ()), *([Probe(self.turn, host, own)] if own else [])]
         order, done = run.scope.hosts, set(run.done(self.index).names())
         reports = {probe.host: probe.report for probe in probes if probe.turn == self.turn}
+        voters = run.cluster.members(self.group, self.group.voters)
         return Turn(
             step=step,
             group=self.group,
@@ -133,7 +134,8 @@ class Batch:
             leaving=self._leaving if self.group.voters else (),
             lost_leavers=self._lost_leavers(),
             departed=run.cluster.ownership.departed,
-            planned_quorum=quorum_in(run.project.record(host, step.service, step.files)),
+            imported=[each.host for each in voters if each.presence == "imported"],
+            planned_quorum=quorum_in(run.project.record(host, step.service, step.files)) if voters else 0,
             present=self._present(reports),
             owner=run.cluster.ownership.owner,
             first_data_id=self._first_data_id(reports),
