@@ -4,7 +4,7 @@ import { loadVariables } from "../../compiler/generate/load-check.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
-import { applies } from "../../compiler/model/conditions.ts";
+import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import { ownPeerHost } from "../../compiler/model/network/listen-addresses.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
@@ -52,13 +52,13 @@ export function factsOf(own: InstalledService, all: readonly InstalledService[])
  */
 function dataFacts(member: Member): Facts {
   const { rollout, stateDirectories } = member.role.target;
+  const used = rollout.drained === true ? [] : stateDirectoriesOf(member);
   const paths: string[] = [];
   const contents: string[] = [];
-  for (const option of rollout.drained === true ? [] : stateDirectories) {
-    const facts = rollout.data?.[option];
-    if (facts !== undefined && !applies(facts, member)) continue;
-    const { directory = ".", files = ["*"], unset: fallback = "" } = facts ?? {};
-    paths.push(effectiveText(member, option) ?? effectiveText(member, fallback) ?? "");
+  for (const option of used.length === 0 ? [] : stateDirectories) {
+    const { directory = ".", files = ["*"], unset: fallback = "" } = rollout.data?.[option] ?? {};
+    const text = effectiveText(member, option) ?? effectiveText(member, fallback);
+    paths.push(text !== undefined && used.some((each) => each.option === option) ? text : "unset");
     contents.push([directory, ...files].join(" "));
   }
   return { directories: paths.join("\n"), data: contents.join("\n") };

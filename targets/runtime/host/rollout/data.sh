@@ -1,7 +1,7 @@
 # Moves the data of a stopped service to the directories that its new files specify.
 #
 # `directories` has one line per directory setting. `data` has a matching line with the subdirectory that holds the data, and
-# patterns for its file names. Two settings can name the same directory.
+# patterns for its file names. Two settings can name the same directory, and an optional one can be `unset`.
 #: environment data_id
 #: reads began data directories records service user work
 #: sets found stamp
@@ -18,7 +18,9 @@ each_part() {
     parts=${parts#*"$line_end"} sources=${sources#*"$line_end"} targets=${targets#*"$line_end"}
     # Early versions of mesosc stored an empty line for a setting that isn't set. The first directory applies then.
     source=${source:-${2%%"$line_end"*}} target=${target:-${3%%"$line_end"*}}
-    [ -z "$part" ] || "$1" "$source/${part%% *}" "$target/${part%% *}" "${part#* }" || return
+    [[ -n $part && $source == /* && $target == /* ]] || continue
+    source=${source%/}/${part%% *} target=${target%/}/${part%% *}
+    "$1" "${source%/.}" "${target%/.}" "${part#* }" || return
   done
 }
 
@@ -56,7 +58,7 @@ move_aside() {
   local -a found
   find_data "$1" "$2"
   [ ${#found[@]} -gt 0 ] || return 0
-  mkdir -p "${1%/.}.$began" && mv --backup=numbered -t "${1%/.}.$began" "${found[@]}"
+  mkdir -p "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
 }
 
 # Removes a part after it was copied. Files that differ from the copy are kept.
@@ -77,18 +79,18 @@ remove_part() {
 # A new member must not start with the data of an earlier service. If a directory with this timestamp exists, an interrupted
 # run has already moved that data aside, and the service may have got other data since.
 empty_part() {
-  local aside=${2%/.}.$began
+  local aside=$2.$began
   [ -d "$2" ] || return 0
   if [ -e "$aside" ]; then discard_part "$@"; else mv -T "$2" "$aside"; fi && mkdir_like "$aside" "$2"
 }
 
 # The leftovers of a failed first start must not be mistaken for a member's data.
 discard_part() {
-  [ ! -d "$2" ] || rmdir "$2" 2>/dev/null || mv -T --backup=numbered "$2" "${2%/.}.$began-unused"
+  [ ! -d "$2" ] || rmdir "$2" 2>/dev/null || mv -T --backup=numbered "$2" "$2.$began-unused"
 }
 
 undo_empty_part() {
-  local aside=${2%/.}.$began
+  local aside=$2.$began
   [ ! -d "$aside" ] || { discard_part "$@" && mv -T "$aside" "$2"; }
 }
 
@@ -103,7 +105,7 @@ chown_data() {
 
 print_moved_aside() {
   local path
-  for path in "${2%/.}.$began"*; do
+  for path in "$2.$began"*; do
     [ ! -e "$path" ] || echo "The earlier data was moved to $path. Remove it if you don't need it."
   done
 }
@@ -177,8 +179,8 @@ has_entries() {
 # Adds a directory to `part_paths`, unless it is already listed.
 add_part() {
   local path
-  for path in "${part_paths[@]}"; do [ "$path" != "${1%/.}" ] || return 0; done
-  part_paths+=("${1%/.}")
+  for path in "${part_paths[@]}"; do [ "$path" != "$1" ] || return 0; done
+  part_paths+=("$1")
 }
 
 first_part() {
