@@ -700,18 +700,21 @@ class Shell:
         reached = (yield from self.await_health(service, identity, is_urgent=True)) if is_started else None
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
-            is_new_voter = self._is_set("fresh") and self.files.peers and service.pid and service.process.is_listening
-            if is_new_voter and self.reached in ("refused", "unknown"):
-                raise ExitError(5, "It keeps running, because it may already vote.")
-            was_refused = self.reached == "refused" and attempt.before in HEALTHY
+            is_unknown = self.may_serve(service, self.reached)
+            if is_unknown and self.variables.get("fresh") in ("True", "kept") and self.files.directories:
+                raise ExitError(5, "It keeps running.")
             status = 1 if (yield from self.roll_back(service)) else 3
-            if was_refused and (yield from self.state(service)) == "refused":
+            is_in_doubt = is_unknown and status == 3 and attempt.before in HEALTHY and service.attempt is None
+            if is_in_doubt and self.may_serve(service, (yield from self.state(service))):
                 raise ExitError(5, "It may be healthy.")
             if service.logs_corruption and (status == 3 or attempt.before not in HEALTHY):
                 raise ExitError(status, f"report {service.name} corrupt")
             raise ExitError(status, f"report {service.name} log journalctl -u {service.name} -n 200")
         yield Stage("started")
         self.finish(attempt, owner, reached)
+
+    def may_serve(self, service: Service, state: str) -> bool:
+        return state in ("refused", "unknown") and bool(service.pid) and service.process.is_listening
 
     def restart_cleanly(self, service: Service) -> bool:
         """Doesn't start the service while another process has its port."""

@@ -103,6 +103,13 @@ fills_backup_disk() { fill /backup; }
 firewall_is_flushed() { nft delete table inet mesosc-c; }
 shares_unit() { systemctl reload old; }
 
+drops_probes() {
+  nft 'table inet cut { chain input { type filter hook input priority 0; iif lo tcp dport 2181 drop; }; }'
+  touch /run/overloaded
+}
+
+accepts_probes() { nft delete table inet cut && rm /run/overloaded; }
+
 crashes() {
   kill -KILL "$(main_pid zookeeper)" && rm -f /run/overloaded
   until [ "$(systemctl show --value -p SubState zookeeper)" = auto-restart ]; do sleep 0.1; done

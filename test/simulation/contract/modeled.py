@@ -96,6 +96,8 @@ class ModeledHost:
             server.predecessor.respawns = False
         elif event == "firewall-is-flushed":
             host.drifted_bundles = [FIREWALL]
+        elif event in ("drops-probes", "accepts-probes"):
+            host.rejects_probes = event == "drops-probes"
         elif event == "rejects-bundles":
             host.rejects_bundles = True
         elif event not in ("loses-quorum", "gets-tarball"):

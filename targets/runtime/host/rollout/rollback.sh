@@ -1,24 +1,25 @@
 # Restores the previous files of a service.
 #: environment fresh
-#: reads advice before directories former fresh outcome peers problem reached records resumed retired service since stopped who work
+#: reads advice before data directories former fresh outcome problem reached records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
 advice=""
 
 # Rolls back a service that isn't healthy with its new files, and exits.
 fail_and_roll_back() {
-  local status=1 result=0
+  local status=1 result=0 verdict="is not healthy" is_unknown=false
   has_taken_over
-  echo "$service is not healthy with its new files. $outcome"
+  if may_serve "${reached-}"; then verdict="can't be checked" is_unknown=true; fi
+  echo "$service $verdict with its new files. $outcome"
   print_logged "$since"
-  # The others may need its vote by now, and a rollback would also discard the writes that it has acknowledged.
-  if [ "${fresh-}" = True ] && [ -n "${peers-}" ] && [[ ${reached-} =~ refused|unknown ]] && is_running && is_port_taken; then
-    echo "It keeps running, because it may already vote."
+  # The rollback of a new member stops it, and discards the writes that it has acknowledged.
+  if $is_unknown && [[ ${fresh-} =~ True|kept ]] && [ -n "$data" ]; then
+    echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi
   roll_back || result=$? status=3
-  if [ $result = 1 ] && [ "${reached-}" = refused ] && is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
-    echo "It rejects the health check with its previous files too, so the change may not be at fault."
+  if $is_unknown && [ $result = 1 ] && is_healthy "$before" && as_deployed may_serve "$(as_deployed state)"; then
+    echo "It can't be checked with its previous files either, so the change may not be at fault."
     exit 5
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
@@ -26,6 +27,11 @@ fail_and_roll_back() {
   elif [ -n "$advice" ]; then echo "$advice"
   fi
   exit $status
+}
+
+# Whether the service listens, although its state $1 says nothing about its health.
+may_serve() {
+  [[ $1 =~ refused|unknown ]] && is_running && is_port_taken
 }
 
 # Undoes a change that has succeeded on this host, because the step has failed elsewhere.

@@ -18,7 +18,7 @@ cat >/usr/local/sbin/service <<'END'
 case $2 in
   start) /usr/bin/python3 /server.py >/dev/null 2>&1 ;;
   stop) [ ! -e /pid ] || { kill "$(cat /pid)"; rm /pid; /bin/sleep 0.5; } ;;
-  status) [ -e /pid ] ;;
+  status) [ -e /pid ] || exit 3 ;;
 esac
 END`;
 
@@ -162,8 +162,29 @@ Rolled back, but the service is not healthy with its previous files either. It e
 export port=5050 request=/ works=ok
 unchecked=a roll a port; probed=working roll a quorum; echo $?; tail -n 1 /changed; now; service a stop`;
     expect(await printedBy(steps)).toBe(`5
-It rejects the health check with its previous files too, so the change may not be at fault.
+It can't be checked with its previous files either, so the change may not be at fault.
 ./port`);
+  });
+
+  test.skipIf(lacks("python3")).each(["True", "kept"])(
+    "keeps a new member of unknown health running (%s)",
+    async (fresh) => {
+      const steps = `${rejectingService}
+export port=5050 request=/ works=ok data='. *' directories=/srv/a
+mkdir -p /srv/a; fresh=${fresh} roll a port; echo $?; head -n 1 /changed | cut -d . -f 1; ls /pid; service a stop`;
+      expect(await printedBy(steps)).toBe("5\na can't be checked with its new files\n/pid");
+    },
+  );
+
+  test.each([
+    ["", "/srv/b"],
+    ["/srv/a", ""],
+    ["/srv/a\nunset", "/srv/a\n/srv/b"],
+    ["/srv/a/", "/srv/a"],
+  ])("moves nothing from the directories %j to %j", async (from, to) => {
+    const steps = `rm -rf /srv; mkdir -p /srv/a; touch /kept /srv/a/kept; data=$'. kept\\n. kept'
+directories='${from}' roll a port; directories='${to}' roll a quorum; echo $?; find /kept /srv -type f`;
+    expect(await printedBy(steps)).toBe("0\n/kept\n/srv/a/kept");
   });
 
   test("requires root", async () => {
