@@ -138,7 +138,7 @@ class Watch:
         if self.has_disrupted or flags.limit or flags.tags or self.found_unhealthy:
             return
         for step in self.run.store.get("survey", "value").steps:
-            for host in map(self.world.host, step.hosts if step.starts_service else ()):
+            for host in map(self.world.host, step.hosts if step.kind.starts else ()):
                 if step.service in host.lacks_software:
                     violate("late refusal", f"{session.label}, although {step.service} can't start on {host.name}")
 

@@ -182,7 +182,7 @@ def hosts_are_ready(turn: Turn) -> str | None:
         if report.status in ("unreachable", "busy"):
             return f"{report.describe(host)}."
         is_member = turn.step.drains or not turn.step.is_fresh(host)
-        is_rolling = turn.step.starts_service and is_member and not turn.step.is_full_restart
+        is_rolling = turn.step.kind.starts and is_member and not turn.step.is_full_restart
         if report.status == "refused" and is_rolling:
             return (
                 f"{service} on {report.describe(host)}, so its health is unknown. "
@@ -205,7 +205,7 @@ def previous_hosts_are_healthy(turn: Turn) -> str | None:
 def data_is_in_place(turn: Turn) -> str | None:
     """A member that had data and has none now is not a new member."""
     step = turn.step
-    for host in turn.hosts if step.starts_service or step.source else ():
+    for host in turn.hosts if step.kind.starts or step.source else ():
         report, subject = turn.report(host), f"{step.service} on {host}"
         if report.data == "unmounted":
             return f"{subject} keeps its data on {report.data_detail}, which is not mounted. Mount it."
@@ -277,7 +277,7 @@ def members_share_one_history(turn: Turn) -> str | None:
                 f"{service} on {host} hasn't joined the others, and its data lacks their ID. It could win the next election, "
                 f"and replace their data. To copy theirs instead, add {offer('resync', host)}"
             )
-        if report.status == "unknown" and host in turn.hosts and turn.step.starts_service and (positions or ids):
+        if report.status == "unknown" and host in turn.hosts and turn.step.kind.starts and (positions or ids):
             return (
                 f"{service} on {report.describe(host)}, and its data has no ID, so it is unknown whose data that is. "
                 "[[Again]]. If it is this cluster's data and the service hangs, stop the service first."
@@ -338,7 +338,7 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
         return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
     others = [host for host in turn.group.voters if host not in turn.batch and host not in turn.joining]
     absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
-    ends_downtime = step.wait == "together" or (step.starts_service and step.ends_healthy and step.needs_count == 0)
+    ends_downtime = step.wait == "together" or (step.kind.starts and step.ends_healthy and step.needs_count == 0)
     if absent and step.changes_membership and ends_downtime:
         problem = f"This step can't end without the vote of {listed(absent)}."
         return " ".join([problem, *_advice_for_members(turn, absent)])
@@ -352,7 +352,7 @@ def _missing_leavers(turn: Turn) -> str | None:
     leaving = [host for host in turn.leaving if host in turn.reports and host not in (*turn.hosts, *stops)]
     down = [host for host in leaving if turn.report(host).status in (*NOT_RUNNING, "restarting")]
     absent = [host for host in leaving if host in down or turn.report(host).status in ("unknown", "unreachable")]
-    quorum = turn.planned_quorum if turn.step.starts_service else turn.present.quorum
+    quorum = turn.planned_quorum if turn.step.kind.starts else turn.present.quorum
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
     is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= quorum)
@@ -433,7 +433,7 @@ def retained_server_can_vote(turn: Turn) -> str | None:
             f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
         )
         return f"{problem}, and this step needs its vote. Repair it, or [[recompile]] to continue with a full restart."
-    if report.is_leader and (step.kind.task == "extend" or (step.starts_service and not step.files)):
+    if report.is_leader and (step.kind.task == "extend" or (step.kind.starts and not step.files)):
         return f"{step.retained} has become the leader of {step.service}, so a restarted server couldn't rejoin. [[Again]]."
     return None
 
@@ -448,7 +448,7 @@ def downtime_will_end(turn: Turn) -> str | None:
         if refusal := rule(upcoming):
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
     if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
-        later = [*(step.hosts if step.starts_service else ()), *turn.upcoming]
+        later = [*(step.hosts if step.kind.starts else ()), *turn.upcoming]
         members = tuple(host for host in later if host not in turn.joining)
         if refusal := hosts_are_ready(replace(turn, step=replace(step, action="restart"), hosts=members)):
             return f"This step takes {step.service} down until its members have restarted. {refusal}"

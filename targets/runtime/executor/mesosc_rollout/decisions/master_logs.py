@@ -29,8 +29,8 @@ def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str
     """
     places = [index for index, step in enumerate(steps) if step.group == group.name]
     own = [steps[index] for index in places]
-    starts = [step for step in own if step.starts_service]
-    stops = [step for step in own if step.kind.shrinks and not step.starts_service]
+    starts = [step for step in own if step.kind.starts]
+    stops = [step for step in own if step.kind.shrinks and not step.kind.starts]
     is_first_rollout = not stops and all(step.kind.grows for step in starts)
     is_pending = any(step.changes_membership and step.hosts for step in own)
     is_down = all(each.status in NOT_RUNNING for each in reports.values()) and set(group.members) <= set(reports)

@@ -147,7 +147,7 @@ class Survey:
 
     def _require_interrupted_hosts(self, steps: Sequence[Step], group: Group) -> None:
         """After a reboot, a voter runs with the files of its interrupted change, which the planned steps may not fit."""
-        own = [step for step in steps if step.group == group.name and step.hosts and step.starts_service]
+        own = [step for step in steps if step.group == group.name and step.hosts and step.kind.starts]
         planned = {host for step in own for host in (*step.hosts, *step.nodes)}
         for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
             member = self.cluster.member(group, host)

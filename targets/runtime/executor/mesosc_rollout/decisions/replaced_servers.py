@@ -90,13 +90,13 @@ class Overlap:
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
         extended = record.with_service(options={**record.options, **self._final})
         lacks_new_voter = extended != record
-        has_restarts = any(step.hosts for step in steps if step.starts_service)
+        has_restarts = any(step.hosts for step in steps if step.kind.starts)
         voters = self.cluster.members(self.group, self.group.voters)
         shut_out = tuple(each.host for each in voters if self._final in each.voter_lists)
 
         def surveyed(step: Step) -> Step:
             step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
-            if step.starts_service:
+            if step.kind.starts:
                 return step
             is_in_phase = bool(step.files)
             is_due = lacks_new_voter if is_in_phase else has_restarts

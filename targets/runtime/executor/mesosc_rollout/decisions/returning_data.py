@@ -29,7 +29,7 @@ class ReturningData:
     def applied_to(self, steps: list[Step]) -> list[Step]:
         """May add one step. Raises RolloutError if the group would start without data that it had."""
         group = self.group
-        own = [index for index, step in enumerate(steps) if step.group == group.name and step.starts_service]
+        own = [index for index, step in enumerate(steps) if step.group == group.name and step.kind.starts]
         first = next((index for index in own if steps[index].joins and steps[index].hosts), None)
         if first is None or not group.voters or group.role in self.cluster.options.names("start_empty"):
             return steps

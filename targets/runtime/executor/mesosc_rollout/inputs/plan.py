@@ -54,10 +54,6 @@ class Step(PlannedStep):
         return KINDS[self.action]
 
     @property
-    def starts_service(self) -> bool:
-        return self.kind.starts
-
-    @property
     def connects_to_peers(self) -> bool:
         """Whether the service has to open new connections to members that are running."""
         return self.kind.restarts_in_place or bool(self.retained) or (self.kind.grows and self.changes_membership)
@@ -72,7 +68,7 @@ class Step(PlannedStep):
 
     def installs_on(self, host: str) -> bool:
         """Whether the operator's install command runs there first."""
-        return (self.may_install and self.starts_service) or host in self.resync
+        return (self.may_install and self.kind.starts) or host in self.resync
 
     def is_fresh(self, host: str) -> bool:
         """Whether the service starts there without data."""
@@ -148,7 +144,7 @@ def parse_plan(content: bytes) -> Plan:
 
 def started_by(steps: Iterable[Step]) -> set[tuple[str, str]]:
     """The hosts and services that the steps start."""
-    return {(host, step.service) for step in steps if step.starts_service for host in step.hosts}
+    return {(host, step.service) for step in steps if step.kind.starts for host in step.hosts}
 
 
 def _steps(written: Iterable[Mapping[str, object]]) -> tuple[Step, ...]:

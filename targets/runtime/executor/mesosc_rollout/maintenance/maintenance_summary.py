@@ -65,7 +65,7 @@ def _progress_lines(run: Run) -> tuple[list[str], list[str]]:
 
 def _drained_lines(run: Run) -> list[str]:
     lines = []
-    for step in [step for step in run.rollout.steps if step.drains and step.starts_service]:
+    for step in [step for step in run.rollout.steps if step.drains and step.kind.starts]:
         reports = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}
         if hosts := [host for host, each in reports.items() if each and each.status == "stopped"]:
             start = start_command(step.service, hosts)

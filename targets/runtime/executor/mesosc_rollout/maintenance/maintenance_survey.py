@@ -40,7 +40,7 @@ def determine_steps(run: Run) -> Result:
 
 def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:
     """Preflight tests the requirements of the cluster file, which only apply to a service that starts with its files."""
-    starting = {host for step in run.rollout.steps if step.starts_service for host in step.hosts}
+    starting = {host for step in run.rollout.steps if step.kind.starts for host in step.hosts}
     for host in hosts:
         results, facts = run.preflight.get(host), run.cluster.facts_of(host)
         if results and (host not in starting or not {"new", "changed"}.isdisjoint(facts.files.values())):
@@ -235,7 +235,7 @@ class _Survey:
         details = (*details, *filter(None, map(self._interruption, steps)))
         self.entries.append(review.Entry(action, subject, hosts, text, details, consents))
         self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
-        self.warnings += [warning for step in steps if step.starts_service for warning in self._outdated(step)]
+        self.warnings += [warning for step in steps if step.kind.starts for warning in self._outdated(step)]
 
     def _interruption(self, step: Step) -> str:
         """What `mesosc apply` announces for the same action."""

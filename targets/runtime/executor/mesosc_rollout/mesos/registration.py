@@ -24,7 +24,7 @@ clock: RunTable[int] = RunTable("clock")
 
 def registrar_for(run: Run, step: Step) -> str:
     """The master to query about the agents of this step; empty if there is none."""
-    is_start = run.plan.group(step.group).registers and step.starts_service and not step.kind.undoes
+    is_start = run.plan.group(step.group).registers and step.kind.starts and not step.kind.undoes
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
@@ -33,14 +33,14 @@ def registrar_for(run: Run, step: Step) -> str:
 
 
 def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
-    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    registrar = registrar_for(run, run.step(index)) if run.step(index).kind.starts else ""
     if not registrar or not schedule.last_batch(run, index, next_turn):
         return []
     return [Call("await_registered" if next_turn else "check_registered", registrar)]
 
 
 def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
-    registrar = registrar_for(run, run.step(index)) if run.step(index).starts_service else ""
+    registrar = registrar_for(run, run.step(index)) if run.step(index).kind.starts else ""
     return [*calls_after_batch(run, index, turn), Call("read_clock", registrar)] if registrar else []
 
 

@@ -68,7 +68,7 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     for index, step in enumerate(steps):
         group = plan.group(step.group)
         later = [each for position, each in of_voters if position > index or plan.may_disconnect]
-        if later and (group.registers or group.registers_as) and step.starts_service and not step.kind.grows:
+        if later and (group.registers or group.registers_as) and step.kind.starts and not step.kind.grows:
             found.update({host: later[-1] for host in step.nodes if host not in reached})
     # Their firewalls don't admit a new master.
     for joins in [step for _, step in of_voters if step.group == plan.registrar and step.kind.grows]:
@@ -97,7 +97,6 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     for group in [group for group in run.plan.groups if group.registers_as and set(group.members) & set(candidates)]:
         if any(each.has_name(group.registers_as) and not each.runs_on(*names) for each in roster.frameworks):
             return None
-    for host in candidates:
-        if any(each.runs_on(host, run.plan.address(host)) for each in roster.frameworks):
-            hosts.add(host)
+    for framework in roster.frameworks:
+        hosts.update(host for host in candidates if framework.runs_on(host, run.plan.address(host)))
     return frozenset(hosts)

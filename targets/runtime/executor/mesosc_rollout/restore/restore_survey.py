@@ -323,7 +323,7 @@ class RestoreSurvey:
     def _checked(self, rollout: Rollout) -> Rollout:
         preflight.compare_clocks(self.run)
         refusal = Preflight(self.run, rollout).refusal()
-        if not refusal and any(step.starts_service and step.hosts for step in rollout.steps):
+        if not refusal and any(step.kind.starts and step.hosts for step in rollout.steps):
             refusal = preflight.partition(self.run, self.plan.voters)
         if refusal and not self.run.scope.is_dry_run:
             raise RolloutError("\n".join(refusal))

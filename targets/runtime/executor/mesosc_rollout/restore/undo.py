@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ..base.errors import RolloutError
-from ..base.wording import listed
+from ..base.wording import by_key, listed
 from ..decisions.gate import relapse
 from ..facts.report import NOT_RUNNING, Report, words_after
 from ..run.connection import Command
@@ -74,11 +74,9 @@ def is_decided(run: Run, restore: Restore) -> bool:
 
 def reverted(run: Run, restore: Restore) -> dict[str, list[str]]:
     """The services that have their previous data and files again, by host."""
-    found: dict[str, list[str]] = {}
-    for name, services in (("revert", _restored(restore)), ("return", _retired(restore))):
-        for host in finished(run, name).names():
-            found.setdefault(host, []).extend(services[host])
-    return found
+    restored = [(host, each) for host in finished(run, "revert").names() for each in _restored(restore)[host]]
+    retired = [(host, each) for host in finished(run, "return").names() for each in _retired(restore)[host]]
+    return by_key([*restored, *retired])
 
 
 def remaining(run: Run, restore: Restore) -> list[str]:

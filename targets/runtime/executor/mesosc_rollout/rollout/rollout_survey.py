@@ -125,7 +125,7 @@ def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
 
 def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     """No master can become healthy without ZooKeeper, and the gate only probes the masters."""
-    first = next((step for step in steps if step.hosts and step.starts_service), None)
+    first = next((step for step in steps if step.hosts and step.kind.starts), None)
     if first is None or first.group != cluster.plan.registrar:
         return
     ensembles = filter(lost_majority.is_ensemble, cluster.plan.groups)

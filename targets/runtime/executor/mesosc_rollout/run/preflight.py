@@ -47,7 +47,7 @@ class Preflight:
 
     def blockers(self, step: Step, host: str) -> Found:
         """The findings that keep a host from taking a step. In a full restart, the others' quorum doesn't depend on this host."""
-        is_exempt = not step.starts_service or step.kind.undoes or step.is_full_restart
+        is_exempt = not step.kind.starts or step.kind.undoes or step.is_full_restart
         return [] if is_exempt else self._errors(step, host)
 
     def warnings(self, *, with_blockers: bool) -> list[str]:
@@ -61,7 +61,7 @@ class Preflight:
     def _steps(self) -> dict[int, Step]:
         """The steps that start a service, unless --tags excludes them."""
         steps = enumerate(self.rollout.steps)
-        return {index: step for index, step in steps if step.starts_service and not self.run.skips(step.service)}
+        return {index: step for index, step in steps if step.kind.starts and not self.run.skips(step.service)}
 
     @cached_property
     def _changes_firewall(self) -> bool:

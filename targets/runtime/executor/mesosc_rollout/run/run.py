@@ -248,7 +248,7 @@ class Run:
 
     def saves_log(self, step: Step, host: str) -> bool:
         """Whether a master takes a backup while the step has stopped it. Servers take theirs in a step of its own."""
-        keeps_log = step.starts_service and not step.kind.undoes and not step.is_fresh(host)
+        keeps_log = step.kind.starts and not step.kind.undoes and not step.is_fresh(host)
         return keeps_log and step.group == self.plan.registrar and (host, step.service) in self.rollout.backups.reasons
 
     def remaining_bundles(self) -> list[BundleChange]:

@@ -33,7 +33,7 @@ def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
 
 def replacements(run: Run, step: Step, host: str) -> list[Finding]:
     """The software that a host installs at its turn in a step. Only a planned upgrade changes the version of a daemon."""
-    if not step.starts_service or step.kind.undoes:
+    if not step.kind.starts or step.kind.undoes:
         return []
     own = [each for each in _missing(run, host) if each.service == step.service and _needs_permit(run, host, each)]
     return [each for each in own if step.installs_on(host) or not _is_upgrade(each)]

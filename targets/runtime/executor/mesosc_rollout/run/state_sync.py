@@ -140,7 +140,7 @@ def _add_steps(state: State, run: Run) -> None:
                         # Until the rollout succeeds, a restore may need the data on that host.
                         if run.plan.group(step.group).voters:
                             state.put(stopped.with_fields(ended=_today()))
-            record = run.project.record(host, step.service, step.files) if step.starts_service else None
+            record = run.project.record(host, step.service, step.files) if step.kind.starts else None
             if record is not None:
                 _put(state, run, host, record)
             if step.record:
@@ -152,7 +152,7 @@ def _add_steps(state: State, run: Run) -> None:
 def _mark_unreached(state: State, run: Run, *, is_complete: bool) -> None:
     """Its services start again when such a host does. A voter has left once its groups have gone on, even if the run then fails."""
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.changes_membership]
-    taken = {step.group: i for i, step in steps if step.starts_service and step.hosts and not run.remaining(i)}
+    taken = {step.group: i for i, step in steps if step.kind.starts and step.hosts and not run.remaining(i)}
     passed = by_key((host, i < taken.get(step.group, 0)) for i, step in steps for host in step.unreachable)
     present = {*run.plan.nodes, *run.plan.nodes.values(), *run.cluster.facts}
     for record in [each for each in state if each.address not in present and "unreached" not in each.fields]:

@@ -98,7 +98,7 @@ def closable(run: Run, host: str) -> list[str]:
     backups = [*run.cluster.facts_of(host).backups, *(each for each in _taken(run).all().values() if each.host == host)]
     if not backups or schedule.pending_groups(run):
         return []
-    if any(step.unreachable for step in run.rollout.steps if step.starts_service and run.plan.group(step.group).risk):
+    if any(step.unreachable for step in run.rollout.steps if step.kind.starts and run.plan.group(step.group).risk):
         return []
     own = {group.service for group in run.plan.groups if host in group.members}
     return sorted(own & {each.service for each in backups})

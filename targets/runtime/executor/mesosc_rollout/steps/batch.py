@@ -39,7 +39,7 @@ class Batch:
     def previous(self) -> dict[str, Report | None]:
         """The earlier hosts of the step that the gate probes. The masters vouch for registered agents."""
         step = self.step
-        if not step.starts_service or step.wait != "each" or step.kind.undoes:
+        if not step.kind.starts or step.wait != "each" or step.kind.undoes:
             return {}
         if registration.registrar_for(self.run, step):
             return {}
@@ -94,7 +94,7 @@ class Batch:
             service,
             self._patience(host.name),
             # A phase can use TLS although neither the deployed nor the final files do.
-            self.step.files if rejoin and self.step.starts_service else "",
+            self.step.files if rejoin and self.step.kind.starts else "",
             rejoin=rejoin,
             retained=is_source or (is_leaving and bool(self.group.voters or self.step.quorums)),
             **self.identity_variables(host.name),
@@ -229,7 +229,7 @@ class Batch:
 
     def _upcoming(self) -> list[str]:
         """The hosts whose service has to start in a later step to end the downtime of this one."""
-        return [host for step in self._downtime()[1:] if step.starts_service for host in step.hosts]
+        return [host for step in self._downtime()[1:] if step.kind.starts for host in step.hosts]
 
     def _excluded(self) -> list[str]:
         hosts = [host for step in self._downtime() for host in step.hosts]

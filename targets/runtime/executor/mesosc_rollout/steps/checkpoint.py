@@ -157,7 +157,7 @@ class Checkpoint:
         if own.voters and len(agents) == 1:
             found[agents[0]] = Check(agents[0][1])
         changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
-        for host in changed if step.starts_service else ():
+        for host in changed if step.kind.starts else ():
             wait = min(patience, 2 * SETTLE_SECONDS)
             stable = Check(own.service, wait, own.stable_seconds, is_required=True, may_forward=own.name in pending)
             found[host, own.service] = replace(stable, after_change=done[host].report)

@@ -62,7 +62,7 @@ def _has_work(run: Run, host: str) -> bool:
 
 def _changing(run: Run, host: str) -> list[str]:
     """The services and bundles that get new files."""
-    services = {step.service for step in run.rollout.steps if step.starts_service and host in step.host_set}
+    services = {step.service for step in run.rollout.steps if step.kind.starts and host in step.host_set}
     bundles = [each.bundle for each in run.rollout.bundles if each.host == host and each.kind.delivers]
     return [*sorted(services), *bundles]
 

@@ -61,7 +61,7 @@ def intention(run: Run, index: int) -> str:
     leader = next((host for host, each in known.items() if each.is_leader and host not in batch.joining), "")
     if leader:
         text += f" (leader: {leader})"
-    if step.starts_service and step.ends_healthy:
+    if step.kind.starts and step.ends_healthy:
         text += f", and wait up to {run.options.timeout} s until {batch.group.until or 'it is running'}"
     return text
 
@@ -77,14 +77,14 @@ def act(task: Task) -> Result:
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
     done, lines = TASKS[step.kind.task](task, batch, permit)
     run.done(task.step).put(done, host)
-    if step.starts_service:
+    if step.kind.starts:
         record = run.project.record(host, step.service, step.files)
         run.cluster.note_deployed(host, step.service, None if step.kind.undoes else record)
     lines = task.host.note_replaced(step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {host}, {warning}", f"{host} {task.step} {number}")
     outcome = done.report.describe(host) if done.report else f"{host} {WITHOUT_REPORT.get(step.kind.task, 'is done')}"
-    if step.starts_service and step.wait == "each" and not step.kind.undoes:
+    if step.kind.starts and step.wait == "each" and not step.kind.undoes:
         run.controller.sleep(run.options.count("pause"))
     was_needless = step.kind.task == "step_down" and not done.report
     return {"changed": True, "msg": [outcome if was_needless else f"{outcome} after {done.time - began:.1f} s", *lines]}
