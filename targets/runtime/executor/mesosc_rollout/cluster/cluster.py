@@ -142,6 +142,10 @@ class Member:
         return self.cluster.report(self.host, self.group.service)
 
     @property
+    def data_report(self) -> Report:
+        return self.cluster.data_report(self.host, self.group.service) or self.report
+
+    @property
     def files(self) -> str:
         """`same` as in the project, `changed` or `new`. It is `unknown` for a host that wasn't reached, or that leaves."""
         return self.facts.files.get(self.group.service, "unknown")

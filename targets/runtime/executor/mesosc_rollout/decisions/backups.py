@@ -108,7 +108,7 @@ class BackupSurvey:
         if self._begun:
             return any(each.id == self._begun.id for each in backups)
         members = self._installed(ensemble, ensemble.members)
-        may_serve = any(each.presence == "imported" or each.report.is_serving is not False for each in members)
+        may_serve = any(each.data_report.is_serving is not False for each in members)
         return not may_serve and any(each.change == self.cluster.plan.change for each in backups)
 
     @cached_property
@@ -153,8 +153,8 @@ class BackupSurvey:
         resynced = {host for each in self.steps if each.group == group.name for host in each.resync}
         members = [each for each in self._installed(group, step.nodes) if each.host not in resynced]
         serving = self._serving(group)
-        able = [each.host for each in members if (each.host in serving if serving else each.report.data == "present")]
-        hosts = [host for host in able if not _is_skipped(self.cluster, host)]
+        able = [each for each in members if (each.host in serving if serving else each.data_report.data == "present")]
+        hosts = [each.host for each in able if not _is_skipped(self.cluster, each.host)]
         if not hosts:
             raise RolloutError(
                 f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
@@ -168,8 +168,8 @@ class BackupSurvey:
         return [each for each in self.cluster.members(group, hosts) if each.is_installed]
 
     def _serving(self, group: Group) -> list[str]:
-        """An imported server has no report yet. If it isn't healthy, its backup fails."""
-        members = self._installed(group, group.members)
+        """The health check may not fit an imported server. If such a server isn't healthy, its backup fails."""
+        members = [each for each in self._installed(group, group.members) if each.data_report.is_serving is not False]
         return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
 
 
