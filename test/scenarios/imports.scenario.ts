@@ -5,9 +5,10 @@ import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
-import type { Result } from "./harness/checkout.ts";
+import { mesoscBuild, type Result } from "./harness/checkout.ts";
 import { network, nodeRange } from "./harness/cluster-files.ts";
 import { collectFiles } from "./harness/collector.ts";
+import { apply } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
 import { firstToStop, isListening, pids, shell, waitFor, writeOnHost } from "./harness/hosts.ts";
 import {
@@ -215,18 +216,49 @@ scenario(
   },
 );
 
+function withSuccessor(source: string): string {
+  const nodes = `${nodeRange("1..2")}\nnode z4 at ${network}.4`;
+  return source.replace(nodeRange("1..3"), nodes).replace(/^  on z3 \{\n[^]*?^  \}\n/m, "");
+}
+
 scenario("the first rollout replaces an imported server", startedBy([nohup, nohup, unit("quorum")], 4), async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
-  const nodes = `${nodeRange("1..2")}\nnode z4 at ${z4.address}`;
-  const source = (await importWith(run))()
-    .replace(nodeRange("1..3"), nodes)
-    .replace(/^  on z3 \{\n[^]*?^  \}\n/m, "");
+  const source = withSuccessor((await importWith(run))());
   run.verified.splice(2, 1, z4);
   await assertFinishes(run, source, "", [z1, z2, z4]);
   await assertHandedOver(run, [z1, z2, z4]);
   await z3.stop();
   await run.boot(z3);
   assert.equal(await shell(z3, "systemctl start quorum; systemctl is-active quorum || true"), "inactive");
+});
+
+const asUnits = [unit("quorum"), unit("quorum"), unit("quorum")] as const;
+
+scenario(
+  "a colleague reverts a first rollout that has paused after a replacement",
+  startedBy(asUnits, 4),
+  async (run) => {
+    const { z1, z2, z3, z4 } = run.hosts;
+    const source = (await importWith(run))();
+    const colleague = run.clone("bob");
+    run.checkout.write("prod.mesos", withSuccessor(source));
+    const paused = await run.checkout.run(`
+    "${process.execPath}" "${mesoscBuild}" apply prod.mesos --yes --allow downtime --ssh-config "$SSH_CONFIG" &
+    ssh -F "$SSH_CONFIG" ${z4.address} 'until [ -e /var/lib/mesosc/zookeeper.owner ]; do sleep 0.05; done'
+    kill -INT $! && wait`);
+    assert.match(paused.output, /Still to do on z1 and z2/);
+    assertSucceeded(await colleague.rollOut(source, "--allow revert", { driver: apply }));
+    assert.isFalse(isListening(z4), "two servers have one ID");
+    await untilServing(run, [z1, z2, z3]);
+  },
+);
+
+scenario("an imported server is down when the first rollout takes its backup", startedBy(asUnits), async (run) => {
+  const source = movedData((await importWith(run))('backup { to = "/srv/backup" }'));
+  await shell(run.hosts.z1, "systemctl stop quorum");
+  await untilServing(run, [run.hosts.z2, run.hosts.z3]);
+  await assertFinishes(run, source);
+  assert.include(await shell(run.hosts.z2, "ls /srv/backup"), "data-move");
 });
 
 const handWrittenUnit = `[Service]

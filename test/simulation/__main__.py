@@ -55,7 +55,7 @@ def run(request: Request) -> object:
     for change in campaign.changes.values() if "singles" in request else ():
         campaign.run(change, request["singles"], request["pairs"])
     for change in campaign.changes.values() if request.get("abandons") else ():
-        campaign.abandon(change)
+        campaign.abandon(change, **request["abandons"])
     for scenario in request.get("scenarios", ()):
         campaign.record(Scenario.parse(scenario), is_written=True)
     return {"counts": campaign.counts, "failures": campaign.failures}

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import chain, zip_longest
+from itertools import chain, product, zip_longest
 from math import ceil
 from pathlib import Path
 from unittest.mock import patch
@@ -87,14 +87,14 @@ class Campaign:
         if singles is None:
             self._run_sample(_Sample(self, change, chance, not is_apply), singles, pairs)
 
-    def abandon(self, change: Change) -> None:
-        """Kills the run after each host's turn, and reverts the cluster file. The planner then starts from mixed settings."""
+    def abandon(self, change: Change, faults: Sequence[str], reactions: Sequence[str]) -> None:
+        """Ends the run after each host's turn, with each fault and each reaction. The planner then starts from mixed settings."""
         self.counts["changes"] += 1
         favorite = random.Random(f"{self.seed} {change.name}").randrange(14)
-        plain = self.record(Scenario(change.name, favorite=favorite, is_apply=True))
-        for moment in plain.later_moments:
+        plain = self.record(Scenario(change.name, change.start, favorite, is_apply=True))
+        for moment, fault, reaction in product(plain.later_moments, faults, reactions):
             if moment.startswith(("after the change on", "after the stop on")):
-                self.record_with(plain, Fault("controller-is-killed", moment), reaction="revert")
+                self.record_with(plain, Fault(fault, moment), reaction=reaction)
 
     def draws_apply(self, chance: random.Random) -> bool:
         """Whether the sample of a change uses `mesosc apply`. The playbook has no reviews to compare with."""

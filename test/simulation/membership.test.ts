@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { lacks } from "../helpers/needs.ts";
 import { planOf, type ClusterChange } from "./changes.ts";
-import { changeOf, changesOf, kinds, observerChangesOf, type Kind } from "./inputs.ts";
+import { changeOf, changesOf, kinds, observerChangesOf, typicalRollouts, type Kind } from "./inputs.ts";
 import { expectNoFailures, sampleOf, scale, suiteOptions } from "./samples.ts";
 
 describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
@@ -19,7 +19,13 @@ describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
     const all = voters.flatMap((kind) => changesOf(kind, scale === 1 ? 5 : 7));
     const safe = sampleOf(all, 8 * scale).filter((change) => planOf(change).unsafe.length === 0);
     const changes = sampleOf(safe, 2 * scale);
-    await expectNoFailures("reverted membership changes", { changes, abandons: true });
+    const abandons = { faults: ["controller-is-killed"], reactions: ["revert"] };
+    await expectNoFailures("reverted membership changes", { changes, abandons });
+  });
+
+  test("keeps the invariants if a colleague takes over a rollout that has paused after any host", async () => {
+    const abandons = { faults: ["operator-interrupts"], reactions: ["stale-revert", "no-state"] };
+    await expectNoFailures("paused rollouts", { changes: sampleOf(typicalRollouts, scale), abandons });
   });
 });
 

@@ -796,6 +796,21 @@ export const regressions: readonly Regression[] = [
       "imported, a setting: 2 stay, 1 join, 1 leave / plan with apply / leader 13 / j1 rival-unlocks-all-but before the 2nd probe on l1 in the stop of zookeeper / operator-interrupts after the gather on s2 in the review in the reaction / stale-checkout",
     ],
   },
+  // After a pause, no imported server had an owner yet. A colleague's revert founded a new cluster, and missed the new voter.
+  {
+    fix: "imported_owner",
+    scenarios: [
+      "backup, imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / operator-interrupts before the change on j1 in the start of zookeeper / stale-revert",
+      "backup, imported, servers: 2 stay, 1 join, 1 leave / limit with apply / leader 12 / rival-unlocks-and-reverts after the gather on l1 in the reaction / recompile",
+    ],
+  },
+  // Imported servers counted as healthy even if they were down, so their backup had to be skipped.
+  {
+    fix: "stopped_import",
+    scenarios: [
+      "backup, imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / files-hang at the start / power-fails before the gather on s1 / stale-checkout",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -135,6 +135,8 @@ FIXES: dict[str, Disable] = {
     "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
     "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins"),
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
+    "imported_owner": _edited(ownership._stored_owner, "host in plan.imported"),
+    "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

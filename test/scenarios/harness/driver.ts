@@ -36,7 +36,7 @@ function ansibleArguments(args: string): string {
     .replaceAll("--dry-run", "--check --diff");
 }
 
-const apply: Driver = {
+export const apply: Driver = {
   rollOut: applyCommand,
   resume: applyCommand,
   restoreArguments: (args) => args,

@@ -89,6 +89,8 @@ def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
         [owner for each in removed for owner in each.owners.values()],
         [owner for each in nodes for owner in each.intended],
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
+        # The first rollout of an imported cluster has paused before it took over any of these nodes.
+        [owner for host, each in facts.items() if host in plan.imported and not each.ended for owner in each.hosts],
         # All services were removed. If the plan knows none of its other hosts, a list may be that of a cluster with the same name.
         [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= own or hosts & left],
     ):
