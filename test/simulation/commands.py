@@ -701,7 +701,8 @@ class Shell:
         if reached is None:
             self.lines.append(f"{service.name} is not healthy with its new files.")
             is_unknown = self.may_serve(service, self.reached)
-            if is_unknown and self.variables.get("fresh") in ("True", "kept") and self.files.directories:
+            is_added = self._is_set("fresh") or attempt.before in ("new", "stopped", "paused")
+            if is_unknown and is_added and self.files.directories:
                 raise ExitError(5, "It keeps running.")
             status = 1 if (yield from self.roll_back(service)) else 3
             is_in_doubt = is_unknown and status == 3 and attempt.before in HEALTHY and service.attempt is None

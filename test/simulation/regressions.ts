@@ -811,6 +811,38 @@ export const regressions: readonly Regression[] = [
       "backup, imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / files-hang at the start / power-fails before the gather on s1 / stale-checkout",
     ],
   },
+  // A colleague's revert opened the firewall for a former master before it removed the successor.
+  {
+    fix: "surplus_master",
+    scenarios: [
+      "firewall, masters: 2 stay, 1 join, 1 leave / limit / leader 11 / s2 lacks-software at the start / departed-master-returns at the start / stale-revert",
+    ],
+  },
+  // Masters that kept their logs got a new data ID, because the disk of their only peer wasn't mounted.
+  {
+    fix: "kept_data_id",
+    scenarios: [
+      "removal, masters: 3 stay, 0 join, 0 leave / no-state with apply / leader 7 / s3 lacks-software at the start / s3 loses-mount at the start / stale-revert",
+    ],
+  },
+  // A reinstalled server had missed the later phases of a reverted CA rotation.
+  {
+    scenarios: [
+      "a new CA: 5 servers / plan / leader 9 / s4 is-reinstalled before the gather on s3 in the 2nd run / revert",
+    ],
+  },
+  // The leading master ran with the quorum of an interrupted change.
+  {
+    scenarios: [
+      "masters: 3 stay, 2 join, 0 leave / plan / leader 10 / power-fails during the change on s1 (files placed) in the restart of mesos-master / stale-revert",
+    ],
+  },
+  // The source of a copy stayed paused after its health check had failed, and the refusal of a revert had no advice.
+  {
+    scenarios: [
+      "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 8 / s1 rejects-probes after the probe on z1 in the restart of zookeeper / stale-revert",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

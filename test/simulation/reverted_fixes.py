@@ -137,6 +137,8 @@ FIXES: dict[str, Disable] = {
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
     "imported_owner": _edited(ownership._stored_owner, "host in plan.imported"),
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
+    "surplus_master": _edited(former_voters.require_removed, "2 * quorum_in(each) <= len(peers)", "0"),
+    "kept_data_id": _edited(gate.permit, " or kept_id", ""),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

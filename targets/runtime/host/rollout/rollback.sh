@@ -12,8 +12,8 @@ fail_and_roll_back() {
   if may_serve "${reached-}"; then verdict="can't be checked" is_unknown=true; fi
   echo "$service $verdict with its new files. $outcome"
   print_logged "$since"
-  # The rollback of a new member stops it, and discards the writes that it has acknowledged.
-  if $is_unknown && [[ ${fresh-} =~ True|kept ]] && [ -n "$data" ]; then
+  # This rollback would leave a member stopped, or discard the writes that it has acknowledged.
+  if $is_unknown && [[ ${fresh-} == True || $before =~ new|stopped|paused ]] && [ -n "$data" ]; then
     echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi

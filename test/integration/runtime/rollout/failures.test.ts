@@ -166,7 +166,7 @@ It can't be checked with its previous files either, so the change may not be at 
 ./port`);
   });
 
-  test.skipIf(lacks("python3")).each(["True", "kept"])(
+  test.skipIf(lacks("python3")).each(["True", "kept", "False"])(
     "keeps a new member of unknown health running (%s)",
     async (fresh) => {
       const steps = `${rejectingService}

@@ -197,7 +197,9 @@ class Member:
 
     @property
     def may_lack_spare_vote(self) -> bool:
-        """Whether an interrupted change may have given it a list in which the planned voters are at most a bare majority."""
+        """Whether an interrupted change may have given it a quorum or a list with which it needs every planned voter."""
+        if self.group.is_registrar:
+            return self.has_pending_membership and quorum_in(self.pending) >= len(self.group.voters)
         pending, planned = (each.voters.keys() if each else set() for each in (self.pending, self.planned))
         return bool(pending - planned) and len(pending & planned) <= len(pending) // 2 + 1
 

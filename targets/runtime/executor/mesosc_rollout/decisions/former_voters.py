@@ -13,11 +13,16 @@ from ..inputs.records import Record
 from ..inputs.state_file import State
 
 
-def require_removed(cluster: Cluster, state: State) -> None:
+def require_removed(cluster: Cluster, state: State, owner: str) -> None:
     """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
     facts = cluster.facts
     for group in cluster.plan.groups:
-        left = {each.address for each in state if each.name == group.service and "unreached" in each.fields}
+        records = [each for each in state if each.name == group.service]
+        left = {each.address for each in records if "unreached" in each.fields}
+        # A colleague's state file lacks that mark, but then there are too many masters for their quorum.
+        peers = _peers(cluster, group, owner) if group.is_registrar else []
+        if any(0 < 2 * quorum_in(each) <= len(peers) for each in peers):
+            left.update(each.address for each in records if _has_left(cluster, each, owner))
         hosts = [host for host in group.voters if cluster.plan.address(host) in left]
         hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
         if 0 < len(hosts) < len(group.voters):
@@ -63,7 +68,8 @@ def _has_left(cluster: Cluster, record: Record, owner: str) -> bool:
     """If a colleague has removed the node, only the lists on the cluster's other hosts show that."""
     if "unreached" in record.fields:
         return True
-    witnesses = [each for each in cluster.facts.values() if owner in each.hosts and owner in each.owners.values()]
+    others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
+    witnesses = [each for each in others if owner in each.hosts and owner in each.owners.values()]
     if record.fields["node"] == record.address:
         lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in witnesses]
     else:

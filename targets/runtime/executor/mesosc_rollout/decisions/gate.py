@@ -145,7 +145,8 @@ def permit(turn: Turn, host: str) -> Permit:
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
-    data_id = turn.order.current_id or turn.first_data_id
+    kept_id = "" if turn.step.is_fresh(host) else report.data_id
+    data_id = turn.order.current_id or kept_id or turn.first_data_id
     return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray)
 
 
@@ -587,7 +588,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
             # Its data can only be compared with that of members.
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
-    is_waiting = any(turn.report(host).status in ("starting", "restarting") for host in hosts)
+    is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
     if is_waiting and turn.step.joins and len(turn.present.voters) < turn.present.quorum:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
     if is_waiting and turn.step.changes_membership:

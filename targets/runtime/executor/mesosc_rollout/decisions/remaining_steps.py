@@ -229,7 +229,7 @@ class Survey:
             text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
             step = replace(step, wait="together", is_full_restart=True, text=text)
         elif step.wait == "each" and not step.changes_membership and (hosts := self._needing_all_votes(step, group)):
-            risk = f"possibly a few seconds of downtime: an interrupted change gave {listed(hosts)} other voters"
+            risk = f"possibly a few seconds of downtime: an interrupted change gave {listed(hosts)} another quorum"
             step = replace(step, text=f"{step.text} ({risk})", may_end_quorum=True)
         return _with_resync_text(step)
 
@@ -243,9 +243,10 @@ class Survey:
         return replace(step, needs_of=intact, needs_count=count, resync_follows=tuple(sorted(damaged)))
 
     def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
-        """As the leader, such a server would lose its quorum when another one restarts."""
+        """As the leader, such a member would lose its quorum when another one restarts."""
         voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
-        return [each.host for each in voters if each.may_lack_spare_vote and each.report.status != "working"]
+        leaders = [each for each in voters if each.report.is_leader]
+        return [each.host for each in leaders or voters if each.may_lack_spare_vote]
 
     def _leftovers(self, steps: Sequence[Step]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""

@@ -203,8 +203,8 @@ class Run:
 
     def skips(self, service: str) -> bool:
         """Whether --tags selects only other services. Ignores the tags of a playbook that imports this one."""
-        tags, services = set(self.scope.tags), [each.service for each in (*self.plan.groups, *self.plan.steps)]
-        return tags.isdisjoint({"all", service}) and not tags.isdisjoint(services)
+        services = {group.service for group in self.plan.groups} | {step.service for step in self.plan.steps}
+        return {"all", service}.isdisjoint(self.scope.tags) and not services.isdisjoint(self.scope.tags)
 
     def is_tagged(self, rollout: Rollout, *names: str) -> bool:
         """Whether --tags selects one of these services or bundles."""

@@ -59,7 +59,7 @@ def _inspect_hosts(run: Run) -> None:
     _check_variables(run)
     found = find_ownership(run)
     if run.scope.operation == "rollout":
-        former_voters.require_removed(cluster, state)
+        former_voters.require_removed(cluster, state, found.owner)
         former_voters.mark_reinstalled(cluster, state, found.owner)
     mark_late_members(cluster, found.owner)
     cluster.complete(found)

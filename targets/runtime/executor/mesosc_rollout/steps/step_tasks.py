@@ -198,12 +198,12 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def _skips_rotation(batch: Batch) -> bool:
-    """A plan has no phases if one member has the planned CA. That member may have missed the rotation that the plan reverts."""
+    """A member that has missed a rotation has a certificate that its peers no longer trust, also if the plan reverts that."""
     cluster, group = batch.run.cluster, batch.group
     healthy = cluster.members(group, cluster.serving(group.service, group.voters))
     records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
     differ = ["ca" in old and "ca" in new and old["ca"] != new["ca"] for old, new in records]
-    return bool(differ) and all(differ) and not group.files
+    return bool(differ) and all(differ)
 
 
 def _interrupted_peers(batch: Batch) -> list[str]:
