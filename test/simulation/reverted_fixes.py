@@ -148,7 +148,7 @@ FIXES: dict[str, Disable] = {
     "minority_reports": _edited(checkpoint.Checkpoint._final_checks, "run.cluster.lacks_quorum(group)"),
     "expiry_without_quorum": _edited(gate.quorum_remains, "not turn.damaged"),
     "tls_in_phase": _edited(Batch.probe, "self.step.kind.starts", "self.step.kind.grows"),
-    "later_joins": _edited(Survey._peers_in_step, "is_ensemble(group)"),
+    "later_joins": _edited(Survey._peers_in_step, "group.is_ensemble"),
     "progress_in_revert": _edited(Survey._peers_in_step, " and may_be_wiped", ""),
     "wiped_zookeeper": returning(rollout_survey, "_require_zookeeper_data"),
     "even_voters": _edited(Membership.advice, "len(self.voters) % 2", "True"),

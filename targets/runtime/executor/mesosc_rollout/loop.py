@@ -77,13 +77,13 @@ def _is_approved(runner: Runner) -> bool:
 
 def _fetch_tarballs(runner: Runner) -> None:
     for host in software_tasks.fetching_hosts(runner.run()):
-        action = runner.begin(software_tasks.entries(runner.run())[0], [""], "fetch and verify the tarball")
+        action = runner.begin(review.entries(runner.run(), *review.SOFTWARE)[0], [""], "fetch and verify the tarball")
         action.end("", runner.perform("fetch_tarballs", host, (host,)))
 
 
 def _add_software(runner: Runner) -> None:
     hosts = tuple(software_tasks.hosts(runner.run()))
-    entries = {host: entry for entry in software_tasks.entries(runner.run()) for host in entry.hosts}
+    entries = {host: entry for entry in review.entries(runner.run(), *review.SOFTWARE) for host in entry.hosts}
 
     def add(host: str) -> None:
         runner.begin(entries[host], [host], "install").end(host, runner.perform("add_software", host, hosts))
@@ -145,7 +145,7 @@ def _check_rollback(runner: Runner) -> None:
 
 
 def _enable_at_boot(runner: Runner) -> None:
-    hosts, entries = tuple(boot.hosts(runner.run())), boot.entries(runner.run())
+    hosts, entries = tuple(boot.hosts(runner.run())), review.entries(runner.run(), "enable")
 
     def enable(host: str) -> None:
         actions = [runner.begin(each, [host], "enable at boot") for each in entries if host in each.hosts]

@@ -12,15 +12,11 @@ from ..inputs.plan import Group
 WAY_OUT = "[[restore]]. It lists every copy of the data, and recommends the one that loses the fewest writes."
 
 
-def is_ensemble(group: Group) -> bool:
-    return bool(group.voters) and not group.is_registrar
-
-
 def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
     """Empty unless the voters without data are too many for a quorum. `reports` has every member that has joined."""
     voters = {host: reports[host] for host in group.voters if host in reports}
     lost = without_data(voters)
-    if not is_ensemble(group) or not lost or 2 * len(lost) < len(voters) or is_served(reports, lost):
+    if not group.is_ensemble or not lost or 2 * len(lost) < len(voters) or is_served(reports, lost):
         return ""
     return (
         f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "

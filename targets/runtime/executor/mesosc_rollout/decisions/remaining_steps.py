@@ -9,7 +9,6 @@ from dataclasses import replace
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster, Member
-from ..cluster.lost_majority import is_ensemble
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
@@ -100,7 +99,7 @@ class Survey:
         """Omits later joins if a server may have been reinstalled. Masters, and old servers in a revert, fit later phases too."""
         joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
         may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
-        return list({*joined, *hosts}) if is_ensemble(group) and may_be_wiped else group.members
+        return list({*joined, *hosts}) if group.is_ensemble and may_be_wiped else group.members
 
     def _phase(self, host: str, service: str) -> int:
         return self.progress[host, service].phase if (host, service) in self.progress else 0

@@ -83,6 +83,10 @@ class Group(PlannedGroup):
     """Whether its members are the Mesos masters."""
 
     @property
+    def is_ensemble(self) -> bool:
+        return bool(self.voters) and not self.is_registrar
+
+    @property
     def role(self) -> str:
         return self.name.partition(" ")[0]
 

@@ -41,8 +41,8 @@ class Entry:
 StepKey = Union[int, BundleChange, Entry, None]
 
 
-def entries(run: Run) -> Sequence[Entry]:
-    return _entries(run).get() or ()
+def entries(run: Run, action: str = "", subject: str = "") -> Sequence[Entry]:
+    return [each for each in _entries(run).get() or () if action in ("", each.action) and subject in ("", each.subject)]
 
 
 def is_final(run: Run) -> bool:

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import cached_property
 
 from ..cluster.data_order import DataOrder, first_data_id
-from ..cluster.lost_majority import is_ensemble
 from ..cluster.membership import Membership, quorum_in
 from ..decisions import gate
 from ..decisions.gate import Turn, is_known_relapse
@@ -106,7 +105,7 @@ class Batch:
         turn = self.facts(host, own)
         permit = gate.permit(turn, host)
         stops_leader = turn.may_lead(host) and not self.step.kind.resumes
-        if stops_leader and is_ensemble(self.group) and self.group.interrupts:
+        if stops_leader and self.group.is_ensemble and self.group.interrupts:
             reelection.unverified_election(self.run).put(turn.now)
         return permit
 

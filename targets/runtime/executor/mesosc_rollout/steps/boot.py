@@ -25,27 +25,23 @@ def plan(run: Run) -> list[review.Entry]:
     ]
 
 
-def entries(run: Run) -> list[review.Entry]:
-    return [entry for entry in review.entries(run) if entry.action == "enable"]
-
-
 def hosts(run: Run) -> list[str]:
     """Usually none."""
     if not run.may_change_hosts:
         return []
-    return list(dict.fromkeys(host for entry in entries(run) for host in entry.hosts))
+    return list(dict.fromkeys(host for entry in review.entries(run, "enable") for host in entry.hosts))
 
 
 def enable(task: Task) -> Result:
     host = task.host
-    for service in [entry.subject for entry in entries(task.run) if host.name in entry.hosts]:
+    for service in [entry.subject for entry in review.entries(task.run, "enable") if host.name in entry.hosts]:
         host.checked(host.call("", "enable_at_boot", service), f"Enabling {service} failed")
         _enabled(task.run, service).put(True, host.name)
     return {"changed": True}
 
 
 def describe_done(run: Run) -> list[str]:
-    done = {entry.subject: sorted(_enabled(run, entry.subject).names()) for entry in entries(run)}
+    done = {entry.subject: sorted(_enabled(run, entry.subject).names()) for entry in review.entries(run, "enable")}
     return [f"Enabled {service} at boot on {listed(own)}." for service, own in done.items() if own]
 
 

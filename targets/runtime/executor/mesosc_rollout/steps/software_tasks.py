@@ -20,15 +20,11 @@ _fetched: RunTable[Sequence[tuple[Tarball, tarballs.Verified]]] = RunTable("tarb
 _added: RunTable[str] = RunTable("added-software")
 
 
-def entries(run: Run) -> list[review.Entry]:
-    return [entry for entry in review.entries(run) if (entry.action, entry.subject) == review.SOFTWARE]
-
-
 def hosts(run: Run) -> list[str]:
     """Usually none."""
     if not run.may_change_hosts:
         return []
-    return [host for entry in entries(run) for host in entry.hosts]
+    return [host for entry in review.entries(run, *review.SOFTWARE) for host in entry.hosts]
 
 
 def fetching_hosts(run: Run) -> list[str]:
