@@ -60,7 +60,11 @@ def _copies(operator: Operator) -> Iterator[tuple[Data, dict[str, object]]]:
         record = records.get((service.host.address, service.name), {}).get("service")
         was_voter = service.last_quorum not in ("", "0")
         is_deployed = service.owner is not None or was_voter or (record is not None and "files" not in record)
-        has_peers = record is not None and sum(name.startswith("server.") for name in record["options"]) > 1
+        if record:
+            has_peers = sum(name.startswith("server.") for name in record["options"]) > 1
+        else:
+            members = next((each.members for each in operator.project.plan.groups if each.is_ensemble), ())
+            has_peers = len(members) > 1 and not (service.data and service.data.id)
         is_standalone = service.is_healthy and operator.world.ensemble.status(service) == "sole"
         for kind, found in (("server", [service.data]), ("aside", service.aside), ("backup", service.archived)):
             for number, data in enumerate(filter(None, found)):

@@ -27,7 +27,7 @@ export interface Site {
   readonly isRecorded: boolean;
   /** Whether it runs without mesosc's records, because no rollout has followed the import. */
   readonly isImported: boolean;
-  /** Whether it was deployed with other servers. If it is standalone nevertheless, its package has started it. */
+  /** Whether its record, or else the cluster file, has other servers. Then it must not be standalone. */
   readonly hasPeers: boolean;
   readonly variables: Readonly<Record<string, Text | readonly string[]>>;
 }
@@ -101,21 +101,11 @@ export function sitesOf(cluster: Cluster, ensemble: Ensemble, state: readonly St
       backup_directories: [...new Set(backups)],
     };
     const part = lines.size === 0 ? (model.observer ? "observer" : "voter") : partIn(line, member);
-    const isImported = record !== undefined && record.files === undefined;
-    const hasPeers = Object.keys(record?.options ?? {}).filter((name) => name.startsWith("server.")).length > 1;
-    return [
-      {
-        host,
-        destination,
-        service,
-        cluster: cluster.name,
-        part,
-        isRecorded: record !== undefined,
-        isImported,
-        hasPeers,
-        variables,
-      },
-    ];
+    const isRecorded = record !== undefined;
+    const isImported = isRecorded && record.files === undefined;
+    const servers = Object.keys(record?.options ?? {}).filter((name) => name.startsWith("server."));
+    const hasPeers = (isRecorded ? servers : ensemble.members).length > 1;
+    return [{ host, destination, service, cluster: cluster.name, part, isRecorded, isImported, hasPeers, variables }];
   });
 }
 
@@ -197,7 +187,6 @@ export function parseCopies(site: Site, output: string): HostCopies {
   if (head === undefined) return unreachable(site, "the script printed no result");
   const isStandalone = head.get("state") === "standalone";
   const isDeployed = site.isImported || head.get("owner")?.split(" ")[0] === site.cluster;
-  const isUnmanaged = !isDeployed || (isStandalone && site.hasPeers);
   const state = (["serving", "waiting", "stopped"] as const).find((each) => each === head.get("state"));
   const restore = blocks.find((block) => block.has("restore"));
   const [, epoch, phase = ""] = restore?.get("restore")?.split(" ") ?? [];
@@ -207,6 +196,9 @@ export function parseCopies(site: Site, output: string): HostCopies {
   const copies = blocks
     .flatMap((block) => copyIn(block, site.host, Number(head.get("now"))))
     .map((copy) => (copy.dataId?.startsWith(ownPrefix) ? { ...copy, hasOwnId: true } : copy));
+  // Without a state file, the cluster file may be adding its first peers.
+  const mayBeAlone = !site.isRecorded && copies.some(({ kind, dataId }) => kind === "server" && dataId !== undefined);
+  const isUnmanaged = !isDeployed || (isStandalone && site.hasPeers && !mayBeAlone);
   return {
     site,
     state: isStandalone ? "serving" : (state ?? "unknown"),

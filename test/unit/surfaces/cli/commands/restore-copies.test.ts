@@ -106,6 +106,11 @@ test.each([
     { list2: head("standalone", "") + data("server", "", "0x3", ""), list3: blank },
     "Recommended: zk1:",
   ],
+  [
+    "a deployed server that has become standalone, without a state file",
+    { list2: head("standalone") + data("server", "", "0x900000003", ""), list3: blank },
+    "Recommended: zk1:",
+  ],
 ])("considers %s", async (_, others, text) => {
   expect((await project({ list1: survivor, ...others }).restore(["--dry-run"])).results).toContain(text);
 });
