@@ -843,6 +843,26 @@ export const regressions: readonly Regression[] = [
       "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 8 / s1 rejects-probes after the probe on z1 in the restart of zookeeper / stale-revert",
     ],
   },
+  // Without a state file, `restore` recommended the foreign data of a server that had become standalone.
+  {
+    scenarios: [
+      "servers: 3 stay, 2 join, 0 leave / plan with apply / leader 2 / s1 serves-foreign-data before the preflight on j2 in the review / s2 serves-foreign-data after the preflight on j2 in the review / no-state",
+    ],
+  },
+  // Without a state file, an unreachable agent counted as new, so the last restart of the masters locked it out.
+  {
+    fix: "unrecorded_agent",
+    scenarios: [
+      "agents: between two restarts of the masters / plan with apply / leader 7 / an-agent-loses-ssh after the 3rd roster on m1 in the check after the restart of mesos-master on m1 / no-state",
+    ],
+  },
+  // A source of a resync could only join in an election, and the refusal didn't say so.
+  {
+    fix: "election_for_resync",
+    scenarios: [
+      "servers: 3 stay, 2 join, 0 leave / plan with apply / leader 2 / j1 hangs after the change on s2 in the restart of zookeeper / s2 has-foreign-data before the preflight on s2 in the 2nd review in the reaction / stale-checkout",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

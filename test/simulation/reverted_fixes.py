@@ -15,7 +15,7 @@ from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import backups, former_voters, gate, progress
 from mesosc_rollout.decisions.remaining_steps import Survey
 from mesosc_rollout.decisions.returning_data import ReturningData
-from mesosc_rollout.mesos import registration
+from mesosc_rollout.mesos import registration, skipped
 from mesosc_rollout.rollout import host_records, rollout_survey
 from mesosc_rollout.run import state_sync
 from mesosc_rollout.run.host import Host
@@ -139,6 +139,8 @@ FIXES: dict[str, Disable] = {
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
     "surplus_master": _edited(former_voters.require_removed, "2 * quorum_in(each) <= len(peers)", "0"),
     "kept_data_id": _edited(gate.permit, " or kept_id", ""),
+    "unrecorded_agent": _edited(skipped._threats, "plan.address(host) in known"),
+    "election_for_resync": _edited(gate._advice_for_election, "bool(step.resync)"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

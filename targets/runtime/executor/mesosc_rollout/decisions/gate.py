@@ -572,7 +572,7 @@ def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
         stop = placeholder("stop", turn.step.service, *sources)
         return [f"If no other member has the data, {stop}, and [[restore]]."]
     if set(sources).isdisjoint(turn.damaged):
-        return _advice_to_start(turn, sources)
+        return _advice_to_start(turn, sources) or list(filter(None, [_advice_for_election(turn)]))
     unusable = set(turn.damaged).difference(turn.all_copies.caught_up)
     has_quorum = len(turn.healthy([host for host in turn.group.voters if host not in unusable])) >= turn.group.quorum
     return _advice_for_members(turn, sources) if has_quorum else []
@@ -604,11 +604,14 @@ def _advice_for_election(turn: Turn) -> str:
     step, serving = turn.step, turn.healthy(sorted({*turn.step.needs_of, *turn.hosts}))
     leaders = [host for host in serving if turn.report(host).status == "leading"]
     waiting = [host for host in step.needs_of if turn.report(host).status == "starting"]
-    if turn.group.is_registrar or not leaders or not len(serving) < step.needs_count < len(serving) + len(waiting):
+    spare_votes = len(serving) + len(waiting) - step.needs_count
+    can_elect = spare_votes > 0 or (spare_votes == 0 and bool(step.resync))
+    if turn.group.is_registrar or not leaders or len(serving) >= step.needs_count or not can_elect:
         return ""
+    start = "" if spare_votes else ", start it again"
     return (
         f"Too few servers follow {listed(leaders)} for {listed(waiting)} to join without an election. If `mesosc status --ssh` "
-        f"shows no other cause, {placeholder('stop', step.service, *leaders)}, and [[again]]."
+        f"shows no other cause, {placeholder('stop', step.service, *leaders)}{start}, and [[again]]."
     )
 
 

@@ -65,11 +65,17 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     plan, reached, found = run.plan, run.cluster.facts, {}
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
+    masters = [reached[host] for host in plan.masters.before if host in reached]
+    known = {address for each in masters for addresses in each.hosts.values() for address in addresses}
+    is_unfinished = any(deployment.outcome != "finished" for each in masters for deployment in each.deployments)
     for index, step in enumerate(steps):
-        group = plan.group(step.group)
-        later = [each for position, each in of_voters if position > index or plan.may_disconnect]
-        if later and (group.registers or group.registers_as) and step.kind.starts and not step.kind.grows:
-            found.update({host: later[-1] for host in step.nodes if host not in reached})
+        group, is_unordered = plan.group(step.group), plan.may_disconnect or (step.kind.grows and is_unfinished)
+        later = [each for position, each in of_voters if position > index or is_unordered]
+        if later and (group.registers or group.registers_as) and step.kind.starts:
+            # If the state file lacks a host that the masters' hosts list, the plan mistakes it for a new one.
+            unrecorded = [host for host in sorted({*group.members} - {*group.before}) if plan.address(host) in known]
+            hosts = unrecorded if step.kind.grows else [*step.nodes, *unrecorded]
+            found.update({host: later[-1] for host in hosts if host not in reached})
     # Their firewalls don't admit a new master.
     for joins in [step for _, step in of_voters if step.group == plan.registrar and step.kind.grows]:
         users = [host for group in plan.groups if group.registers or group.registers_as for host in group.before]
