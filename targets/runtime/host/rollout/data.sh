@@ -19,8 +19,8 @@ each_part() {
     # Early versions of mesosc stored an empty line for a setting that isn't set. The first directory applies then.
     source=${source:-${2%%"$line_end"*}} target=${target:-${3%%"$line_end"*}}
     [[ -n $part && $source == /* && $target == /* ]] || continue
-    source=${source%/}/${part%% *} target=${target%/}/${part%% *}
-    "$1" "${source%/.}" "${target%/.}" "${part#* }" || return
+    [ "${part%% *}" = . ] || source=$source/${part%% *} target=$target/${part%% *}
+    "$1" "${source%/}" "${target%/}" "${part#* }" || return
   done
 }
 
@@ -113,7 +113,6 @@ print_moved_aside() {
 list_kept_data() {
   local path
   local -a part_paths=()
-  [ -n "${data-}" ] || return 0
   each_part add_part "$directories" "$directories"
   for path in "${part_paths[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
 }
@@ -121,7 +120,6 @@ list_kept_data() {
 list_volatile_data() {
   local path reason
   local -a part_paths=()
-  [ -n "${data-}" ] || return 0
   each_part add_part "$directories" "$directories"
   for path in "${part_paths[@]}"; do
     has_entries "$path" || continue
