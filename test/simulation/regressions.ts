@@ -863,6 +863,20 @@ export const regressions: readonly Regression[] = [
       "servers: 3 stay, 2 join, 0 leave / plan with apply / leader 2 / j1 hangs after the change on s2 in the restart of zookeeper / s2 has-foreign-data before the preflight on s2 in the 2nd review in the reaction / stale-checkout",
     ],
   },
+  // With --limit, only the new server recorded its start, so a colleague's revert left it running.
+  {
+    fix: "left_out_intent",
+    scenarios: [
+      "tarball, servers: 3 stay, 2 join, 0 leave / limit / leader 3 / rival-unlocks-and-reverts after the release on j2 / stale-revert",
+    ],
+  },
+  // A server whose first start was interrupted could neither join nor leave beside a member without data.
+  {
+    fix: "unfinished_joiner",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / power-fails during the change on j1 (stopped) in the start of zookeeper / s1 loses-data before the release on s1 / check",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -45,6 +45,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "enable": boot.enable,
 }
 IN_STEPS: dict[str, Function] = {
+    "record_intent": prepare.record_intent,
     "probe": batch.probe,
     "read_clock": registration.read_clock,
     "await_registered": registration.await_registered,

@@ -162,10 +162,6 @@ class Member:
         return "imported" if has_other_packaging or (former and "files" not in former.service) else "wiped"
 
     @property
-    def is_installed(self) -> bool:
-        return self.presence in ("deployed", "imported")
-
-    @property
     def has_joined(self) -> bool:
         """The others count on a member that was wiped or can't be reached."""
         return self.host in self.group.before or self.presence == "deployed"
@@ -182,7 +178,7 @@ class Member:
     def record(self) -> Record | None:
         """Its configuration now. Where the host shows none, as for an imported service, the plan supplies it."""
         changed = self.cluster.deployed.get(f"{self.host} {self.group.service}")
-        return changed or self.recorded or self._former or self.planned
+        return changed or self.recorded or self._former or self.planned or self.pending
 
     @property
     def pending(self) -> Record | None:

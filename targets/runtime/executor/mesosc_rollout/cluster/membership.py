@@ -26,7 +26,7 @@ class Membership:
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
-        """`records` are by host. `waiting` has the hosts that are running but not ready."""
+        """`records` are by host. `waiting` has the hosts that are running but not ready, or whose first start is unfinished."""
         voters, observers, stranded = [], [], []
         for host, record in records.items():
             role = _role_in(record, record)

@@ -165,7 +165,7 @@ class BackupSurvey:
         return [host for host in hosts if host in self.selected] or hosts
 
     def _installed(self, group: Group, hosts: Sequence[str]) -> list[Member]:
-        return [each for each in self.cluster.members(group, hosts) if each.is_installed]
+        return [each for each in self.cluster.members(group, hosts) if each.presence in ("deployed", "imported")]
 
     def _serving(self, group: Group) -> list[str]:
         """The health check may not fit an imported server. If such a server isn't healthy, its backup fails."""

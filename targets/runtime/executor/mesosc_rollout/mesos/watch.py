@@ -64,10 +64,6 @@ class Watch:
         verdicts = self.verdicts.all().values()
         return max(verdicts, key=lambda each: (each.has_exit, each.is_known, not each.problems), default=silence)
 
-    @property
-    def is_known(self) -> bool:
-        return any(each.is_known for each in self.verdicts.all().values())
-
     def wait(self, task: Task, polling: list[str]) -> None:
         """`polling` are the masters that run at the same time as this host, or have run before it."""
         if not polling:
@@ -79,7 +75,7 @@ class Watch:
             self.start.put(now())
         deadline = (self.start.get() or 0) + self.goal.patience
         for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
-            if self.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
+            if self.verdict.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
                 return
             verdict = self._find_exit(task)
             if verdict is None and is_polling:

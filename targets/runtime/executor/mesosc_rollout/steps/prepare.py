@@ -32,14 +32,7 @@ def prepare(task: Task) -> Result:
             raise RolloutError("\n".join([*lines, *words_after("clash", clashes), "Nothing was changed."]))
     for service in services:
         _compare_secrets(task, service)
-    if _records_intent(run, host.name):
-        # An earlier run may have started a node that is unreachable now.
-        earlier = run.cluster.facts_of(host.name).intended.get(run.cluster.ownership.owner, frozenset())
-        nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
-        # No record of an imported cluster lists the hosts that it leaves, but a restore needs their data.
-        nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
-        words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
-        host.checked(host.call("", "intend", *words), "Recording the rollout failed")
+    record_intent(task)
     for service in _containers(run, host.name):
         # A pull at the host's turn could outlast its permit. That turn reports a failure, after any install command.
         host.call(service, "pull_image", wait=INSTALL_SECONDS)
@@ -51,6 +44,18 @@ def prepare(task: Task) -> Result:
     replies.update({bundle: host.call("", "removed_lines", bundle) for bundle in removed})
     shown = {name.replace(BUNDLE, ""): host.checked(each, "Comparing files failed") for name, each in replies.items()}
     return {"changed": True, "diff": [_difference(title, lines) for title, lines in shown.items()]}
+
+
+def record_intent(task: Task) -> None:
+    run, host = task.run, task.host
+    if _records_intent(run, host.name):
+        # An earlier run may have started a node that is unreachable now.
+        earlier = run.cluster.facts_of(host.name).intended.get(run.cluster.ownership.owner, frozenset())
+        nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
+        # No record of an imported cluster lists the hosts that it leaves, but a restore needs their data.
+        nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
+        words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
+        host.checked(host.call("", "intend", *words), "Recording the rollout failed")
 
 
 def _has_work(run: Run, host: str) -> bool:
