@@ -867,7 +867,7 @@ export const regressions: readonly Regression[] = [
   {
     fix: "left_out_intent",
     scenarios: [
-      "tarball, servers: 3 stay, 2 join, 0 leave / limit / leader 3 / rival-unlocks-and-reverts after the release on j2 / stale-revert",
+      "tarball, servers: 3 stay, 2 join, 0 leave / limit / leader 3 / controller-is-killed after the change on j1 in the start of zookeeper / stale-revert",
     ],
   },
   // A server whose first start was interrupted could neither join nor leave beside a member without data.

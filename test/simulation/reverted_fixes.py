@@ -166,6 +166,7 @@ _DETOURS = {
     "interrupted_host": FIXES["interrupted_peers"],
     "caught_up_server": FIXES["serving_minority"],
     "half_of_masters": FIXES["too_few_logs"],
+    "stranded_voter": FIXES["election_for_resync"],
     "stopped_last_vote": FIXES["too_few_logs"],
     "skipped_leaver": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
     "blocked_without_quorum": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
