@@ -877,6 +877,13 @@ export const regressions: readonly Regression[] = [
       "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / power-fails during the change on j1 (stopped) in the start of zookeeper / s1 loses-data before the release on s1 / check",
     ],
   },
+  // One of two voters had lost its data, and couldn't leave while its init system kept restarting it.
+  {
+    fix: "guarded_leaver",
+    scenarios: [
+      "servers of 3.4: s1 j1 l1 p1 o1 / plan with apply / leader 6 / l1 loses-data before the gather on l1 in the review / stale-checkout",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -143,6 +143,7 @@ FIXES: dict[str, Disable] = {
     "election_for_resync": _edited(gate._advice_for_election, "bool(step.resync)"),
     "left_out_intent": _edited(Batch.calls, "host in self.group.members"),
     "unfinished_joiner": _edited(Batch._present, "each.pending and not each.recorded"),
+    "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

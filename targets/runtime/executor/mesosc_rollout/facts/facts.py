@@ -191,9 +191,8 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         )
         displaced = [(int(version), text) for version, text in (line.split(" ", 1) for line in names("displaced"))]
     except NewerFormatError:
-        return Facts(
-            problem=f"A newer mesosc has deployed {host}, and this version can't read its records. Upgrade mesosc."
-        )
+        problem = f"A newer mesosc has deployed {host}, and this version can't read its records. Upgrade mesosc."
+        return Facts(problem=problem)
     except ValueError as error:
         return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
     files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}
