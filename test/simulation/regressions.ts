@@ -884,6 +884,12 @@ export const regressions: readonly Regression[] = [
       "servers of 3.4: s1 j1 l1 p1 o1 / plan with apply / leader 6 / l1 loses-data before the gather on l1 in the review / stale-checkout",
     ],
   },
+  // A new observer started without a check of its peers' certificates, and then timed out without advice.
+  {
+    scenarios: [
+      "a setting with TLS: s1 p1 d1 o1 n1 r1 / down with apply / leader 12 / r1 is-reinstalled at the start / r1 dies at the start / certificates-expire before the probe on n1 in the start of zookeeper / no-state",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

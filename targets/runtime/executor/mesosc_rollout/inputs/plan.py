@@ -56,7 +56,7 @@ class Step(PlannedStep):
     @property
     def connects_to_peers(self) -> bool:
         """Whether the service has to open new connections to members that are running."""
-        return self.kind.restarts_in_place or bool(self.retained) or (self.kind.grows and self.changes_membership)
+        return self.kind.restarts_in_place or bool(self.retained) or self.kind.grows
 
     @property
     def ends_healthy(self) -> bool:
