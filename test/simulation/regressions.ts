@@ -890,6 +890,12 @@ export const regressions: readonly Regression[] = [
       "a setting with TLS: s1 p1 d1 o1 n1 r1 / down with apply / leader 12 / r1 is-reinstalled at the start / r1 dies at the start / certificates-expire before the probe on n1 in the start of zookeeper / no-state",
     ],
   },
+  // The copy to new masters counted as done, so one of them started with foreign data that nothing had compared.
+  {
+    scenarios: [
+      "removal, masters: 3 stay, 0 join, 0 leave / plan with apply / leader 0 / s2 has-foreign-data after the probe of mesos-master on s1 in the first check / s3 dies before the change on s1 in the start of mesos-master in the reaction / revert",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -138,7 +138,7 @@ FIXES: dict[str, Disable] = {
     "imported_owner": _edited(ownership._stored_owner, "host in plan.imported"),
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
     "surplus_master": _edited(former_voters.require_removed, "2 * quorum_in(each) <= len(peers)", "0"),
-    "kept_data_id": _edited(gate.permit, " or kept_id", ""),
+    "kept_data_id": _edited(gate.Turn.holds_history, "brings_copy or ", ""),
     "unrecorded_agent": _edited(skipped._threats, "plan.address(host) in known"),
     "election_for_resync": _edited(gate._advice_for_election, "bool(step.resync)"),
     "left_out_intent": _edited(Batch.calls, "host in self.group.members"),

@@ -103,7 +103,8 @@ class Turn:
     def holds_history(self, host: str) -> bool:
         """Whether the host's data is meant to be the group's."""
         is_discarded = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
-        return host not in self.joining and host not in self.step.resync and not is_discarded
+        brings_copy = host in self.batch and self.step.kind.grows and not self.step.joins
+        return (brings_copy or host not in self.joining) and host not in self.step.resync and not is_discarded
 
     @property
     def order(self) -> DataOrder:
@@ -145,8 +146,7 @@ def permit(turn: Turn, host: str) -> Permit:
     # With fewer forks than hosts, some start when the first ones are healthy.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
-    kept_id = "" if turn.step.is_fresh(host) else report.data_id
-    data_id = turn.order.current_id or kept_id or turn.first_data_id
+    data_id = turn.order.current_id or turn.first_data_id
     return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray)
 
 
