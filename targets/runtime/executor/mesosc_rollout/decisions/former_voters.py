@@ -50,10 +50,10 @@ def _is_blank(member: Member) -> bool:
 
 
 def _peers(cluster: Cluster, group: Group, owner: str) -> list[Record]:
-    """A master votes until its removal. A leaving server has an outdated list."""
+    """A master votes until its removal. A leaving server has an outdated list. A host can answer at two addresses."""
     hosts = [host for host, each in cluster.facts.items() if each.owners.get(group.service) == owner]
     members = cluster.members(group, (host for host in hosts if group.is_registrar or host in group.voters))
-    return [record for each in members if (record := each.recorded or each.pending)]
+    return list({each.facts.machine: record for each in members if (record := each.recorded or each.pending)}.values())
 
 
 def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
