@@ -777,6 +777,18 @@ const cases: Readonly<Record<string, Case>> = {
     [threeMasters, { tags: ["all", "mesos-master"], hosts: { z2: { rejects_probes: true } } }],
     { status: 2, ...saying("zookeeper: z2 rejects") },
   ],
+  "--tags with only a removed service checks the health of the remaining ones": [
+    [
+      { source: `${cluster()}masters on z1` },
+      {
+        source: cluster(),
+        tags: ["mesos-master"],
+        variables: { mesosc_confirm: "masters" },
+        hosts: { z2: { rejects_probes: true } },
+      },
+    ],
+    { status: 2, ...saying("zookeeper: z2 rejects") },
+  ],
   "the tag of an importing playbook selects all services": [
     [{ source: managed() }, { tags: ["site"], hosts: { z2: { disabled: ["zookeeper"] } } }],
     { ...unchanged, ...saying("Enabled zookeeper at boot on z2.") },

@@ -113,7 +113,7 @@ def pending_groups(run: Run) -> set[str]:
 def finished_groups(run: Run) -> list[Group]:
     """The groups that have to be healthy at the end: no step is left for them, and neither --tags nor a variable excludes them."""
     pending, unchecked = pending_groups(run), run.options.names("unchecked")
-    selected = [group for group in run.plan.groups if not run.skips(group.service)]
+    selected = [group for group in run.plan.groups if not run.skips(group.service)] or run.plan.groups
     return [group for group in selected if group.name not in pending and group.service not in unchecked]
 
 
