@@ -198,7 +198,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def _skips_rotation(batch: Batch) -> bool:
-    """A member that has missed a rotation has a certificate that its peers no longer trust, also if the plan reverts that."""
+    """Whether the CAs of all healthy peers differ from the planned ones. They may then reject this member's certificate."""
     cluster, group = batch.run.cluster, batch.group
     healthy = cluster.members(group, cluster.serving(group.service, group.voters))
     records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
