@@ -12,7 +12,9 @@ export interface StateDirectory {
   readonly fallback: string | undefined;
   /** Undefined if the option isn't set. */
   readonly setting: Setting | undefined;
-  /** The option's directory. Absolute, without repeated or trailing slashes. */
+  /** The option's directory. An absolute path keeps its spelling, which the hosts' records have too. */
+  readonly path: string;
+  /** The same without repeated or trailing slashes. */
   readonly base: string;
   /** The rest of the path to the data, such as `/version-2`. Can be empty. */
   readonly below: string;
@@ -29,9 +31,9 @@ export const stateDirectoriesOf = memoize((member: Member): readonly StateDirect
     const { unset: fallback, directory = "", files = [] } = data ?? {};
     const text = effectiveText(member, option) ?? effectiveText(member, fallback ?? option);
     if (text === undefined) return [];
-    const start = text.startsWith("/") ? "" : (layoutOf(member)?.service.workingDirectory ?? "");
-    const base = normalizePath(`${start}/${text}`);
-    return [{ option, fallback, setting: settingOf(member, option), base, below: normalize(directory), files }];
+    const path = text.startsWith("/") ? text : `${layoutOf(member)?.service.workingDirectory ?? ""}/${text}`;
+    const base = normalizePath(path);
+    return [{ option, fallback, setting: settingOf(member, option), path, base, below: normalize(directory), files }];
   });
 });
 

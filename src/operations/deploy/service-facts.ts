@@ -56,9 +56,8 @@ function dataFacts(member: Member): Facts {
   const paths: string[] = [];
   const contents: string[] = [];
   for (const option of used.length === 0 ? [] : stateDirectories) {
-    const { directory = ".", files = ["*"], unset: fallback = "" } = rollout.data?.[option] ?? {};
-    const text = effectiveText(member, option) ?? effectiveText(member, fallback);
-    paths.push(text !== undefined && used.some((each) => each.option === option) ? text : "unset");
+    const { directory = ".", files = ["*"] } = rollout.data?.[option] ?? {};
+    paths.push(used.find((each) => each.option === option)?.path ?? "unset");
     contents.push([directory, ...files].join(" "));
   }
   return { directories: paths.join("\n"), data: contents.join("\n") };

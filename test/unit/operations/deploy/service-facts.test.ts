@@ -28,3 +28,7 @@ test("a directory that isn't set keeps its line, and doesn't mean the first one"
     data: ". *\n. *",
   });
 });
+
+test("a relative directory is resolved, because the scripts run in a different directory", () => {
+  expect(factsWith('plugin_dir = "a"  plugin_conf = "/etc/a"')).toMatchObject({ directories: "/a\nunset" });
+});
