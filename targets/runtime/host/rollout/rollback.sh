@@ -18,8 +18,8 @@ fail_and_roll_back() {
     exit 5
   fi
   roll_back || result=$? status=3
-  if $is_unknown && [ $result = 1 ] && is_healthy "$before" && as_deployed may_serve "$(as_deployed state)"; then
-    echo "It can't be checked with its previous files either, so the change may not be at fault."
+  if $is_unknown && [ $result = 5 ] && is_healthy "$before"; then
+    echo "The check fails with both sets of files, so the change may not be at fault."
     exit 5
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
@@ -50,7 +50,7 @@ revert() {
   report current_state
 }
 
-# Returns 2 if the previous files can't be put back, and 1 if the service isn't as healthy with them as before.
+# Returns 2 if the previous files can't be put back, 1 if the service isn't as healthy with them as before, and 5 if that is unknown.
 roll_back() {
   local problem other result=0 deadline=0 silent_deadline=0
   stop_now
@@ -71,7 +71,7 @@ roll_back() {
       echo "Rolled back; the service wasn't healthy before either."
       result=1
       ;;
-    *) await_previous || result=1 ;;
+    *) await_previous || result=$? ;;
   esac
   forget_attempt
   return $result
@@ -83,7 +83,7 @@ restore_files() {
 }
 
 await_previous() {
-  local since outcome
+  local since outcome result=1 verdict="is not healthy with its previous files either"
   since=$(log_position)
   if outcome=$(identifies='' as_deployed start_previous); then
     echo "Rolled back; the service is healthy."
@@ -93,9 +93,10 @@ await_previous() {
     echo "Rolled back; the service runs, but rejects the health check's credentials, so its health is still unknown."
     return
   fi
-  echo "Rolled back, but the service is not healthy with its previous files either. $outcome"
+  if as_deployed may_serve "$(as_deployed state)"; then verdict="can't be checked with its previous files" result=5; fi
+  echo "Rolled back, but the service $verdict. $outcome"
   explain_if_any "Its first errors since the rollback:" "$(first_errors "$since")"
-  return 1
+  return $result
 }
 
 start_previous() {

@@ -147,6 +147,13 @@ a is still on this host, because its files could not be removed:
 ./port ./quorum`);
   });
 
+  test("doesn't miss the data of a service that gets its first data directory", async () => {
+    const steps = `roll a port; data='. *' directories=/srv/a
+state() { bash /programs/a.sh probe a | grep ' data '; }
+pack a quorum; state; roll a quorum; echo $?; state`;
+    expect(await printedBy(steps)).toBe("report a data unused\n0\nreport a data none /srv/a");
+  });
+
   test("reports whether the service is healthy after a rollback", async () => {
     const steps = `touch /broken; roll a port; echo $?; cat /changed; rm /broken; roll a port; touch /broken; roll a quorum; echo $?; cat /changed`;
     expect((await printedBy(steps)).replace(/after \d+ s/g, "after 0 s")).toBe(`1
@@ -160,9 +167,10 @@ Rolled back, but the service is not healthy with its previous files either. It e
   test.skipIf(lacks("python3"))("doesn't call a service broken that only rejects the health check", async () => {
     const steps = `${rejectingService}
 export port=5050 request=/ works=ok
-unchecked=a roll a port; probed=working roll a quorum; echo $?; tail -n 1 /changed; now; service a stop`;
+unchecked=a roll a port; probed=working roll a quorum; echo $?; tail -n 2 /changed | cut -d. -f1; now; service a stop`;
     expect(await printedBy(steps)).toBe(`5
-It can't be checked with its previous files either, so the change may not be at fault.
+Rolled back, but the service can't be checked with its previous files
+The check fails with both sets of files, so the change may not be at fault
 ./port`);
   });
 
