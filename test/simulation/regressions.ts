@@ -934,4 +934,10 @@ export const restoreRegressions: readonly Regression[] = [
   },
   // A repeated restore discards nothing if the only restored server has lost its disk.
   { scenarios: ["restore: fewer servers / plan / leader 2 / s1 is-reinstalled after the restore_start on s1 / wait"] },
+  // A server that missed a restore to an older version, and lost its data, could only be repaired with `unsafe`.
+  {
+    scenarios: [
+      "restore: a failed upgrade / plan / leader 7 / s1 dies at the start / s1 loses-data before the 2nd gather on s2 / wait",
+    ],
+  },
 ];

@@ -41,6 +41,11 @@ class Cluster:
         found = {host: {**each.retained, **each.reports} for host, each in self.facts.items()}
         self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
 
+    def amend(self, host: str, facts: Facts) -> None:
+        """For conclusions about a host that follow from the facts of the others."""
+        self.gathered.put(facts, host)
+        self.facts[host] = facts
+
     def note_reports(self, reports: Reports) -> None:
         self.reports = {**(self._reports.get() or {}), **reports}
         self._reports.put(self.reports)
@@ -157,7 +162,7 @@ class Member:
             return "unknown" if self.files == "unknown" else "deployed"
         if self.host not in self.group.before or self.planned is None:
             return "new"
-        former, program = self._former, self.planned.service["program"]
+        former, program = self.expected, self.planned.service["program"]
         has_other_packaging = any(each.service["program"] == program for each in self.facts.records.values())
         return "imported" if has_other_packaging or (former and "files" not in former.service) else "wiped"
 
@@ -178,7 +183,7 @@ class Member:
     def record(self) -> Record | None:
         """Its configuration now. Where the host shows none, as for an imported service, the plan supplies it."""
         changed = self.cluster.deployed.get(f"{self.host} {self.group.service}")
-        return changed or self.recorded or self._former or self.planned or self.pending
+        return changed or self.recorded or self.expected or self.pending
 
     @property
     def pending(self) -> Record | None:
@@ -205,5 +210,6 @@ class Member:
         return [each.voters for each in (self.record if self.has_joined else None, self.pending) if each]
 
     @property
-    def _former(self) -> Record | None:
-        return self.cluster.project.former_record(self.host, self.group.service)
+    def expected(self) -> Record | None:
+        """Its configuration before the first step, according to the plan."""
+        return self.cluster.project.former_record(self.host, self.group.service) or self.planned

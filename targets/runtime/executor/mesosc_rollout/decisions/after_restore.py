@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ..base.errors import RolloutError
-from ..cluster.cluster import Cluster
+from ..cluster.cluster import Cluster, Member
 from ..cluster.data_order import DataOrder
 
 
@@ -31,16 +31,14 @@ def require_finished_restores(cluster: Cluster) -> None:
             )
 
 
-def mark_late_members(cluster: Cluster, owner: str) -> None:
+def mark_late_members(cluster: Cluster) -> None:
     """Their old settings are discarded with their data. So they count as drift, not as a membership or a version to change from."""
     for group in [group for group in cluster.plan.groups if group.voters]:
-        service, gathered = group.service, cluster.gathered.all()
-        members = {host: gathered[host] for host in group.members if host in gathered}
-        reports = {host: facts.reports[service] for host, facts in members.items() if service in facts.reports}
-        order = DataOrder(owner, group, reports)
-        for host in order.late:
-            facts = replace(members[host], missed_restore=members[host].missed_restore | {service})
-            record = cluster.project.former_record(host, service) or cluster.project.record(host, service)
+        service, order = group.service, cluster.data_order(group)
+        for member in [each for each in cluster.members(group, group.members) if _is_late(each, order)]:
+            # Lost data may only be on a missing disk, so its resync needs the operator's request.
+            missed = {service} if member.host in order.late else set()
+            facts, record = replace(member.facts, missed_restore=member.facts.missed_restore | missed), member.expected
             marked = replace(
                 facts,
                 files={**facts.files, service: "changed"},
@@ -48,5 +46,11 @@ def mark_late_members(cluster: Cluster, owner: str) -> None:
                 pending={name: each for name, each in facts.pending.items() if name != service},
             )
             # Without drift, its resync follows the start of new servers, which it may need as sources.
-            can_wait = host in order.caught_up and facts.files.get(service) == "same"
-            cluster.gathered.put(facts if can_wait else marked, host)
+            can_wait = member.host in order.caught_up and member.files == "same"
+            cluster.amend(member.host, facts if can_wait else marked)
+
+
+def _is_late(member: Member, order: DataOrder) -> bool:
+    """If a member has lost its data too, only its version shows that it has missed the restore."""
+    versions = {each.service.get("release") for each in (member.recorded, member.expected) if each}
+    return member.host in order.late or (order.restore_epoch > 0 and member.report.has_lost_data and len(versions) > 1)

@@ -13,16 +13,16 @@ from ..inputs.records import Record
 from ..inputs.state_file import State
 
 
-def require_removed(cluster: Cluster, state: State, owner: str) -> None:
+def require_removed(cluster: Cluster, state: State) -> None:
     """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
     facts = cluster.facts
     for group in cluster.plan.groups:
         records = [each for each in state if each.name == group.service]
         left = {each.address for each in records if "unreached" in each.fields}
         # A colleague's state file lacks that mark, but then there are too many masters for their quorum.
-        peers = _peers(cluster, group, owner) if group.is_registrar else []
+        peers = _peers(cluster, group) if group.is_registrar else []
         if any(0 < 2 * quorum_in(each) <= len(peers) for each in peers):
-            left.update(each.address for each in records if _has_left(cluster, each, owner))
+            left.update(each.address for each in records if _has_left(cluster, each))
         hosts = [host for host in group.voters if cluster.plan.address(host) in left]
         hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
         if 0 < len(hosts) < len(group.voters):
@@ -32,15 +32,15 @@ def require_removed(cluster: Cluster, state: State, owner: str) -> None:
             )
 
 
-def mark_reinstalled(cluster: Cluster, state: State, owner: str) -> None:
+def mark_reinstalled(cluster: Cluster, state: State) -> None:
     """Such a host can't show its removal. It has to join as a new member: a resync would add a vote that no quorum counts."""
     for group in cluster.plan.groups:
         wiped = [each for each in cluster.members(group, group.voters) if _is_blank(each)]
-        peers = _peers(cluster, group, owner) if wiped else []
+        peers = _peers(cluster, group) if wiped else []
         for member in wiped:
             records = state.find(cluster.plan.address(member.host), group.service)
-            if any(_has_left(cluster, each, owner) or _is_uncounted(each, peers, len(wiped)) for each in records):
-                cluster.gathered.put(replace(member.facts, ended={group.service: 0, **member.facts.ended}), member.host)
+            if any(_has_left(cluster, each) or _is_uncounted(each, peers, len(wiped)) for each in records):
+                cluster.amend(member.host, replace(member.facts, ended={group.service: 0, **member.facts.ended}))
 
 
 def _is_blank(member: Member) -> bool:
@@ -49,11 +49,11 @@ def _is_blank(member: Member) -> bool:
     return member.presence == "wiped" or (report is not None and report.status == "new" and report.has_lost_data)
 
 
-def _peers(cluster: Cluster, group: Group, owner: str) -> list[Record]:
-    """A master votes until its removal. A leaving server has an outdated list. A host can answer at two addresses."""
-    hosts = [host for host, each in cluster.facts.items() if each.owners.get(group.service) == owner]
+def _peers(cluster: Cluster, group: Group) -> list[Record]:
+    """A master votes until its removal. A leaving server has an outdated list."""
+    hosts = [host for host, service in cluster.ownership.own if service == group.service]
     members = cluster.members(group, (host for host in hosts if group.is_registrar or host in group.voters))
-    return list({each.facts.machine: record for each in members if (record := each.recorded or each.pending)}.values())
+    return [record for each in members if (record := each.recorded or each.pending)]
 
 
 def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
@@ -64,10 +64,11 @@ def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
     return any(peer.server_address(record.server_key) not in names for peer in peers)
 
 
-def _has_left(cluster: Cluster, record: Record, owner: str) -> bool:
+def _has_left(cluster: Cluster, record: Record) -> bool:
     """If a colleague has removed the node, only the lists on the cluster's other hosts show that."""
     if "unreached" in record.fields:
         return True
+    owner = cluster.ownership.owner
     others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
     witnesses = [each for each in others if owner in each.hosts and owner in each.owners.values()]
     if record.fields["node"] == record.address:

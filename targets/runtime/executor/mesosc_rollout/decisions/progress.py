@@ -40,8 +40,7 @@ def _progress(member: Member) -> Progress:
     reached = [_phase_of(each, planned) for each in (deployed, member.pending or deployed)]
     if reached[0] > 0:
         return Progress(min(reached))
-    expected = project.former_record(host, service) or member.planned
-    changes = tuple(_drift(project, deployed, expected)) if expected else ("all settings",)
+    changes = tuple(_drift(project, deployed, member.expected)) if member.expected else ("all settings",)
     if changes and project.plan.is_known:
         raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
     return Progress(0, changes)
