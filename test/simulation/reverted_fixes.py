@@ -141,7 +141,7 @@ FIXES: dict[str, Disable] = {
     "kept_data_id": _edited(gate.Turn.holds_history, "brings_copy or ", ""),
     "unrecorded_agent": _edited(skipped._threats, "plan.address(host) in known"),
     "election_for_resync": _edited(gate._advice_for_election, "bool(step.resync)"),
-    "left_out_intent": _edited(Batch.calls, "host in self.group.members"),
+    "left_out_intent": _edited(Batch.calls, "host in left_out"),
     "unfinished_joiner": _edited(Batch._present, "each.pending and not each.recorded"),
     "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),

@@ -170,6 +170,13 @@ const restoreMasters = "as `mesosc explain restore-masters` describes";
 const withoutResync = { status: 2, changed: [], ...matching(/^(?!.*mesosc_resync).*explain restore-masters/s) };
 const withAgents = (masters = "", agents = ""): string =>
   `${cluster()}node a[4..5] at 10.0.0.[4..5]\nmasters on z* { ${masters} }\nagents on a* { ${agents} }`;
+const failedElsewhere = `1 d-1 00000001 failed ${JSON.stringify({
+  number: 9,
+  time: 0,
+  ...Object.fromEntries(
+    "by mesosc goal steps checkout commit uncommitted overrides".split(" ").map((key) => [key, ""]),
+  ),
+})}`;
 const credential = '{ principal: a, secret: "12345678" }';
 const authenticated = withAgents(
   `authenticate_agents = true  credentials = [${credential}]`,
@@ -730,6 +737,29 @@ const cases: Readonly<Record<string, Case>> = {
   "a skipped agent that still runs blocks the change that would lock it out": [
     [{ source: withAgents() }, { ...reviewed, source: authenticated, hosts: { z5: { has_ssh: false } } }],
     refusedInReview("a5 can't be reached, but is still registered"),
+  ],
+  "a new agent isn't taken for a skipped one because another cluster lists its host": [
+    [
+      { source: withAgents() },
+      {
+        source: withAgents("offer_timeout = 1min").replaceAll("4..5", "4..6"),
+        hosts: { z6: { has_ssh: false }, z1: { machines: { "d 1": ["n", "10.0.0.6"] }, history: [failedElsewhere] } },
+      },
+    ],
+    { status: 0, ...matching(/^(?!.*keeps its previous settings).*a6 can't be reached/s) },
+  ],
+  "a colleague finds an agent that a killed run with --limit has started": [
+    [
+      { source: withAgents() },
+      { by: "bob", source: withAgents(), stateOf: "alice" },
+      {
+        source: withAgents().replaceAll("4..5", "4..6"),
+        limit: ["a6"],
+        killed: "after the change on z6 in the start of mesos-slave",
+      },
+      { by: "bob", variables: { mesosc_unlock: true, mesosc_revert: true } },
+    ],
+    refused("mesos-slave is still on 10.0.0.6"),
   ],
   "the operator can give it up": [
     [

@@ -14,6 +14,7 @@ from ..base.wording import listed
 from ..decisions.firewall import is_firewall
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
+from ..run import history
 from ..run.run import Run, RunTable
 from ..run.task import Call, Task
 from .goal import FAILOVER_SECONDS
@@ -66,8 +67,9 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
     masters = [reached[host] for host in plan.masters.before if host in reached]
-    known = {address for each in masters for addresses in each.hosts.values() for address in addresses}
-    is_unfinished = any(deployment.outcome != "finished" for each in masters for deployment in each.deployments)
+    owner = max((each.owners.get(plan.masters.service, "") for each in masters), default="")
+    known = {address for each in masters for address in each.hosts.get(owner, ())}
+    is_unfinished = (latest := history.latest_of(run, owner)) is not None and latest.outcome != "finished"
     for index, step in enumerate(steps):
         group, is_unordered = plan.group(step.group), plan.may_disconnect or (step.kind.grows and is_unfinished)
         later = [each for position, each in of_voters if position > index or is_unordered]

@@ -44,14 +44,19 @@ def standing(run: Run) -> Standing:
     return _standings(run).get() or Standing()
 
 
+def latest_of(run: Run, owner: str) -> Deployment | None:
+    cluster = owner.replace(" ", "-")
+    found = [each for host in run.cluster.facts.values() for each in host.deployments if each.cluster == cluster]
+    return max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
+
+
 def inspect(run: Run, state: State) -> None:
     """Precedes every write of the state file, because a modified file would block the `git pull` that a refusal advises."""
     checkout, cluster = Checkout(run.project.directory), run.cluster.ownership.owner.replace(" ", "-")
     # An operator who reviews the run sees what was compiled.
     if not run.scope.has_review:
         checkout.require_compiled()
-    found = [each for host in run.cluster.facts.values() for each in host.deployments if each.cluster == cluster]
-    latest = max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
+    latest = latest_of(run, run.cluster.ownership.owner)
     unfinished = latest if latest and latest.outcome != "finished" else Deployment()
     own = Deployment(
         cluster=cluster,

@@ -58,9 +58,11 @@ class Batch:
         if not self.step.kind.disrupts:
             return [Call("announce", self.turn)]
         calls = [*registration.calls_before_batch(self.run, self.index, self.turn), *self._drain_calls()]
-        # If this run is killed, a colleague may only contact the members that --limit has left out.
-        left_out = [host for host in self.others() if self.step.kind.grows and host not in self.run.rollout.selected]
-        calls += [Call("record_intent", host) for host in left_out if host in self.group.members]
+        if self.step.kind.grows and self.turn == self.run.scope.hosts[0]:
+            # If this run is killed, a colleague may only contact the members or masters that --limit has left out.
+            witnesses = self.group.members if self.group.voters else self.run.plan.masters.members
+            left_out = self.run.cluster.reached.difference(self.run.rollout.selected)
+            calls += [Call("record_intent", host) for host in witnesses if host in left_out]
         installs = self.step.installs_on(self.turn) and self.run.options.install_command(self.step.service)
         replaces = any(software.replacements(self.run, self.step, host) for host in self.hosts)
         if (installs or replaces) and not self.group.is_batched:
@@ -211,8 +213,9 @@ class Batch:
             return Membership()
         hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
         members = self.run.cluster.members(self.group, hosts)
-        waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
-        waiting += [each.host for each in members if each.pending and not each.recorded]
+        down = [each for each in members if reports.get(each.host, each.report).is_serving is False]
+        waiting = [each.host for each in down if reports.get(each.host, each.report).status == "starting"]
+        waiting += [each.host for each in down if each.pending and not each.recorded]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
     def _missing(self) -> list[str]:
