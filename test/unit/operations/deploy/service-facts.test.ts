@@ -9,7 +9,7 @@ import { targets } from "../../../helpers/init.ts";
 function factsWith(settings: string): unknown {
   const marathon = targets.daemons.get("marathon");
   if (marathon === undefined) throw new Error("there is no Marathon");
-  const custom = { ...marathon, stateDirectories: ["plugin_dir", "mesos_role"] };
+  const custom = { ...marathon, stateDirectories: ["plugin_dir", "default_network_name"] };
   const text = `cluster c { os = debian12 }\nnode m1 at 192.0.2.1\nensemble main on m1\nmasters on m1
     framework marathon on m1 { ${settings} }`;
   const daemons = new Map([...targets.daemons, ["marathon", custom]]);
@@ -30,5 +30,5 @@ test("a directory that isn't set keeps its line, and doesn't mean the first one"
 });
 
 test("a relative directory is resolved, because the scripts run in a different directory", () => {
-  expect(factsWith('mesos_role = "a"')).toMatchObject({ directories: "unset\n/usr/share/marathon/a" });
+  expect(factsWith('default_network_name = "a"')).toMatchObject({ directories: "unset\n/usr/share/marathon/a" });
 });
