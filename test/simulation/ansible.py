@@ -165,7 +165,7 @@ class Invocation:
             "ansible_run_tags": self.flags.tags or ("all",),
         }
         for play in self.compiled.plays:
-            self._run_play(play, variables)
+            self._run_play(play, {**variables, **play.get("vars", {})})
 
     def run(self) -> None:
         try:

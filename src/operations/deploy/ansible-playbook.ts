@@ -4,8 +4,8 @@ import type { ExecutorPlan } from "./plan-file.ts";
 interface PlaybookView {
   /** A YAML list, for tags. */
   readonly services: string;
-  /** The same with the names of the bundles. */
-  readonly allTags: string;
+  /** A line of YAML for the plays that a restore has too. */
+  readonly scope: string;
   readonly plays: readonly PlayView[];
 }
 
@@ -60,7 +60,7 @@ export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []
     { index: rollback, batched: "", checkpoint: "", name: "Roll back a failed step", tags: services, services },
   ];
   const allTags = yamlList(new Set([...slots.map(({ service }) => service), ...bundles]));
-  return { services, allTags, plays };
+  return { services, scope: `tags: ${allTags}`, plays };
 }
 
 /** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. remaining_steps.py assigns them. */

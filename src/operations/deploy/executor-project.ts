@@ -66,6 +66,7 @@ export function executorProject(
   const values = {
     cluster: cluster.name,
     own,
+    restores: false,
     install: cluster.install === true,
     // OpenSSH refuses to connect to a host through itself.
     nodes: nodes.map((node) => ({ ...node, isJumpHost: node.address === jumpHost })),

@@ -1,5 +1,7 @@
 // Adds the playbook of a restore to the Ansible project of a cluster, whose inventory, scripts and state file it shares.
 import type { AnsibleParts } from "../../../compiler/emit/ansible.ts";
+import { render, type View } from "../../../compiler/targets/render.ts";
+import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
 import { outputFile } from "../../deploy/executor-project.ts";
 import type { RestorePlan } from "./plan.ts";
 
@@ -44,67 +46,11 @@ const undoSteps = [
 
 /** The plays of a rollout, with the restore's steps in place of its own. */
 function playbookText({ ensemble, steps }: RestorePlan): string {
-  const nodes = "lookup('mesosc', 'nodes')";
-  const stepPlays = steps.map(({ text }, index) =>
-    stepPlay(`Step ${index + 1} of ${steps.length}: ${text}`, "restore", "restore_hosts", index),
-  );
-  const undoPlays = undoSteps.map((text, index) =>
-    stepPlay(`If no server has started: ${text}`, "undo", "undo_hosts", index),
-  );
-  return [
-    `# Restores ensemble ${ensemble} from the archive in restore.json. \`mesosc restore\` writes and runs this playbook.\n`,
-    play("Gather facts, and take the lock", nodes, imported("gather")),
-    play(
-      "Fetch the tarballs",
-      "query('mesosc', 'fetching_hosts')",
-      task("Verify them on the controller", "do: fetch_tarballs"),
-    ),
-    play(
-      "Compare the files, and record the hosts",
-      "query('mesosc', 'prepare_hosts')",
-      task("Compare the new files with those on the host", "do: prepare"),
-    ),
-    play(
-      "Install missing software",
-      "query('mesosc', 'installing_hosts')",
-      task("Install the software, without a restart", "do: add_software"),
-    ),
-    play(
-      "Open firewall ports",
-      "query('mesosc', 'opening_hosts')",
-      task("Admit both the deployed and the new connections", "do: open_ports"),
-    ),
-    ...stepPlays,
-    ...undoPlays,
-    play(
-      "Update node-level files",
-      "query('mesosc', 'bundle_hosts')",
-      task("Deliver or remove the files, without a restart", "do: update_bundles"),
-    ),
-    play("Release the lock", nodes, imported("finish")),
-  ].join("\n");
-}
-
-function stepPlay(name: string, action: string, hosts: string, index: number): string {
-  const tasks = task("Take the step", `do: ${action}, step: "{{ mesosc_step }}"`);
-  return play(name, `query('mesosc', '${hosts}', ${index})`, tasks, `, mesosc_step: ${index}`);
-}
-
-function play(name: string, hosts: string, tasks: string, variables = ""): string {
-  return `- name: ${JSON.stringify(name)}
-  hosts: "{{ ${hosts} }}"
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tasks:
-    - ${tasks}
-      vars: { mesosc_playbook: restore${variables} }
-`;
-}
-
-function task(name: string, args: string): string {
-  return `name: ${name}\n      mesosc: { ${args} }`;
-}
-
-function imported(file: string): string {
-  return `ansible.builtin.import_tasks: tasks/${file}.yml # noqa: name[missing]`;
+  const playsOf = (task: string, names: readonly string[]): readonly View[] =>
+    names.map((name, index) => ({ task, name: JSON.stringify(name), index: String(index) }));
+  const stepNames = steps.map(({ text }, index) => `Step ${index + 1} of ${steps.length}: ${text}`);
+  const undoNames = undoSteps.map((text) => `If no server has started: ${text}`);
+  const plays = [...playsOf("restore", stepNames), ...playsOf("undo", undoNames)];
+  const template = { name: restorePlaybook, text: ansibleFiles().get("rollout.yml.hbs") ?? "" };
+  return render(template, { restores: ensemble, install: true, scope: "vars: { mesosc_playbook: restore }", plays });
 }
