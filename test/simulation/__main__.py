@@ -56,6 +56,8 @@ def run(request: Request) -> object:
         campaign.run(change, request["singles"], request["pairs"])
     for change in campaign.changes.values() if request.get("abandons") else ():
         campaign.abandon(change, **request["abandons"])
+    for change in campaign.changes.values() if request.get("damages") else ():
+        campaign.damage(change, request["damages"])
     for scenario in request.get("scenarios", ()):
         campaign.record(Scenario.parse(scenario), is_written=True)
     return {"counts": campaign.counts, "failures": campaign.failures}

@@ -92,9 +92,19 @@ class Campaign:
         self.counts["changes"] += 1
         favorite = random.Random(f"{self.seed} {change.name}").randrange(14)
         plain = self.record(Scenario(change.name, change.start, favorite, is_apply=True))
-        for moment, fault, reaction in product(plain.later_moments, faults, reactions):
-            if moment.startswith(("after the change on", "after the stop on")):
-                self.record_with(plain, Fault(fault, moment), reaction=reaction)
+        for moment, fault, reaction in product(_ends_of_turns(plain), faults, reactions):
+            self.record_with(plain, Fault(fault, moment), reaction=reaction)
+
+    def damage(self, change: Change, kinds: Sequence[str]) -> None:
+        """Each of these faults hits each host after each turn. Most other moments leave the same settings behind."""
+        self.counts["changes"] += 1
+        chance = random.Random(f"{self.seed} {change.name}")
+        plain = self.record(
+            Scenario(change.name, change.start, chance.randrange(14), is_apply=self.draws_apply(chance))
+        )
+        for fault in faults_at(_ends_of_turns(plain), plain):
+            if fault.kind in kinds:
+                self.record_with(plain, fault, reaction=chance.choice(REACTIONS))
 
     def draws_apply(self, chance: random.Random) -> bool:
         """Whether the sample of a change uses `mesosc apply`. The playbook has no reviews to compare with."""
@@ -164,6 +174,10 @@ class _Sample:
         """If there was a reaction, it has to stay, because the moment may be in it."""
         reaction = earlier.scenario.reaction if earlier.has_reacted else self.chance.choice(REACTIONS)
         return self.campaign.record_with(earlier, fault, reaction=reaction)
+
+
+def _ends_of_turns(simulation: Simulation) -> list[str]:
+    return [each for each in simulation.later_moments if each.startswith(("after the change on", "after the stop on"))]
 
 
 def _transcript(simulation: Simulation) -> Iterator[object]:

@@ -27,6 +27,12 @@ describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
     const abandons = { faults: ["operator-interrupts"], reactions: ["stale-revert", "no-state"] };
     await expectNoFailures("paused rollouts", { changes: sampleOf(typicalRollouts, scale), abandons });
   });
+
+  test("keeps the invariants if any member stops or loses its data after any turn", async () => {
+    const ofVoters = typicalRollouts.filter(({ service }) => service !== "mesos-slave");
+    const damages = ["is-stopped", "loses-data"];
+    await expectNoFailures("damaged members", { changes: sampleOf(ofVoters, scale), damages });
+  });
 });
 
 test.skipIf(lacks("python3")).each(kinds)("the advice for a blocked change leads to its end: $title", (kind) => {

@@ -896,6 +896,13 @@ export const regressions: readonly Regression[] = [
       "removal, masters: 3 stay, 0 join, 0 leave / plan with apply / leader 0 / s2 has-foreign-data after the probe of mesos-master on s1 in the first check / s3 dies before the change on s1 in the start of mesos-master in the reaction / revert",
     ],
   },
+  // The first server waited for a new one that was stopped, and the advice didn't name that one.
+  {
+    fix: "stopped_joiner",
+    scenarios: [
+      "servers: 1 stay, 2 join, 0 leave / plan / leader 2 / j1 is-stopped after the probe on s1 in the start of zookeeper on j2 / stale-checkout",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

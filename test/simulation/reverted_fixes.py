@@ -144,6 +144,7 @@ FIXES: dict[str, Disable] = {
     "left_out_intent": _edited(Batch.calls, "host in left_out"),
     "unfinished_joiner": _edited(Batch._present, "each.pending and not each.recorded"),
     "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
+    "stopped_joiner": _edited(gate.quorum_remains, ", *group.voters}", "}"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

@@ -392,7 +392,7 @@ def quorum_remains(turn: Turn) -> str | None:
         if (expired := turn.report(host).expired_peers) and not turn.damaged and turn.are_waiting(others):
             return f"{problem} The certificate of {expired[0]} has expired. {_advice_for_expiry(turn)}"
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
-            needed = [*others, host] if turn.are_waiting(others) else others
+            needed = sorted({*others, host, *group.voters}) if turn.are_waiting(others) else others
             return " ".join([problem, *_advice_for_members(turn, needed)])
         if any(turn.report(each).is_serving is None for each in others):
             return (
