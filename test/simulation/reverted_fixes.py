@@ -126,7 +126,7 @@ FIXES: dict[str, Disable] = {
     "stopped_last_vote": _edited(gate._missing_leavers, "remaining_votes + len(absent)", "99"),
     "unread_drift": _edited(Host.gather, "put(True,", "put(not words_after('drifted', reply.lines),"),
     "serving_minority": _edited(gate._advice_for_sources, "turn.healthy(sources) == sources"),
-    "awaited_host": _edited(gate.quorum_remains, "[*others, host]", "others"),
+    "awaited_host": _edited(gate.quorum_remains, ", host, *group.voters}", "}"),
     "unused_backups": _edited(rollout_survey._unused_backups, "each.has_archives"),
     "rollback_with_lost_log": _edited(gate._rolls_back_leaderless_masters, " and not turn.damaged", ""),
     "whole_removal": _edited(gate._missing_leavers, "turn.step.hosts", "turn.hosts"),
