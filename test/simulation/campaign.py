@@ -87,13 +87,19 @@ class Campaign:
         if singles is None:
             self._run_sample(_Sample(self, change, chance, not is_apply), singles, pairs)
 
-    def abandon(self, change: Change, faults: Sequence[str], reactions: Sequence[str]) -> None:
-        """Ends the run after each host's turn, with each fault and each reaction. The planner then starts from mixed settings."""
+    def abandon(self, change: Change, faults: Sequence[str], reactions: Sequence[str], again: int = 0) -> None:
+        """Ends the run after each host's turn, with each fault and each reaction. The planner then starts from mixed settings.
+
+        The reaction is ended too, after `again` of its turns.
+        """
         self.counts["changes"] += 1
-        favorite = random.Random(f"{self.seed} {change.name}").randrange(14)
-        plain = self.record(Scenario(change.name, change.start, favorite, is_apply=True))
+        chance = random.Random(f"{self.seed} {change.name}")
+        plain = self.record(Scenario(change.name, change.start, chance.randrange(14), is_apply=True))
         for moment, fault, reaction in product(_ends_of_turns(plain), faults, reactions):
-            self.record_with(plain, Fault(fault, moment), reaction=reaction)
+            first = self.record_with(plain, Fault(fault, moment), reaction=reaction)
+            later = [each for each in _ends_of_turns(first) if each.endswith("reaction")]
+            for second in chance.sample(later, min(again, len(later))):
+                self.record_with(first, Fault(fault, second))
 
     def damage(self, change: Change, kinds: Sequence[str]) -> None:
         """Each of these faults hits each host after each turn. Most other moments leave the same settings behind."""

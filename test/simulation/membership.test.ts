@@ -19,7 +19,7 @@ describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
     const all = voters.flatMap((kind) => changesOf(kind, scale === 1 ? 5 : 7));
     const safe = sampleOf(all, 8 * scale).filter((change) => planOf(change).unsafe.length === 0);
     const changes = sampleOf(safe, 2 * scale);
-    const abandons = { faults: ["controller-is-killed"], reactions: ["revert"] };
+    const abandons = { faults: ["controller-is-killed"], reactions: ["revert"], again: 1 };
     await expectNoFailures("reverted membership changes", { changes, abandons });
   });
 

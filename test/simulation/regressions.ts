@@ -903,6 +903,13 @@ export const regressions: readonly Regression[] = [
       "servers: 1 stay, 2 join, 0 leave / plan / leader 2 / j1 is-stopped after the probe on s1 in the start of zookeeper on j2 / stale-checkout",
     ],
   },
+  // If a removal was interrupted after it had ended the quorum, no cluster file could finish it.
+  {
+    fix: "too_few_servers",
+    scenarios: [
+      "servers: 2 stay, 5 join, 3 leave / plan with apply / leader 9 / j4 loses-mount during the change on s2 (files placed) in the restart of zookeeper / controller-is-killed after the stop on j2 in the stop of zookeeper in the reaction / revert",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

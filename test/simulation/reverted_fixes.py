@@ -145,6 +145,7 @@ FIXES: dict[str, Disable] = {
     "unfinished_joiner": _edited(Batch._present, "each.pending and not each.recorded"),
     "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
     "stopped_joiner": _edited(gate.quorum_remains, ", *group.voters}", "}"),
+    "too_few_servers": _edited(gate._advice_to_start, "turn.group.is_ensemble"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

@@ -22,7 +22,7 @@ class Membership:
     waiting_observers: tuple[str, ...] = ()
     """The hosts that neither vote nor serve clients."""
     quorum: int = 0
-    """For masters: their highest setting."""
+    """The most votes that any of them needs for an election."""
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
@@ -40,7 +40,7 @@ class Membership:
             elif role != "absent":
                 voters.append(node_of(host))
         idle = tuple(host for host in waiting if node_of(host) in observers)
-        quorum = max(map(quorum_in, records.values()), default=0)
+        quorum = max((quorum_in(each) or len(each.voters) // 2 + 1 for each in records.values() if each), default=0)
         return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum)
 
     def differ_from(self, group: Group) -> bool:

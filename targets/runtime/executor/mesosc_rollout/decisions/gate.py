@@ -589,8 +589,11 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
-    if is_waiting and turn.step.joins and len(turn.present.voters) < turn.present.quorum:
+    lacks_voters = is_waiting and len(turn.present.voters) < turn.present.quorum
+    if lacks_voters and turn.step.joins and turn.group.is_registrar:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
+    if lacks_voters and turn.step.kind.shrinks and turn.group.is_ensemble:
+        return [f"They need {turn.present.quorum} votes, and fewer servers remain.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
         return [_advice_for_election(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
