@@ -910,6 +910,12 @@ export const regressions: readonly Regression[] = [
       "servers: 2 stay, 5 join, 3 leave / plan with apply / leader 9 / j4 loses-mount during the change on s2 (files placed) in the restart of zookeeper / controller-is-killed after the stop on j2 in the stop of zookeeper in the reaction / revert",
     ],
   },
+  // The review listed a start for a master that its resync had to stop first.
+  {
+    scenarios: [
+      "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-data after the change on j1 in the start of mesos-master / repeat",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

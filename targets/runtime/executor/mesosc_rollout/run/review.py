@@ -88,7 +88,8 @@ def service_entries(run: Run) -> list[Entry]:
         hosts = () if is_paused else _selected(run, step.hosts)
         details = (*_postponed(step.hosts, hosts), *_effects(run, step, hosts))
         consents = (*_consents(run, step), *removals.consents(run, run.rollout.steps, step)) if hosts else ()
-        result.append(Entry(step.action, step.service or "leftovers", hosts, step.text, details, consents, index))
+        action = step.action if step.host_set.isdisjoint(step.resync) else "restart"
+        result.append(Entry(action, step.service or "leftovers", hosts, step.text, details, consents, index))
         is_paused = is_paused or bool(step.clients) or hosts != step.hosts
     return result
 
