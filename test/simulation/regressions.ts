@@ -916,6 +916,13 @@ export const regressions: readonly Regression[] = [
       "imported, masters: 1 stay, 2 join, 0 leave / plan / leader 5 / s1 loses-data after the change on j1 in the start of mesos-master / repeat",
     ],
   },
+  // Without a state file, a reinstalled server counted as new, and a removal then ended the quorum of four interim voters.
+  {
+    fix: "listed_new_server",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / s2 is-reinstalled after the change on s1 in the restart of zookeeper / no-state",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

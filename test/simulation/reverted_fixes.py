@@ -73,7 +73,7 @@ FIXES: dict[str, Disable] = {
     "returning_agents": MUTATIONS["agents_are_back"],
     "downtime_will_end": MUTATIONS["downtime_will_end"],
     "interrupted_membership_change": _all_of(
-        returning(Survey, "_have_different_lists", False), returning(Survey, "_has_vacated_hosts", False)
+        returning(Survey, "_have_unexpected_lists", False), returning(Survey, "_has_vacated_hosts", False)
     ),
     "interrupted_host": _edited(progress._progress, "min(reached)", "reached[0]"),
     "whole_full_restart": _edited(Survey._with_repairs, "self._to_restart(group) if is_full else ", ""),
@@ -146,6 +146,7 @@ FIXES: dict[str, Disable] = {
     "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
     "stopped_joiner": _edited(gate.quorum_remains, ", *group.voters}", "}"),
     "too_few_servers": _edited(gate._advice_to_start, "turn.group.is_ensemble"),
+    "listed_new_server": _edited(Survey._have_unexpected_lists, "is_listed or ", ""),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),

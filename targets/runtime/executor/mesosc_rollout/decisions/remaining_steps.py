@@ -177,7 +177,7 @@ class Survey:
         watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
         changes = {host: self.progress[host, service].changes for host in todo}
         is_watched = any(watched[host].intersection(changes[host]) for host in todo)
-        is_interrupted = self._has_vacated_hosts() or (leaving and self._have_different_lists(group, new))
+        is_interrupted = self._has_vacated_hosts() or (leaving and self._have_unexpected_lists(group, new))
         if steps is None or is_watched or (group.voters and any(changes.values()) and is_interrupted):
             raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
         parts = {
@@ -196,9 +196,13 @@ class Survey:
         changes = self.progress[member.host, member.group.service].changes
         return member.recorded is None or "release" in changes or "packaging" in changes
 
-    def _have_different_lists(self, group: Group, new: Sequence[str]) -> bool:
+    def _have_unexpected_lists(self, group: Group, new: Sequence[str]) -> bool:
+        """The steps planned in advance presume one list, without the new hosts. A listed one was reinstalled, or never started."""
         voters = self.cluster.members(group, (host for host in group.voters if host not in new))
-        return len({frozenset(each) for voter in voters for each in voter.voter_lists}) > 1
+        lists = [each for voter in voters for each in voter.voter_lists]
+        planned = [each.planned for each in self.cluster.members(group, new) if each.planned]
+        is_listed = any(own.voters.get(own.server_key) in each.values() for own in planned for each in lists)
+        return is_listed or len(set(map(frozenset, lists))) > 1
 
     def _has_vacated_hosts(self) -> bool:
         """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""
