@@ -12,8 +12,9 @@ import {
   untilServing,
 } from "./harness/assertions.ts";
 import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { mesoscBuild } from "./harness/checkout.ts";
 import { assertInSync } from "./harness/collector.ts";
-import { applyWithoutDowntime } from "./harness/driver.ts";
+import { applyWithoutDowntime, playbook } from "./harness/driver.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
@@ -205,4 +206,27 @@ scenario("a voter loses its data after the first new voter has joined", { hosts:
   assertSucceeded(await checkout.rollOut(clusterFile(), "--set resync=z1"));
   assertSucceeded(await checkout.rollOut(five));
   run.verified.push(hosts.z4, hosts.z5);
+});
+
+scenario("one of four interim voters is reinstalled, and the state file is lost", { hosts: 4 }, async (run) => {
+  const { z1, z2, z3, z4 } = run.hosts;
+  const file = clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z1: 1, z2: 2, z4: 4 }" });
+  run.checkout.write("prod.mesos", file);
+  const paused = await run.checkout.run(`
+    "${process.execPath}" "${mesoscBuild}" apply prod.mesos --yes --ssh-config "$SSH_CONFIG" &
+    rollout=$! watchers=
+    for host in ${z1.address} ${z2.address}; do
+      ssh -F "$SSH_CONFIG" $host 'until grep -q server.4 /etc/zookeeper/conf/zoo.cfg; do sleep 0.05; done' &
+      watchers="$watchers $!"
+    done
+    wait $watchers && kill -INT $rollout && wait
+    rm -r out out.deployed`);
+  assert.match(paused.output, /Still to do/);
+  await shell(z2, "systemctl disable --now zookeeper; rm -r /var/lib/mesosc /var/lib/zookeeper/version-2");
+  await untilServing(run, [z1, z3, z4]);
+  const refused = await run.checkout.rollOut(file, "", { driver: playbook });
+  await untilServing(run, [z1, z4]);
+  assert.match(refused.output, /depend on the deployed state/);
+  await assertFinishes(run, file, "", [z1, z2, z4]);
+  run.verified.splice(run.verified.indexOf(z3), 1, z4);
 });
