@@ -136,6 +136,7 @@ export function adviceFor(situation: Situation, service: string): readonly strin
         ? "No copy was found."
         : "No copy is recommended: none is both intact and known to be this ensemble's.",
       ...unreadWarnings(hosts),
+      "If a colleague has added or moved servers, update your checkout, so that their hosts are searched too.",
       "If you keep archives elsewhere, run `mesosc restore FILE` with the newest one.",
       "If the data is lost for good, see `mesosc explain start-empty`.",
     ];
