@@ -115,3 +115,19 @@ class Election(unittest.TestCase):
 
     def test_is_not_expected_if_another_server_leads(self) -> None:
         self.assertFalse(expects_election(s1="unknown", s2="leading"))
+
+
+def refusal_to_remove_unfinished_observer(status: str) -> str | None:
+    reports = {"s1": Report("starting", data="present"), "o1": Report(status, data="present")}
+    step, group = Step("stop", needs_of=("s1",), needs_count=1), Group("main", voters=("s1",))
+    present = Membership(("s1",), ("o1",), waiting_observers=("o1",))
+    return gate.quorum_remains(
+        turn_with(owner="c", step=step, group=group, hosts=("o1",), reports=reports, present=present)
+    )
+
+
+class UnfinishedObserver(unittest.TestCase):
+    def test_is_only_idle_if_it_is_known_not_to_serve(self) -> None:
+        self.assertIsNone(refusal_to_remove_unfinished_observer("starting"))
+        for status in ("working", "unknown"):
+            self.assertIn("must be healthy", refusal_to_remove_unfinished_observer(status))

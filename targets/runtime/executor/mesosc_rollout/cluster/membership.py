@@ -20,7 +20,7 @@ class Membership:
     stranded: tuple[str, ...] = ()
     """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
     waiting_observers: tuple[str, ...] = ()
-    """The hosts that neither vote nor serve clients."""
+    """The hosts of the observers that aren't ready, or whose first start is unfinished."""
     quorum: int = 0
     """The most votes that any of them needs for an election."""
 

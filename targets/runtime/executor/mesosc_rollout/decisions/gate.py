@@ -657,7 +657,7 @@ def _is_expendable(turn: Turn, host: str) -> bool:
         return True
     if step.kind.shrinks:
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
-        is_idle_observer = host in turn.present.waiting_observers and not turn.damaged
+        is_idle_observer = host in turn.present.waiting_observers and report.is_serving is False and not turn.damaged
         stays_down = report.status in NOT_RUNNING or (report.status == "restarting" and report.data == "lost")
         return stays_down or is_outsider or is_idle_observer or _has_ended_quorum(turn, host)
     # `no_empty_majority` requires the majority for a resync.

@@ -202,7 +202,7 @@ class Survey:
         lists = [each for voter in voters for each in voter.voter_lists]
         planned = [each.planned for each in self.cluster.members(group, new) if each.planned]
         is_listed = any(own.voters.get(own.server_key) in each.values() for own in planned for each in lists)
-        return is_listed or len(set(map(frozenset, lists))) > 1
+        return is_listed or len({frozenset(each) for each in lists}) > 1
 
     def _has_vacated_hosts(self) -> bool:
         """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""

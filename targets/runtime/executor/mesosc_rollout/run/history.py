@@ -47,7 +47,7 @@ def standing(run: Run) -> Standing:
 def latest_of(run: Run, owner: str) -> Deployment | None:
     cluster = owner.replace(" ", "-")
     found = [each for host in run.cluster.facts.values() for each in host.deployments if each.cluster == cluster]
-    return max(found, key=lambda each: (each.number, each.time, each.outcome != "started"), default=None)
+    return max(found, key=lambda each: (each.number, each.time, each.outcome != "started")) if found else None
 
 
 def inspect(run: Run, state: State) -> None:

@@ -213,9 +213,8 @@ class Batch:
             return Membership()
         hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
         members = self.run.cluster.members(self.group, hosts)
-        down = [each for each in members if reports.get(each.host, each.report).is_serving is False]
-        waiting = [each.host for each in down if reports.get(each.host, each.report).status == "starting"]
-        waiting += [each.host for each in down if each.pending and not each.recorded]
+        waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
+        waiting += [each.host for each in members if each.pending and not each.recorded]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
     def _missing(self) -> list[str]:
