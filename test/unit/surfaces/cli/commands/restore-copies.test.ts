@@ -100,6 +100,7 @@ test.each([
     { list4: survivor.replace("63", "70"), "out.deployed": state(1, 4, 5) },
     "Recommended: 127.9.9.4:/var/lib/zookeeper/version-2,",
   ],
+  ["a stale checkout if no host has a copy", { list1: blank, list2: blank, list3: blank }, "update your checkout"],
   ["a server that doesn't answer", { list2: survivor.replace("waiting", "unknown") }, "may be serving"],
   [
     "a server that its package has started",
