@@ -45,12 +45,13 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
   ])("a %s beside a master that isn't ready and one that is %s passes the gate: %s", async (action, status, passes) => {
     const script = `
 from dataclasses import fields
+from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions.gate import Turn, quorum_remains
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
     step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", owner="",
-    group=Fake(name="m", voters="abc", members="abc", is_registrar=True, quorum=2), present=Fake(stranded=(), differ_from=lambda _: False),
+    group=Fake(name="m", voters="abc", members="abc", is_registrar=True, quorum=2), present=Membership(tuple("abc")),
     reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);
