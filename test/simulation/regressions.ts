@@ -923,6 +923,18 @@ export const regressions: readonly Regression[] = [
       "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 11 / s2 is-reinstalled after the change on s1 in the restart of zookeeper / no-state",
     ],
   },
+  // The restart that ends a downtime failed beside expired certificates, without naming them.
+  {
+    scenarios: [
+      "a setting with TLS: s1 l1 p1 p2 p3 r1 / plan / leader 13 / certificates-expire during the change on s1 (started) in the restart of zookeeper / repeat",
+    ],
+  },
+  // The advice for a corrupt log didn't name the departed hosts that had a copy.
+  {
+    scenarios: [
+      "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / files-do-not-start at the start / s1 corrupts-data before the release on z1 / stale-revert",
+    ],
+  },
   // The advice for a former master that returns has to work after a revert too.
   {
     scenarios: [

@@ -29,10 +29,9 @@ def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[
     lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
     if not group.is_registrar or len(group.voters) - len(lost) >= group.quorum:
         return ""
-    copies = f" {placeholder('Former_logs', group.service, *departed)}." if departed else ""
     return (
         f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
-        f"If a disk is only missing, put it back. Otherwise, [[restore_log]].{copies}"
+        f"If a disk is only missing, put it back. Otherwise, [[restore_log]].{former_logs(group, departed)}"
     )
 
 
@@ -44,6 +43,11 @@ def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: 
     if group.is_registrar:
         return "If a majority of the masters has lost its log or its host for good, [[restore_log]]."
     return f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
+
+
+def former_logs(group: Group, departed: Collection[str]) -> str:
+    """Follows the advice to restore the masters' log. Unlike `mesosc restore`, that procedure doesn't search for copies."""
+    return f" {placeholder('Former_logs', group.service, *departed)}." if departed and group.is_registrar else ""
 
 
 def without_data(reports: Mapping[str, Report]) -> list[str]:

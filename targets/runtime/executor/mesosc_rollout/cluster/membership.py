@@ -48,6 +48,10 @@ class Membership:
 
     def advice(self, group: Group, repair: str = "") -> str:
         """A resync or a full restart deploys the files of the cluster file, so they must not begin the next step of the change."""
+        if len(self.voters) == 1 and (promoted := [each for each in self.observers if each in group.voters]):
+            # ZooKeeper doesn't start with one voter and observers, so the promotion of the second voter has to finish.
+            rest = tuple(each for each in self.observers if each != promoted[0])
+            return Membership((*self.voters, promoted[0]), rest).advice(group, repair)
         observers = f", and {placeholder('observers', group.service, *self.observers)}" if self.observers else ""
         code = "masters-even" if group.is_registrar else "ensemble-even"
         allow = "" if len(self.voters) % 2 else f"{placeholder('Allow', code)}. "

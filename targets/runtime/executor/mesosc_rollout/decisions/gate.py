@@ -37,6 +37,8 @@ class Permit:
     status: str
     """The state of the service on that host."""
     is_stray: bool = False
+    expiry: str = ""
+    """The likely cause and its remedy if the service doesn't become healthy. Empty unless a peer's certificate has expired."""
 
 
 @dataclass(frozen=True)
@@ -147,7 +149,8 @@ def permit(turn: Turn, host: str) -> Permit:
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
     data_id = turn.order.current_id or turn.first_data_id
-    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray)
+    expiry = _describe_expiry(turn, host)
+    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray, expiry)
 
 
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:
@@ -166,6 +169,7 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         suspects = [host for host in members if host in turn.damaged or host not in running]
         if members and 2 * len(suspects) >= len(members):
             refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.damaged)}"
+            refusal += lost_majority.former_logs(turn.group, turn.departed if turn.damaged else ())
         lost_logs = lost_majority.lost_logs(turn.group, reports, turn.departed)
         return lost_logs or lost_majority.certain_loss(turn.group, reports) or refusal
     return None
@@ -389,8 +393,8 @@ def quorum_remains(turn: Turn) -> str | None:
             f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
             f"but {turn.describe(others)}."
         )
-        if (expired := turn.report(host).expired_peers) and not turn.damaged and turn.are_waiting(others):
-            return f"{problem} The certificate of {expired[0]} has expired. {_advice_for_expiry(turn)}"
+        if (expiry := _describe_expiry(turn, host)) and not turn.damaged and turn.are_waiting(others):
+            return f"{problem} {expiry}"
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
             needed = sorted({*others, host, *group.voters}) if turn.are_waiting(others) else others
             return " ".join([problem, *_advice_for_members(turn, needed)])
@@ -495,6 +499,11 @@ def host_can_rejoin(turn: Turn) -> str | None:
                 return f"{problem} If this rollout corrects that, restart all members at once with {restart}"
             return f"{problem} {_advice_for_expiry(turn)}"
     return None
+
+
+def _describe_expiry(turn: Turn, host: str) -> str:
+    expired = turn.report(host).expired_peers
+    return f"The certificate of {expired[0]} has expired. {_advice_for_expiry(turn)}" if expired else ""
 
 
 def _advice_for_expiry(turn: Turn) -> str:

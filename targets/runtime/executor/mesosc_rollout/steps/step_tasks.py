@@ -177,10 +177,11 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         if permit.is_group_down:
             reports = run.cluster.voter_reports(batch.group)
             advice += f"\n{lost_majority.advice_without_quorum(batch.group, reports, [host.name])}"
+            advice += lost_majority.former_logs(batch.group, run.cluster.ownership.departed)
         raise RolloutError(f"{host.name}: " + "\n".join([*messages, advice]))
     unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
     if unhealthy and step.changes_membership and permit.is_group_down and batch.group.before:
-        messages.append(gate.FINISH_FIRST)
+        messages.append(permit.expiry or gate.FINISH_FIRST)
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
         restart = offer("full_restart", step.service)
         messages.append(f"Its peers trust another CA. If TLS has failed, restart all members at once with {restart}")
