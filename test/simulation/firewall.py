@@ -38,6 +38,10 @@ def _contains(source: str, address: str) -> bool:
 def check(session: Session) -> None:
     """Ignores the hosts that the run couldn't reach: one that has left is meant to be shut out."""
     world = session.world
+    if world.has_rival and session.name == "open_ports" and session.host.service(world.masters.name).deployed:
+        # The invariants pause while two runs race, but the ports open all the same.
+        admits = admitted(session.host, 5050) if is_restricted(session.host) else ()
+        world.masters.shut_out -= set(admits).intersection(session.run.compiled.plan.masters.members)
     if session.name not in ("change", "revert", "deliver", "open_ports", "close_ports") or world.has_rival:
         return
     if not any(map(is_restricted, world.hosts.values())):

@@ -925,6 +925,7 @@ export const regressions: readonly Regression[] = [
   },
   // The restart that ends a downtime failed beside expired certificates, without naming them.
   {
+    fix: "second_voter",
     scenarios: [
       "a setting with TLS: s1 l1 p1 p2 p3 r1 / plan / leader 13 / certificates-expire during the change on s1 (started) in the restart of zookeeper / repeat",
     ],
@@ -933,6 +934,12 @@ export const regressions: readonly Regression[] = [
   {
     scenarios: [
       "masters: 1 stay, 2 join, 0 leave / plan / leader 3 / files-do-not-start at the start / s1 corrupts-data before the release on z1 / stale-revert",
+    ],
+  },
+  // The model kept a master shut out, although a rival's run had opened the ports for it.
+  {
+    scenarios: [
+      "firewall, masters: 2 stay, 1 join, 1 leave / plan with apply / leader 2 / rival-unlocks-and-reverts before the probe of zookeeper on z2 in the update_bundles task / revert",
     ],
   },
   // The advice for a former master that returns has to work after a revert too.

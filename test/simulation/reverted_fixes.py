@@ -147,6 +147,7 @@ FIXES: dict[str, Disable] = {
     "stopped_joiner": _edited(gate.quorum_remains, ", *group.voters}", "}"),
     "too_few_servers": _edited(gate._advice_to_start, "turn.group.is_ensemble"),
     "listed_new_server": _edited(Survey._have_unexpected_lists, "is_listed or ", ""),
+    "second_voter": _edited(Membership.advice, "len(self.voters) == 1"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
     "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),
@@ -167,6 +168,7 @@ FIXES: dict[str, Disable] = {
 """By the name that regressions.ts uses."""
 
 _DETOURS = {
+    "idle_observer": FIXES["second_voter"],
     "interrupted_host": FIXES["interrupted_peers"],
     "caught_up_server": FIXES["serving_minority"],
     "half_of_masters": FIXES["too_few_logs"],
