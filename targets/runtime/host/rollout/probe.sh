@@ -114,8 +114,11 @@ report_corruption() {
 
 report_data() {
   local now id work=$records/$service.change
+  if [ -z "${data-}" ]; then report_fact data unused; return; fi
+  now=$(data_directories)
+  if [ -z "$now" ] && [ -e "$work/directories" ]; then report_fact data "unknown can't read $work/directories"; return; fi
   # A service has no data yet if this change sets its first directory.
-  if [ -z "${data-}" ] || { now=$(data_directories) && [ -z "$now" ]; }; then report_fact data unused; return; fi
+  if [ -z "$now" ] && as_deployed true; then report_fact data unused; return; fi
   report_fact data "$(data_state "$now")"
   if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi
   report_restore "$now"

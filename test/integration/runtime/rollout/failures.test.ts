@@ -154,6 +154,12 @@ pack a quorum; state; roll a quorum; echo $?; state`;
     expect(await printedBy(steps)).toBe("report a data unused\n0\nreport a data none /srv/a");
   });
 
+  test("reports unknown data if the record of its first data directory is empty", async () => {
+    const steps = `data='. *' directories=/srv/a; roll a port
+mkdir /var/lib/mesosc/a.change; : >/var/lib/mesosc/a.change/directories; bash /programs/a.sh probe a | grep ' data '`;
+    expect(await printedBy(steps)).toBe("report a data unknown can't read /var/lib/mesosc/a.change/directories");
+  });
+
   test("reports whether the service is healthy after a rollback", async () => {
     const steps = `touch /broken; roll a port; echo $?; cat /changed; rm /broken; roll a port; touch /broken; roll a quorum; echo $?; cat /changed`;
     expect((await printedBy(steps)).replace(/after \d+ s/g, "after 0 s")).toBe(`1
