@@ -602,7 +602,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     if lacks_voters and turn.step.joins and turn.group.is_registrar:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
     if lacks_voters and turn.step.kind.shrinks and turn.group.is_ensemble:
-        return [f"They need {turn.present.quorum} votes, and fewer servers remain.", turn.present.advice(turn.group)]
+        return [f"Too few servers remain for a quorum of {turn.present.quorum}.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
         return [_advice_for_election(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
