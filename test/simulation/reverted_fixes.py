@@ -135,7 +135,7 @@ FIXES: dict[str, Disable] = {
     "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
     "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins"),
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
-    "imported_owner": _edited(ownership._stored_owner, "host in plan.imported"),
+    "imported_owner": _edited(ownership.stored_owner, "host in plan.imported"),
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
     "surplus_master": _edited(former_voters.require_removed, "2 * quorum_in(each) <= len(peers)", "0"),
     "kept_data_id": _edited(gate.Turn.holds_history, "brings_copy or ", ""),

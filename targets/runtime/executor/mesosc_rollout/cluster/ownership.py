@@ -37,7 +37,7 @@ def ownership(
     adopt, gone = options.names("adopt"), map(plan.host, options.names("gone"))
     machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
     aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
-    owner = _stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
+    owner = stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
     listed = _listed_addresses(plan, facts, owner)
     # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
     is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
@@ -79,7 +79,7 @@ def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
     )
 
 
-def _stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
+def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
     """The nodes' services count first. If all nodes are new, the cluster is on the hosts that the plan removes."""
     nodes = [facts[host] for host in plan.nodes if host in facts]
     removed = [facts[address] for address in plan.left.values() if address in facts]

@@ -11,6 +11,7 @@ from dataclasses import replace
 from ..base.advice import offer
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..cluster.ownership import stored_owner
 from ..decisions.firewall import is_firewall
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
@@ -67,7 +68,7 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
     masters = [reached[host] for host in plan.masters.before if host in reached]
-    owner = max((each.owners.get(plan.masters.service, "") for each in masters), default="")
+    owner = stored_owner(plan, reached)
     known = {address for each in masters for address in each.hosts.get(owner, ())}
     is_unfinished = (latest := history.latest_of(run, owner)) is not None and latest.outcome != "finished"
     for index, step in enumerate(steps):
