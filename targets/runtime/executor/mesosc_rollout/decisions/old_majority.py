@@ -15,7 +15,7 @@ from ..inputs.records import Record
 def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
     """`unrecorded` are the unreachable former hosts whose services are unknown."""
     facts = cluster.facts
-    for group in [each for each in cluster.plan.groups if each.is_ensemble]:
+    for group in cluster.plan.ensembles:
         own = [step for step in steps if step.group == group.name]
         if not any(step.hosts and step.changes_membership for step in own):
             continue

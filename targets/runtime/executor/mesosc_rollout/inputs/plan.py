@@ -111,6 +111,10 @@ class Plan(PlanFile):
     def masters(self) -> Group:
         return self.group(self.registrar)
 
+    @property
+    def ensembles(self) -> list[Group]:
+        return [group for group in self.groups if group.is_ensemble]
+
     def title(self, group: Group) -> str:
         """Several roles can have services with the same name."""
         is_shared = group.role != group.service and sum(each.service == group.service for each in self.groups) > 1

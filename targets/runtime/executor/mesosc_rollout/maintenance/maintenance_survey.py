@@ -342,7 +342,7 @@ class _Survey:
     def _can_serve(self, group: Group) -> bool:
         """Mesos also depends on its masters, and on ZooKeeper, which may be outside the cluster file."""
         masters = self.run.plan.masters
-        ensembles = [each for each in self.run.plan.groups if each.is_ensemble]
+        ensembles = self.run.plan.ensembles
         has_zookeeper = not ensembles or any(map(self._has_quorum, ensembles))
         has_masters = not masters.members or self._has_quorum(masters)
         return self._has_quorum(group) and (group in ensembles or (has_zookeeper and has_masters))

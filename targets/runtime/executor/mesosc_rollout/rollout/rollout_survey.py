@@ -128,8 +128,7 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     first = next((step for step in steps if step.hosts and step.kind.starts), None)
     if first is None or first.group != cluster.plan.registrar:
         return
-    ensembles = [each for each in cluster.plan.groups if each.is_ensemble]
-    losses = [lost_majority.certain_loss(group, cluster.voter_reports(group)) for group in ensembles]
+    losses = [lost_majority.certain_loss(group, cluster.voter_reports(group)) for group in cluster.plan.ensembles]
     if losses and all(losses):
         raise RolloutError(losses[0])
 
@@ -155,7 +154,7 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
-    for group in [each for each in run.plan.groups if each.is_ensemble]:
+    for group in run.plan.ensembles:
         if {each.is_serving for host in group.before if (each := run.cluster.probed(host, group.service))} == {False}:
             problems.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"

@@ -314,7 +314,7 @@ def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[
 def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]:
     """Each with the reports of the voters that have joined."""
     found = []
-    for group in [each for each in run.plan.groups if each.is_ensemble]:
+    for group in run.plan.ensembles:
         reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
         if reports and 2 * sum(each.is_serving is True for each in reports.values()) <= len(reports):
             found.append((group, reports))
@@ -354,7 +354,7 @@ def _failure(
     )
     run, masters = checkpoint.run, checkpoint.run.plan.masters
     without_quorum = _ensembles_without_quorum(run)
-    has_zookeeper = not any(each.is_ensemble and each.service in problems for each in run.plan.groups)
+    has_zookeeper = not any(each.service in problems for each in run.plan.ensembles)
     if has_zookeeper and run.cluster.lacks_quorum(masters):
         without_quorum.append((masters, run.cluster.voter_reports(masters)))
     lines += [advice, *(lost_majority.advice_without_quorum(*each) for each in without_quorum)]
