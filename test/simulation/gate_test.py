@@ -10,6 +10,7 @@ from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
+from mesosc_rollout.decisions.remaining_steps import Survey
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.records import Record
@@ -131,3 +132,23 @@ class UnfinishedObserver(unittest.TestCase):
         self.assertIsNone(refusal_to_remove_unfinished_observer("starting"))
         for status in ("working", "unknown"):
             self.assertIn("must be healthy", refusal_to_remove_unfinished_observer(status))
+
+
+def server(own: int, *roles: str) -> Record:
+    """`roles` has the end of each `server.N` line."""
+    options = {f"server.{n}": {"host": f"s{n}", "rest": rest} for n, rest in enumerate(roles, 1)}
+    return Record({}, {"id": own, "options": options})
+
+
+def is_listed_already(deployed: Record, planned: Record) -> bool:
+    survey = Mock()
+    survey.cluster.members.side_effect = [[Mock(possible_records=[deployed])], [Mock(planned=planned)]]
+    return Survey._have_unexpected_lists(survey, Group("main"), ["s2"])
+
+
+class ServerWithoutFiles(unittest.TestCase):
+    def test_is_not_new_if_a_voter_lists_it_with_other_ports(self) -> None:
+        self.assertTrue(is_listed_already(server(1, ":2888", ":2888"), server(2, ":2999", ":2999")))
+
+    def test_is_new_if_no_voter_lists_it(self) -> None:
+        self.assertFalse(is_listed_already(server(1, ":2888"), server(2, ":2888", ":2888")))

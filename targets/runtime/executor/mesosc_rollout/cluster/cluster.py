@@ -205,9 +205,9 @@ class Member:
         return bool(pending - planned) and len(pending & planned) <= len(pending) // 2 + 1
 
     @property
-    def voter_lists(self) -> list[Mapping[str, object]]:
-        """After an interrupted change, a server may run with either of two lists."""
-        return [each.voters for each in (self.record if self.has_joined else None, self.pending) if each]
+    def possible_records(self) -> list[Record]:
+        """After an interrupted change, it may run with either of two configurations."""
+        return [each for each in (self.record if self.has_joined else None, self.pending) if each]
 
     @property
     def expected(self) -> Record | None:

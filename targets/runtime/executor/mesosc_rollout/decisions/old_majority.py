@@ -48,4 +48,4 @@ def _deployed_voters(record: Record | None) -> list[str]:
     """The addresses of the voters in a server's configuration. Empty for an observer."""
     if record is None or record.server_key not in record.voters:
         return []
-    return [record.server_address(key) for key in record.voters]
+    return list(record.voter_addresses.values())

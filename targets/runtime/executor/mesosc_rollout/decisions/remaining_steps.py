@@ -199,9 +199,9 @@ class Survey:
     def _have_unexpected_lists(self, group: Group, new: Sequence[str]) -> bool:
         """The steps planned in advance presume one list, without the new hosts. A listed one was reinstalled, or never started."""
         voters = self.cluster.members(group, (host for host in group.voters if host not in new))
-        lists = [each for voter in voters for each in voter.voter_lists]
+        lists = [each.voter_addresses for voter in voters for each in voter.possible_records]
         planned = [each.planned for each in self.cluster.members(group, new) if each.planned]
-        is_listed = any(own.voters.get(own.server_key) in each.values() for own in planned for each in lists)
+        is_listed = any(own.server_address(own.server_key) in each.values() for own in planned for each in lists)
         return is_listed or len({frozenset(each) for each in lists}) > 1
 
     def _has_vacated_hosts(self) -> bool:

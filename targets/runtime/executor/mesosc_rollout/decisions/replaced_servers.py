@@ -84,7 +84,7 @@ class Overlap:
         four = {**self._final, leaving.server_key: leaving.voters.get(leaving.server_key)}
         old = {name: each for name, each in four.items() if name != self.group.added_line.partition("=")[0]}
         voters = self.cluster.members(self.group, self.cluster.reached.intersection(self.group.voters))
-        lists = [leaving.voters, *(each for voter in voters for each in voter.voter_lists)]
+        lists = [leaving.voters, *(each.voters for voter in voters for each in voter.possible_records)]
         return any(all(each in (four, other) for each in lists) for other in (old, self._final))
 
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
@@ -92,7 +92,7 @@ class Overlap:
         lacks_new_voter = extended != record
         has_restarts = any(step.hosts for step in steps if step.kind.starts)
         voters = self.cluster.members(self.group, self.group.voters)
-        shut_out = tuple(each.host for each in voters if self._final in each.voter_lists)
+        shut_out = tuple(each.host for each in voters if any(own.voters == self._final for own in each.possible_records))
 
         def surveyed(step: Step) -> Step:
             step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))

@@ -63,6 +63,10 @@ class Record:
         return {name: each for name, each in servers.items() if ":observer" not in str(each)}
 
     @property
+    def voter_addresses(self) -> dict[str, str]:
+        return {key: self.server_address(key) for key in self.voters}
+
+    @property
     def server_key(self) -> str:
         """The option with a ZooKeeper server's own address."""
         return f"server.{self.service.get('id')}"

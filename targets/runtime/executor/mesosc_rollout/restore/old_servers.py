@@ -93,7 +93,7 @@ class OldServers:
         node, service = next(iter(self.plan.services.items()))
         planned = self.cluster.project.record(node, service)
         old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
-        has_other_voters = planned and any(_voter_entries(record) != _voter_entries(planned) for record in old)
+        has_other_voters = planned and any(record.voter_addresses != planned.voter_addresses for record in old)
         if host not in self.plan.services:
             is_dynamic = planned and planned.options.get("reconfigEnabled") == "true"
             return "impose the old voters on the restored servers" if has_other_voters and is_dynamic else ""
@@ -140,7 +140,7 @@ class OldServers:
     def _voters(self, record: Record) -> list[str]:
         """The hosts of the voters in a server's configuration. Servers can talk to each other at other addresses than SSH."""
         hosts = {(each.server_key, each.server_address(each.server_key)): host for host, each in self.records}
-        voters = _voter_entries(record)
+        voters = sorted(record.voter_addresses.items())
         return [hosts.get((name, address), self._nodes.get(address, address)) for name, address in voters]
 
 
@@ -150,7 +150,3 @@ def _is_server(record: Record) -> bool:
 
 def _role(record: Record) -> str:
     return str(record.service.get("role", ""))
-
-
-def _voter_entries(record: Record) -> list[tuple[str, str]]:
-    return sorted((key, record.server_address(key)) for key in record.voters)
