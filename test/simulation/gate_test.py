@@ -152,3 +152,12 @@ class ServerWithoutFiles(unittest.TestCase):
 
     def test_is_new_if_no_voter_lists_it(self) -> None:
         self.assertFalse(is_listed_already(server(1, ":2888"), server(2, ":2888", ":2888")))
+
+
+class OneVoterWithObservers(unittest.TestCase):
+    def test_is_advised_to_promote_the_observer_that_it_lists_as_a_voter(self) -> None:
+        observers = {f"s{n}": server(n, "", ":observer", ":observer") for n in (2, 3)}
+        present = Membership.of({"s1": server(1, "", ":observer", ""), **observers}, (), str)
+        for voters in (("s1", "s2", "s3"), ("s1",)):
+            group = Group("main", voters=voters)
+            self.assertEqual(present.advice(group), Membership(("s1", "s3"), ("s2",)).advice(group))

@@ -17,6 +17,7 @@ class Membership:
 
     voters: tuple[str, ...] = ()
     observers: tuple[str, ...] = ()
+    """Those that another server lists as a voter come first."""
     stranded: tuple[str, ...] = ()
     """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
     waiting_observers: tuple[str, ...] = ()
@@ -30,12 +31,13 @@ class Membership:
         voters, observers, stranded = [], [], []
         for host, record in records.items():
             role = _role_in(record, record)
-            if host in waiting and role == "voter":
-                seen = {_role_in(other, record) for name, other in records.items() if name != host}
-                if seen in ({"observer"}, {"absent"}):
-                    stranded.append(host)
-                    role = seen.pop()
-            if role == "observer":
+            seen = {_role_in(other, record) for name, other in records.items() if name != host}
+            if host in waiting and role == "voter" and seen in ({"observer"}, {"absent"}):
+                stranded.append(host)
+                role = seen.pop()
+            if role == "observer" and "voter" in seen:
+                observers.insert(0, node_of(host))
+            elif role == "observer":
                 observers.append(node_of(host))
             elif role != "absent":
                 voters.append(node_of(host))
@@ -48,10 +50,10 @@ class Membership:
 
     def advice(self, group: Group, repair: str = "") -> str:
         """A resync or a full restart deploys the files of the cluster file, so they must not begin the next step of the change."""
-        if len(self.voters) == 1 and (promoted := [each for each in self.observers if each in group.voters]):
+        if len(self.voters) == 1 and self.observers:
             # ZooKeeper doesn't start with one voter and observers, so the promotion of the second voter has to finish.
-            rest = tuple(each for each in self.observers if each != promoted[0])
-            return Membership((*self.voters, promoted[0]), rest).advice(group, repair)
+            promoted, *rest = sorted(self.observers, key=lambda each: each not in group.voters)
+            return Membership((*self.voters, promoted), tuple(rest)).advice(group, repair)
         observers = f", and {placeholder('observers', group.service, *self.observers)}" if self.observers else ""
         code = "masters-even" if group.is_registrar else "ensemble-even"
         allow = "" if len(self.voters) % 2 else f"{placeholder('Allow', code)}. "
