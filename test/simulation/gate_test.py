@@ -136,7 +136,7 @@ class UnfinishedObserver(unittest.TestCase):
 
 def server(own: int, *roles: str) -> Record:
     """`roles` has the end of each `server.N` line."""
-    options = {f"server.{n}": {"host": f"s{n}", "rest": rest} for n, rest in enumerate(roles, 1)}
+    options = {f"server.{n}": {"host": f"s{n}", "ports": ports} for n, ports in enumerate(roles, 1)}
     return Record({}, {"id": own, "options": options})
 
 

@@ -116,7 +116,7 @@ FIXES: dict[str, Disable] = {
     "reinstalled_former_voter": returning(former_voters, "mark_reinstalled"),
     "interrupted_shrink": _edited(Survey._require_interrupted_hosts, "own[0].changes_membership"),
     "reverted_rotation": returning(step_tasks, "_skips_rotation"),
-    "former_logs": _edited(lost_majority.former_logs, "if departed", "if False"),
+    "former_logs": _edited(lost_majority._restore_log, "if departed", "if False"),
     "failed_log_backup": _edited(step_tasks._change, " or has_failed_backup", ""),
     "wiped_changed_member": _edited(backups.BackupSurvey._begun.func, "if may_be_wiped or", "if"),
     "bundle_of_leaver": _edited(rollout_survey._unrecorded_leavers, 'record.kind == "service"', "True"),

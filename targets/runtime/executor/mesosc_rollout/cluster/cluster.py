@@ -15,6 +15,7 @@ from ..inputs.plan import Group, Plan
 from ..inputs.project import Project
 from ..inputs.records import Record
 from .data_order import DataOrder
+from .lost_majority import advice_without_quorum
 from .membership import quorum_in
 from .ownership import Ownership
 
@@ -104,6 +105,9 @@ class Cluster:
 
     def lacks_quorum(self, group: Group) -> bool:
         return bool(group.voters) and len(self.serving(group.service, group.voters)) < group.quorum
+
+    def advice_without_quorum(self, group: Group, damaged: Collection[str] = ()) -> str:
+        return advice_without_quorum(group, self.voter_reports(group), self.ownership.departed, damaged)
 
     def data_order(self, group: Group) -> DataOrder:
         reports = {host: self.report(host, group.service) for host in group.members}

@@ -31,23 +31,25 @@ def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[
         return ""
     return (
         f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
-        f"If a disk is only missing, put it back. Otherwise, [[restore_log]].{former_logs(group, departed)}"
+        f"If a disk is only missing, put it back. Otherwise, {_restore_log(group, departed)}"
     )
 
 
-def advice_without_quorum(group: Group, reports: Mapping[str, Report], damaged: Collection[str] = ()) -> str:
+def advice_without_quorum(
+    group: Group, reports: Mapping[str, Report], departed: Collection[str], damaged: Collection[str] = ()
+) -> str:
     """Members that are only down or lack a mount are no reason to restore. `damaged` has further members with unusable data."""
     unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
     if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
     if group.is_registrar:
-        return "If a majority of the masters has lost its log or its host for good, [[restore_log]]."
+        return f"If a majority of the masters has lost its log or its host for good, {_restore_log(group, departed)}"
     return f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
 
 
-def former_logs(group: Group, departed: Collection[str]) -> str:
-    """Follows the advice to restore the masters' log. Unlike `mesosc restore`, that procedure doesn't search for copies."""
-    return f" {placeholder('Former_logs', group.service, *departed)}." if departed and group.is_registrar else ""
+def _restore_log(group: Group, departed: Collection[str]) -> str:
+    """Unlike `mesosc restore`, that procedure doesn't search for copies."""
+    return "[[restore_log]]." + (f" {placeholder('Former_logs', group.service, *departed)}." if departed else "")
 
 
 def without_data(reports: Mapping[str, Report]) -> list[str]:

@@ -52,5 +52,5 @@ def mark_late_members(cluster: Cluster) -> None:
 
 def _is_late(member: Member, order: DataOrder) -> bool:
     """If a member has lost its data too, only its version shows that it has missed the restore."""
-    versions = {each.service.get("release") for each in (member.recorded, member.expected) if each}
+    versions = {each.service.get("release") for each in (member.recorded, member.expected) if each} - {None}
     return member.host in order.late or (order.restore_epoch > 0 and member.report.has_lost_data and len(versions) > 1)

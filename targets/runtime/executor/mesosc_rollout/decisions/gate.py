@@ -168,8 +168,7 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
         suspects = [host for host in members if host in turn.damaged or host not in running]
         if members and 2 * len(suspects) >= len(members):
-            refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.damaged)}"
-            refusal += lost_majority.former_logs(turn.group, turn.departed if turn.damaged else ())
+            refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.departed, turn.damaged)}"
         lost_logs = lost_majority.lost_logs(turn.group, reports, turn.departed)
         return lost_logs or lost_majority.certain_loss(turn.group, reports) or refusal
     return None

@@ -92,7 +92,9 @@ class Overlap:
         lacks_new_voter = extended != record
         has_restarts = any(step.hosts for step in steps if step.kind.starts)
         voters = self.cluster.members(self.group, self.group.voters)
-        shut_out = tuple(each.host for each in voters if any(own.voters == self._final for own in each.possible_records))
+        shut_out = tuple(
+            each.host for each in voters if any(own.voters == self._final for own in each.possible_records)
+        )
 
         def surveyed(step: Step) -> Step:
             step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))

@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from ..base.advice import offer, placeholder
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..cluster import lost_majority
 from ..facts.roster import NoRoster, Roster
 from ..inputs.plan import Step
 from ..run import schedule
@@ -67,7 +66,7 @@ def _recoveries(run: Run) -> list[str]:
     current = order.hosts("current") if order.ids else [host for host in reports if reports[host].data == "present"]
     stopped = [host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stop]
     start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
-    return [*start, lost_majority.advice_without_quorum(group, reports)]
+    return [*start, run.cluster.advice_without_quorum(group)]
 
 
 def read_clock(task: Task) -> None:

@@ -156,7 +156,7 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
         return ""
     for group in run.plan.ensembles:
         if {each.is_serving for host in group.before if (each := run.cluster.probed(host, group.service))} == {False}:
-            problems.append(lost_majority.advice_without_quorum(group, run.cluster.voter_reports(group)))
+            problems.append(run.cluster.advice_without_quorum(group))
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
 
 

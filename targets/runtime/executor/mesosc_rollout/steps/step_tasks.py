@@ -9,7 +9,6 @@ from ..base.advice import flag, offer
 from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import listed
-from ..cluster import lost_majority
 from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from ..inputs.kinds import TaskName
@@ -175,9 +174,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         # The change isn't at fault, so the other hosts keep it.
         advice = f"Its data is corrupt. To copy it from the other members, add {offer('resync', host.name)}"
         if permit.is_group_down:
-            reports = run.cluster.voter_reports(batch.group)
-            advice += f"\n{lost_majority.advice_without_quorum(batch.group, reports, [host.name])}"
-            advice += lost_majority.former_logs(batch.group, run.cluster.ownership.departed)
+            advice += f"\n{run.cluster.advice_without_quorum(batch.group, damaged=[host.name])}"
         raise RolloutError(f"{host.name}: " + "\n".join([*messages, advice]))
     unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
     if unhealthy and step.changes_membership and permit.is_group_down and batch.group.before:
