@@ -1,7 +1,7 @@
 // The output of `mesosc restore --format json`. `npm run generate` derives its JSON Schema from these types.
 import type { BackupJson } from "../backup-json.ts";
 import type { DeclaredClient } from "./declared-clients.ts";
-import type { RestoreClient, RestorePlan } from "./plan.ts";
+import type { RestoreClient, RestorePlan, RestoreStep } from "./plan.ts";
 
 export interface RestoreJson {
   readonly cluster: string;
@@ -12,7 +12,7 @@ export interface RestoreJson {
   readonly backup: BackupJson;
   /** The newer copies on the hosts, and the hosts that may have one, as sentences. Omitted if empty. */
   readonly warnings?: readonly string[];
-  readonly steps: readonly StepJson[];
+  readonly steps: readonly RestoreStep[];
   /** When the ensemble is unavailable, as a sentence. */
   readonly downtime: string;
   /** The services in the cluster file that must restart afterwards, in that order. */
@@ -21,13 +21,6 @@ export interface RestoreJson {
   readonly declaredClients?: readonly DeclaredClient[];
   /** What the clients outside the cluster file must do, as a sentence. */
   readonly otherClients: string;
-}
-
-interface StepJson {
-  readonly action: string;
-  readonly nodes: readonly string[];
-  readonly text: string;
-  readonly hasDowntime: boolean;
 }
 
 export function restoreJson(
