@@ -1,5 +1,5 @@
 // A backup in the JSON output of commands.
-import { ageInSeconds, type BackupMetadata } from "./metadata.ts";
+import type { BackupMetadata } from "./metadata.ts";
 
 export interface BackupJson {
   /** The operand of `mesosc restore`: a path, or `NODE:PATH`. */
@@ -49,7 +49,7 @@ export function backupJson(archive: string, bytes: number, metadata: BackupMetad
     stale = false,
     stopped = false,
   } = metadata;
-  const ageSeconds = ageInSeconds(metadata, now);
+  const ageSeconds = Math.round((now - Date.parse(time)) / 1000);
   const facts = { archive, bytes, time, ageSeconds, daemon, cluster, ensemble, node, version, zxid, reason };
   const { loadable = "unknown", loadProblem = zxid === null ? withoutCheck : beforeChecks } = metadata;
   return { ...facts, stale, stopped, loadable, loadProblem: loadable === "yes" ? null : loadProblem };

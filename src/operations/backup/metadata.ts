@@ -71,8 +71,3 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
     ...(value("load_problem") !== "" && { loadProblem: value("load_problem") }),
   };
 }
-
-/** `now` is in milliseconds since 1970. Negative if the clocks disagree. */
-export function ageInSeconds({ time }: BackupMetadata, now: number): number {
-  return Math.round((now - Date.parse(time)) / 1000);
-}
