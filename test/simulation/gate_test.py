@@ -161,3 +161,17 @@ class OneVoterWithObservers(unittest.TestCase):
         for voters in (("s1", "s2", "s3"), ("s1",)):
             group = Group("main", voters=voters)
             self.assertEqual(present.advice(group), Membership(("s1", "s3"), ("s2",)).advice(group))
+
+
+def refusal_of_restart_before_resync(status: str) -> str | None:
+    reports = {"s1": CURRENT, "s2": CURRENT, "s3": Report(status, data="present")}
+    step = Step("restart", wait="each", needs_of=tuple(reports), needs_count=2, resync=("s3",))
+    group = Group("main", voters=tuple(reports))
+    turn = turn_with(owner="c", step=step, group=group, hosts=("s1",), reports=reports, present=Membership())
+    return gate.quorum_remains(turn)
+
+
+class ServerThatAwaitsItsResync(unittest.TestCase):
+    def test_only_counts_as_a_vote_if_it_follows_the_leader(self) -> None:
+        self.assertIsNone(refusal_of_restart_before_resync("working"))
+        self.assertIn("must be healthy", refusal_of_restart_before_resync("sole"))

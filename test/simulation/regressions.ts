@@ -948,6 +948,13 @@ export const regressions: readonly Regression[] = [
       "firewall, masters: 2 stay, 1 join, 1 leave / tags / leader 7 / departed-master-returns at the start / revert",
     ],
   },
+  // A standalone server that awaited its resync counted as a vote, so a stopped one got a list with which it couldn't join.
+  {
+    fix: "too_few_followers",
+    scenarios: [
+      "firewall, servers: 3 stay, 2 join, 0 leave / no-state / leader 0 / j1 serves-foreign-data before the restart of zookeeper on s2 / s2 is-stopped after the probe on j1 in the restart of zookeeper on s2 / stale-checkout",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -164,6 +164,7 @@ FIXES: dict[str, Disable] = {
     "removed_copy": _edited(state_sync._add_facts, "host in ownership.departed"),
     "blocked_without_quorum": _edited(rollout_survey._blockers, "{False}"),
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
+    "too_few_followers": returning(gate, "_too_few_followers"),
 }
 """By the name that regressions.ts uses."""
 

@@ -93,7 +93,11 @@ class Turn:
 
     def healthy(self, hosts: Sequence[str], without: str = "") -> list[str]:
         members = [host for host in hosts if host != without and host not in self.joining]
-        return [host for host in members if self.report(host).is_serving]
+        return [host for host in members if self.report(host).is_serving and not self.serves_alone(host)]
+
+    def serves_alone(self, host: str) -> bool:
+        """A standalone server has no vote. `members_share_one_history` only tolerates one that awaits its resync."""
+        return self.group.is_ensemble and host in self.step.resync and self.report(host).status == "sole"
 
     def are_waiting(self, hosts: Sequence[str]) -> bool:
         return all(self.report(host).status == "starting" for host in hosts)
@@ -406,7 +410,20 @@ def quorum_remains(turn: Turn) -> str | None:
             f"{problem} With no healthy member, a rolling restart can't help. "
             f"To restart all members at once, add {offer('full_restart', step.service)}"
         )
-    return _premature_election(turn)
+    return _premature_election(turn) or _too_few_followers(turn)
+
+
+def _too_few_followers(turn: Turn) -> str | None:
+    """A stopped server may be able to join with its old list only; see `_advice_for_election`."""
+    step, voters = turn.step, turn.group.voters
+    stopped = [host for host in turn.hosts if turn.report(host).status == "stopped" and host not in turn.damaged]
+    absent = [host for host in voters if turn.report(host).is_serving is False or turn.serves_alone(host)]
+    has_leader = turn.group.is_ensemble and any(turn.report(host).status == "leading" for host in voters)
+    gets_final_list = step.action == "restart" and step.wait == "each" and not step.files
+    if not (stopped and has_leader and gets_final_list) or len(voters) - len(absent) >= turn.group.quorum:
+        return None
+    problem = f"Too few servers follow the leader for {listed(stopped)} to join with its new list of voters."
+    return " ".join([problem, *_advice_to_start(turn, stopped)])
 
 
 def _premature_election(turn: Turn) -> str | None:
