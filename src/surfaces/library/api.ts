@@ -26,18 +26,8 @@ import { Secret } from "../../support/secret.ts";
 import { version } from "../../support/version.ts";
 import { linkedBuiltinTargets } from "../../compiler/workspace/workspace.ts";
 
-export type {
-  DiagnosticJson as Diagnostic,
-  SuppressedJson as SuppressedDiagnostic,
-} from "../../compiler/diagnostics/formats/json.ts";
+export * from "./shared-exports.ts";
 export type { Counts as WriteCounts } from "../../compiler/emit/write.ts";
-export type { TreeFile, Service } from "../../compiler/generate/tree.ts";
-export type {
-  ExportJson as ExportedCluster,
-  ServiceJson as ExportedService,
-} from "../../operations/export/export-json.ts";
-export { ClusterError, format, type CheckResult, type FormatResult, type Input, type NodeTree } from "./library.ts";
-export { version } from "../../support/version.ts";
 
 export interface CompileResult<Node = NodePlan> extends Compiled<Node> {
   /**

@@ -15,25 +15,8 @@ import { generate } from "../../compiler/generate/generate.ts";
 import { exportJson, type ExportJson } from "../../operations/export/export-json.ts";
 import { memoryDisk } from "../../compiler/workspace/memory-disk.ts";
 
-export type {
-  DiagnosticJson as Diagnostic,
-  SuppressedJson as SuppressedDiagnostic,
-} from "../../compiler/diagnostics/formats/json.ts";
-export type { TreeFile, Service } from "../../compiler/generate/tree.ts";
-export type {
-  ExportJson as ExportedCluster,
-  ServiceJson as ExportedService,
-} from "../../operations/export/export-json.ts";
-export {
-  ClusterError,
-  format,
-  type CheckResult,
-  type FormatResult,
-  type Input,
-  type NodeTree,
-  type Compiled,
-} from "./library.ts";
-export { version } from "../../support/version.ts";
+export * from "./shared-exports.ts";
+export type { Compiled } from "./library.ts";
 
 /** The contents of the cluster file and of the files that it includes or refers to, keyed by path. */
 export interface Files {

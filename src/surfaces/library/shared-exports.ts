@@ -1,0 +1,12 @@
+// The exports that `mesosc` and `mesosc/browser` have in common.
+export type {
+  DiagnosticJson as Diagnostic,
+  SuppressedJson as SuppressedDiagnostic,
+} from "../../compiler/diagnostics/formats/json.ts";
+export type { TreeFile, Service } from "../../compiler/generate/tree.ts";
+export type {
+  ExportJson as ExportedCluster,
+  ServiceJson as ExportedService,
+} from "../../operations/export/export-json.ts";
+export { ClusterError, format, type CheckResult, type FormatResult, type Input, type NodeTree } from "./library.ts";
+export { version } from "../../support/version.ts";
