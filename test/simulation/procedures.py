@@ -90,8 +90,15 @@ def recommended_copy(operator: Operator) -> Data | None:
         return copies[index][0]
     # The list also has the data of removed servers, without a recommendation.
     removed = [data for data, copy in copies if operator.world.host(copy["host"]).service("zookeeper").is_ended]
+    # If no ID shows whose data it is, the advice is to choose a copy. The operator has put the foreign one there.
+    identified = [(data, copy) for data, copy in copies if copy["kind"] == "server" and data.id]
+    is_evident = any("hasOwnId" in copy or data.id.startswith("restore-") for data, copy in identified)
+    is_tie = len(identified) == len({data.id for data, _ in identified}) > 1 and not is_evident
+    chosen = [data for data, _ in identified if is_tie and not data.is_foreign]
     return max(
-        [each for each in removed if each.id and not each.is_corrupt], key=lambda each: each.position, default=None
+        [each for each in chosen or removed if each.id and not each.is_corrupt],
+        key=lambda each: each.position,
+        default=None,
     )
 
 

@@ -955,6 +955,12 @@ export const regressions: readonly Regression[] = [
       "firewall, servers: 3 stay, 2 join, 0 leave / no-state / leader 0 / j1 serves-foreign-data before the restart of zookeeper on s2 / s2 is-stopped after the probe on j1 in the restart of zookeeper on s2 / stale-checkout",
     ],
   },
+  // Two intact copies had different IDs, neither of them the ensemble's own, and the only advice was to start empty.
+  {
+    scenarios: [
+      "redeclaration, servers: 2 stay, 1 join, 1 leave / plan / leader 8 / j1 has-foreign-data before the probe of zookeeper on s2 in the check after the start of zookeeper on j1 / s1 loses-data before the gather on j1 in the reaction / no-state",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -130,11 +130,13 @@ export function adviceFor(situation: Situation, service: string): readonly strin
   const limit = limitIn(copies);
   if (limit !== undefined)
     return [`A restore can't help: ${limit}.`, `Then run \`mesosc apply --set full_restart=${service}\`.`];
+  const canChoose = copies.some((copy) => copy.origin === "unknown" && isUsable({ ...copy, origin: "own" }));
   if (recommended === undefined)
     return [
       copies.length === 0
         ? "No copy was found."
         : "No copy is recommended: none is both intact and known to be this ensemble's.",
+      ...(canChoose ? ["If you know which of the intact copies are this ensemble's, choose the newest one."] : []),
       ...unreadWarnings(hosts),
       "If a colleague has added or moved servers, update your checkout, so that their hosts are searched too.",
       "If you keep archives elsewhere, run `mesosc restore FILE` with the newest one.",

@@ -101,6 +101,7 @@ test.each([
     "Recommended: 127.9.9.4:/var/lib/zookeeper/version-2,",
   ],
   ["a stale checkout if no host has a copy", { list1: blank, list2: blank, list3: blank }, "update your checkout"],
+  ["two IDs that are equally likely", { list2: survivor.replace("id=a", "id=b"), list3: blank }, "If you know which"],
   ["a server that doesn't answer", { list2: survivor.replace("waiting", "unknown") }, "may be serving"],
   [
     "a server that its package has started",
