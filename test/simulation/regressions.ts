@@ -961,6 +961,13 @@ export const regressions: readonly Regression[] = [
       "redeclaration, servers: 2 stay, 1 join, 1 leave / plan / leader 8 / j1 has-foreign-data before the probe of zookeeper on s2 in the check after the start of zookeeper on j1 / s1 loses-data before the gather on j1 in the reaction / no-state",
     ],
   },
+  // A server didn't list the new leader, and the advice was only about a lost quorum.
+  {
+    fix: "unlisted_leader",
+    scenarios: [
+      "an upgrade from 3.4: 1 stay, 5 join, 2 leave / plan / leader 13 / j1 is-started-by-hand before the change on j2 in the restart of zookeeper / stale-revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

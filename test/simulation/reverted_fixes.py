@@ -165,6 +165,7 @@ FIXES: dict[str, Disable] = {
     "blocked_without_quorum": _edited(rollout_survey._blockers, "{False}"),
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
     "too_few_followers": returning(gate, "_too_few_followers"),
+    "unlisted_leader": returning(gate, "_advice_for_old_list", ""),
 }
 """By the name that regressions.ts uses."""
 

@@ -620,7 +620,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     if lacks_voters and turn.step.kind.shrinks and turn.group.is_ensemble:
         return [f"Too few servers remain for a quorum of {turn.present.quorum}.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
-        return [_advice_for_election(turn) or FINISH_FIRST]
+        return [_advice_for_election(turn) or _advice_for_old_list(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
         restart = offer("full_restart", turn.step.service)
         return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
@@ -641,6 +641,13 @@ def _advice_for_election(turn: Turn) -> str:
         f"Too few servers follow {listed(leaders)} for {listed(waiting)} to join without an election. If `mesosc status --ssh` "
         f"shows no other cause, {placeholder('stop', step.service, *leaders)}{start}, and [[again]]."
     )
+
+
+def _advice_for_old_list(turn: Turn) -> str:
+    """A join precedes the restarts, but a rollout of the present members gives each of them the whole list."""
+    if not turn.step.joins or not turn.group.is_ensemble or len(turn.healthy(turn.group.voters)) < turn.present.quorum:
+        return ""
+    return f"If it stays so, its list of voters may lack the leader. {turn.present.advice(turn.group)}"
 
 
 def _describe_damage(turn: Turn) -> str:
