@@ -85,8 +85,6 @@ class Rollout:
     steps: tuple[Step, ...]
     selected: tuple[str, ...]
     """The nodes that --limit leaves in the run."""
-    unrecorded: frozenset[str]
-    """The hosts that haven't stored the address of each node."""
     warnings: tuple[str, ...]
     refusal: tuple[str, ...] = ()
     """The findings that stop the rollout. --check reports them at its end, after the differences."""

@@ -30,13 +30,10 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
 
 
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
-    nodes, owner = set(run.plan.nodes.values()), run.cluster.ownership.owner
-    facts = run.cluster.facts
     return Rollout(
         steps=tuple(steps),
         # Ansible also lists the departed hosts that the play has added, whatever --limit says.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
-        unrecorded=frozenset(host for host in facts if not nodes <= facts[host].hosts.get(owner, frozenset())),
         warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings),
         bundles=tuple(bundles),
     )

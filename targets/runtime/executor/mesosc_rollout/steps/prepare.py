@@ -87,8 +87,10 @@ def _shares_host(run: Run, host: str) -> bool:
 
 def _records_intent(run: Run, host: str) -> bool:
     """If this run is killed, the next one has to find the new nodes, even if the cluster file no longer has them."""
-    has_steps = any(step.hosts for step in run.rollout.steps)
-    return has_steps and not run.scope.is_dry_run and host in run.rollout.unrecorded
+    if run.scope.is_dry_run or not any(step.hosts for step in run.rollout.steps):
+        return False
+    stored = run.cluster.facts_of(host).hosts.get(run.cluster.ownership.owner, frozenset())
+    return not stored.issuperset(run.plan.nodes.values())
 
 
 def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:
