@@ -61,7 +61,7 @@ export function parseListing(node: string, output: string): BackupListing | Unkn
 }
 
 /** Values aren't escaped. The first occurrence of a key wins, so an archive's properties can't replace its name. */
-function parseBlock(text: string): Block {
+export function parseBlock(text: string): Block {
   const entries = Array.from(text.matchAll(/^(\w+)=(.*)$/gm), ([, key = "", value = ""]) => [key, value] as const);
   return new Map(entries.toReversed());
 }

@@ -1,5 +1,5 @@
 // The hosts that may have a copy of an ensemble's data, the scripts that read them, and their results.
-import type { Block } from "../listing.ts";
+import { parseBlock, type Block } from "../listing.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
 import { endpointOf } from "../../../compiler/generate/endpoint.ts";
 import { installationOf } from "../../../compiler/generate/installation.ts";
@@ -168,12 +168,9 @@ export function fetchScript(site: Site, { path, logs, check }: FoundCopy, resume
   return script(site, ["pack_directories", path, logs, ...range], { version: resumed.properties.get("version") ?? "" });
 }
 
-/** Values aren't escaped. The first occurrence of a key wins, so an archive's properties can't replace its path. */
 function blocksIn(output: string): readonly Block[] {
-  return output.split(/\n\n+/).map((text) => {
-    const entries = Array.from(text.matchAll(/^(\w+)=(.+)$/gm), ([, key = "", value = ""]) => [key, value] as const);
-    return new Map(entries.toReversed());
-  });
+  const withoutEmptyValues = output.replaceAll(/^\w+=$\n?/gm, "");
+  return withoutEmptyValues.split(/\n\n+/).map(parseBlock);
 }
 
 export function unreachable(site: Site, reason: string): HostCopies {
