@@ -20,7 +20,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const facts = layout.service;
   const fill = (text: string): string => fillPlaceholders(text, installation);
   const variables = generatedEnvironmentOf(member);
-  const own = variables.length === 0 || hasEnvironmentFile(layout) ? [] : variables;
+  const own = variables.length === 0 || hasFileWith(layout, "environment") ? [] : variables;
   const given = new Set([...variables.map(({ name }) => name), ...member.unsetVariables]);
   const command = facts.command.filter((word) => placeholdersKnown(word, installation)).map(fill);
   const daemonArguments = argumentsOf(installation, (setting) => isOnCommandLine(installation, setting));
@@ -74,9 +74,9 @@ export function rewrittenFiles(installation: Installation): readonly string[] {
     .map(({ path }) => fillPath(path, installation));
 }
 
-/** Whether the `environment` section is written to one of the daemon's own files. */
-function hasEnvironmentFile({ files }: LayoutFacts): boolean {
-  return files.some(({ view = {} }) => Object.values(view).includes("environment"));
+/** Whether a source of values, such as `environment`, is written to one of the daemon's own files. */
+export function hasFileWith({ files }: LayoutFacts, source: string): boolean {
+  return files.some(({ view = {} }) => Object.values(view).includes(source));
 }
 
 function wordsOf({ name, text }: Pick<Argument, "name" | "text">, form: ArgumentFacts["form"]): readonly Text[] {

@@ -1,6 +1,7 @@
 // Reads one configuration file as the daemon or its start script does, in the format that the target specifies.
 import { isObject, parseJson } from "../../support/json.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
+import { hasFileWith } from "../../compiler/generate/service.ts";
 import type { FileFacts, LayoutFacts, DaemonTarget } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { addOption } from "./add-option.ts";
@@ -20,7 +21,9 @@ export function readSettingsFile(facts: FileFacts, path: string, daemon: DaemonD
   const text = daemon.files.read(path);
   if (text === undefined) return;
   if (setting !== undefined) {
-    if (!isReadThroughVariable(setting, daemon.found.layout)) addOption(daemon, setting, withoutNewlines(text), path);
+    // The Mesos wrapper reads `/etc/mesos/zk` only if an environment file references it.
+    if (!hasFileWith(daemon.found.layout, `setting:${setting}`))
+      addOption(daemon, setting, withoutNewlines(text), path);
     return;
   }
   if (reader === "properties") return readProperties(text, path, daemon);
@@ -89,11 +92,6 @@ function isHelper(name: string, script: string, { startWords = [] }: LayoutFacts
   const use = new RegExp(`\\$\\{?${name}\\b`);
   const isExported = new RegExp(`\\bexport\\b.*\\b${name}\\b`).test(script);
   return use.test(script) && !isExported && !startWords.some((word) => use.test(word));
-}
-
-/** The Mesos wrapper reads `/etc/mesos/zk` only if an environment file references it. */
-function isReadThroughVariable(setting: string, { files }: LayoutFacts): boolean {
-  return files.some(({ view = {} }) => Object.values(view).includes(`setting:${setting}`));
 }
 
 /** Returns a JSON object's members. Strings are returned unquoted, and other values as JSON. */
