@@ -3,8 +3,8 @@ import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFinishes, assertNoOutage, assertRefuses, assertUntouched } from "./harness/assertions.ts";
-import { assertFailed, isServing, untilServing } from "./harness/assertions.ts";
-import { clusterFile, harmlessChange } from "./harness/cluster-files.ts";
+import { assertFailed, assertSucceeded, isServing, untilServing } from "./harness/assertions.ts";
+import { clusterFile, harmlessChange, nodeRange } from "./harness/cluster-files.ts";
 import { pids, shell, within } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
@@ -69,4 +69,32 @@ scenario("a full restart requires a resync of a waiting server whose data has no
   await assertUntouched(run.servers, before);
   await shell(z1, "systemctl stop zookeeper; nft delete table inet cut");
   await assertFinishes(run, clusterFile(), "--set full_restart=zookeeper --set resync=z1");
+});
+
+/** The workload must not write to that server, so its client port is closed. */
+async function makeStandalone(host: Node): Promise<void> {
+  const chain = "type filter hook input priority 0; iif != lo tcp dport 2181 reject with tcp reset;";
+  await shell(host, `systemctl stop zookeeper; nft 'table inet cut { chain input { ${chain} }; }'`);
+  await shell(host, "rm /var/lib/zookeeper/version-2/mesosc.id; sed -i '/^server[.]/d' /etc/zookeeper/conf/zoo.cfg");
+  await shell(host, "systemctl start zookeeper");
+  const answer = "{ exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && cat <&3; } 2>&1 || true";
+  assert.isTrue(await within(60, async () => (await shell(host, `bash -c '${answer}'`)).includes("standalone")));
+}
+
+scenario("a stopped server keeps its short list until enough servers follow the leader", { hosts: 4 }, async (run) => {
+  const { z1, z2, z3, z4 } = run.hosts;
+  const four = clusterFile({ nodes: nodeRange("1..4") }).replace(
+    /^ensemble/m,
+    "# mesosc: allow ensemble-even temporary\n$&",
+  );
+  await run.checkout.rollOut(four, "--node z4");
+  await makeStandalone(z4);
+  await shell(z2, "systemctl stop zookeeper");
+  await untilServing(run, [z1, z3]);
+  const refused = await run.checkout.rollOut(four, "--set resync=z4:zookeeper --set tries=15");
+  assert.match(refused.output, /Too few servers follow the leader/);
+  await shell(z2, "systemctl start zookeeper");
+  await untilServing(run, [z2]);
+  assertSucceeded(await run.checkout.rollOut(four, "--set resync=z4:zookeeper"));
+  await shell(z4, "nft delete table inet cut");
 });
