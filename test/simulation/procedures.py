@@ -126,7 +126,8 @@ def restore_logs(operator: Operator) -> None:
     for master in [host.service(world.masters.name) for host in hosts if host.is_reachable]:
         found += [each for each in (master.data, *master.aside) if each and not each.is_foreign]
     logs = [each for each in found if each.is_initialized and not each.is_corrupt]
-    logs = logs or [data for each in masters for data in each.archived if not data.is_corrupt]
+    lost = [each for each in masters if not logs or each.host.has_lost_data]
+    logs += [data for each in lost for data in each.archived if not data.is_corrupt]
     log = max(logs, key=lambda each: (each.position, each.writes), default=Data(is_initialized=True))
     for master in [each for each in masters if each.host.name in plan.masters.members]:
         master.replace_data(replace(log))

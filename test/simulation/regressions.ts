@@ -968,6 +968,12 @@ export const regressions: readonly Regression[] = [
       "an upgrade from 3.4: 1 stay, 5 join, 2 leave / plan / leader 13 / j1 is-started-by-hand before the change on j2 in the restart of zookeeper / stale-revert",
     ],
   },
+  // The procedure preferred a surviving log to a newer archive of a lost master.
+  {
+    scenarios: [
+      "backup, masters: 3 stay, 2 join, 0 leave / plan with apply / leader 9 / s1 loses-data before the 5th probe of mesos-master on s1 in the check after the restart of mesos-master / s3 loses-data before the release on s1 / recompile",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [
