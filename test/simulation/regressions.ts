@@ -974,6 +974,13 @@ export const regressions: readonly Regression[] = [
       "backup, masters: 3 stay, 2 join, 0 leave / plan with apply / leader 9 / s1 loses-data before the 5th probe of mesos-master on s1 in the check after the restart of mesos-master / s3 loses-data before the release on s1 / recompile",
     ],
   },
+  // Foreign data blocked the removal of a server that had never joined, and that removal preceded the resync.
+  {
+    fix: "unlisted_leaver",
+    scenarios: [
+      "servers: 1 stay, 4 join, 0 leave / plan with apply / leader 4 / power-fails during the change on j3 (stopped for new data) in the start of zookeeper / j1 serves-foreign-data before the release on j1 / no-state",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -166,6 +166,7 @@ FIXES: dict[str, Disable] = {
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
     "too_few_followers": returning(gate, "_too_few_followers"),
     "unlisted_leader": returning(gate, "_advice_for_old_list", ""),
+    "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and turn.order.replaceable"),
 }
 """By the name that regressions.ts uses."""
 
