@@ -981,6 +981,13 @@ export const regressions: readonly Regression[] = [
       "servers: 1 stay, 4 join, 0 leave / plan with apply / leader 4 / power-fails during the change on j3 (stopped for new data) in the start of zookeeper / j1 serves-foreign-data before the release on j1 / no-state",
     ],
   },
+  // The last check only probed a standalone server, and didn't compare it with the leader.
+  {
+    fix: "earlier_leader",
+    scenarios: [
+      "servers of 3.4: s1 s2 l1 d1 / down / leader 1 / l1 is-reinstalled at the start / l1 dies at the start / d1 serves-foreign-data after the probe on s1 in the restart of zookeeper / no-state",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

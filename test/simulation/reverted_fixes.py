@@ -167,6 +167,7 @@ FIXES: dict[str, Disable] = {
     "too_few_followers": returning(gate, "_too_few_followers"),
     "unlisted_leader": returning(gate, "_advice_for_old_list", ""),
     "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and turn.order.replaceable"),
+    "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
 }
 """By the name that regressions.ts uses."""
 

@@ -279,7 +279,7 @@ def members_share_one_history(turn: Turn) -> str | None:
         if report.data != "present" or report.data_id:
             continue
         if report.status == "sole" and ids:
-            return f"{service} on {host} serves on its own, and its data lacks the ID that {listed(ids)} has. {advice}"
+            return f"{service} on {host} serves on its own, and its data lacks the ID found on {listed(ids)}. {advice}"
         may_be_elected = report.status == "starting" and host in turn.hosts and turn.step.wait == "together"
         if may_be_elected and host not in turn.imported and turn.healthy([*ids]):
             return (

@@ -399,11 +399,12 @@ def _require_own_data(run: Run) -> None:
 
 
 def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> None:
-    """A member that serves on its own passes every health check."""
+    """A member that serves on its own passes every health check. No election explains that, so older reports count too."""
     pending = schedule.pending_groups(run)
     for group in [group for group in run.plan.groups if group.voters and group.name not in pending]:
-        own = {host: reports[host, group.service] for host in group.members if (host, group.service) in reports}
-        leaders = [host for host, report in own.items() if report.is_leader]
+        probed = [host for host in group.members if (host, group.service) in reports]
+        compared = group.members if any(reports[host, group.service].status == "sole" for host in probed) else probed
+        leaders = [host for host in compared if run.cluster.report(host, group.service).is_leader]
         if len(leaders) > 1:
             raise RolloutError(
                 f"{group.service} has reported leaders on {listed(leaders)}. If the leader has just changed, [[again]]. "
