@@ -4,7 +4,8 @@ import { diagnose } from "../../compiler/diagnostics/code.ts";
 import { dataDiverged } from "../../compiler/record/codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { probeService, type ProbeResult } from "./probe-service.ts";
-import { agree, divergence, epochOf, zxidOf, type Position, type Sample } from "./history.ts";
+import { epochOf } from "../backup/restore/recommend.ts";
+import { agree, divergence, zxidOf, type Position, type Sample } from "./history.ts";
 import { runningVersion, type Problem, type ServiceStatus } from "./status.ts";
 
 const sampleCount = 10;

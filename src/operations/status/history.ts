@@ -1,4 +1,5 @@
 // Uses repeated samples to determine whether a ZooKeeper server and its leader share one history.
+import { epochOf } from "../backup/restore/recommend.ts";
 import type { ProbeResult } from "./probe-service.ts";
 
 /** A server's position in its transaction history. */
@@ -18,14 +19,9 @@ export function zxidOf({ facts: { transaction } }: ProbeResult): bigint | undefi
   return typeof transaction === "string" && /^0x[0-9a-f]+$/.test(transaction) ? BigInt(transaction) : undefined;
 }
 
-/** The upper half of a zxid counts the elections. */
-export function epochOf(zxid: bigint): bigint {
-  return zxid >> 32n;
-}
-
 /** A new leader reports its epoch with a counter of 0. Until the next write, its followers can report the previous zxid. */
 function hasWritten({ zxid }: Position): boolean {
-  return zxid !== epochOf(zxid) << 32n;
+  return zxid !== BigInt(epochOf(zxid)) << 32n;
 }
 
 /** Whether the two servers have passed through the same zxids with the same numbers of znodes, so no more samples are needed. */

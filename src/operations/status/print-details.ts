@@ -6,7 +6,8 @@ import { formatAge, formatAgo } from "../backup/amounts.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay, formatName } from "./certificate-problems.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
-import { epochOf, zxidOf } from "./history.ts";
+import { epochOf } from "../backup/restore/recommend.ts";
+import { zxidOf } from "./history.ts";
 import { isHealthy, knownBackups, runningVersion, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
 export function printDetails(cluster: ClusterStatus, palette: Palette): string {
