@@ -112,7 +112,10 @@ class Operator:
             term = "restore"
         if term in ("restore", "restore_log", "voters") or "but in this cluster it applies to" in text:
             variables.pop("mesosc_resync", None)
-        if term == "restore":
+        if term == "restore" and self.source != history[0] and procedures.misses_the_ensemble(self):
+            self.world.log(f"`mesosc restore` finds no copy, so {self.name} updates the checkout")
+            self.source, self.postponed = history[0], ""
+        elif term == "restore":
             variables.update(self._restore_best_copy())
         elif term == "restore_log":
             procedures.restore_logs(self)
@@ -127,18 +130,19 @@ class Operator:
             variables.update(run.advised(*REPAIRS))
         elif term == "set":
             variables[f"mesosc_{argument}"] = value
-        # These checks protect a running cluster. Without any master, the agents have nothing left to lose.
-        is_stuck = "masters only accept" in text or (
-            "mesosc_full_restart" in run.flags.variables and term == "restore_log"
-        )
-        if is_stuck and not self.world.masters.members():
-            variables.update(run.advised("unsafe", "unchecked"))
+        variables.update(self._overrides(run, term))
         self._stop_processes(text)
         if term == "voters" or any(each.term in ("recompile", "replan", "restore") for each in run.advice):
             self.compile()
         self.world.clock.sleep(LOCK_LEASE if "its lock expires" in text else 30)
         forks = next((int(each.argument) for each in run.advice if each.term == "forks"), run.flags.forks)
         return replace(run.flags, variables=_without_finished_resyncs(variables, text), forks=forks)
+
+    def _overrides(self, run: Invocation, term: str) -> dict[str, str]:
+        """These checks protect a running cluster. Without any master, the agents have nothing left to lose."""
+        has_tried = "mesosc_full_restart" in run.flags.variables and term == "restore_log"
+        is_stuck = has_tried or "masters only accept" in run.output
+        return run.advised("unsafe", "unchecked") if is_stuck and not self.world.masters.members() else {}
 
     def _postpone(self, run: Invocation, history: Sequence[str], service: str, voters: list[str]) -> None:
         observers = next((each.value.split(",") for each in run.advice if each.term == "observers"), [])

@@ -102,6 +102,11 @@ def recommended_copy(operator: Operator) -> Data | None:
     )
 
 
+def misses_the_ensemble(operator: Operator) -> bool:
+    """Whether it only runs on hosts that the checkout lacks. `mesosc restore` then advises to update the checkout."""
+    return bool(operator.world.ensemble.members()) and not list(_copies(operator))
+
+
 def start_empty(operator: Operator) -> None:
     """Steps 1 and 2 of `mesosc explain start-empty`."""
     ensemble = operator.world.ensemble

@@ -988,6 +988,13 @@ export const regressions: readonly Regression[] = [
       "servers of 3.4: s1 s2 l1 d1 / down / leader 1 / l1 is-reinstalled at the start / l1 dies at the start / d1 serves-foreign-data after the probe on s1 in the restart of zookeeper / no-state",
     ],
   },
+  // A stale checkout only has a reinstalled host, so `mesosc restore` can't see that the ensemble serves.
+  {
+    scenarios: [
+      "servers: 1 stay, 2 join, 0 leave / plan with apply / leader 5 / s1 is-reinstalled before the release on j2 / stale-revert",
+      "servers: 1 stay, 2 join, 0 leave / plan / leader 3 / s1 is-reinstalled after the change on j1 in the start of zookeeper / stale-revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [
