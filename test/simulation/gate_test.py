@@ -175,3 +175,21 @@ class ServerThatAwaitsItsResync(unittest.TestCase):
     def test_only_counts_as_a_vote_if_it_follows_the_leader(self) -> None:
         self.assertIsNone(refusal_of_restart_before_resync("working"))
         self.assertIn("must be healthy", refusal_of_restart_before_resync("sole"))
+
+
+def refusal_to_restart_stopped_server(*short_lists: str) -> str | None:
+    statuses = {"s1": "leading", "s2": "working", "s3": "stopped", "s4": "stopped"}
+    reports = {host: Report(each, data="present") for host, each in statuses.items()}
+    step, group = Step("restart", wait="each"), Group("main", voters=tuple(reports))
+    present = Membership(group.voters, short_lists=short_lists)
+    return gate.quorum_remains(
+        turn_with(owner="c", step=step, group=group, hosts=("s3",), reports=reports, present=present)
+    )
+
+
+class StoppedServerBesideHalfOfTheVoters(unittest.TestCase):
+    def test_keeps_a_shorter_list(self) -> None:
+        self.assertIn("Too few servers follow", refusal_to_restart_stopped_server("s3"))
+
+    def test_is_restarted_with_the_same_list_because_votes_can_have_weights(self) -> None:
+        self.assertIsNone(refusal_to_restart_stopped_server())

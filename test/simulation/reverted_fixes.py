@@ -133,7 +133,7 @@ FIXES: dict[str, Disable] = {
     "interrupted_peers": returning(step_tasks, "_interrupted_peers"),
     "unjoined_data": _edited(gate.members_share_one_history, 'report.status == "starting"'),
     "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
-    "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins"),
+    "too_few_logs": _edited(gate._advice_to_start, "lacks_voters and turn.step.joins"),
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
     "imported_owner": _edited(ownership.stored_owner, "host in plan.imported"),
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
@@ -165,7 +165,7 @@ FIXES: dict[str, Disable] = {
     "blocked_without_quorum": _edited(rollout_survey._blockers, "{False}"),
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
     "too_few_followers": returning(gate, "_too_few_followers"),
-    "unlisted_leader": returning(gate, "_advice_for_old_list", ""),
+    "unlisted_leader": _edited(gate._advice_to_start, "outdated and turn.step.joins"),
     "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and turn.order.replaceable"),
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
 }

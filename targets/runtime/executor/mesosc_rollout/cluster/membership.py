@@ -24,6 +24,8 @@ class Membership:
     """The hosts of the observers that aren't ready, or whose first start is unfinished."""
     quorum: int = 0
     """The most votes that any of them needs for an election."""
+    short_lists: tuple[str, ...] = ()
+    """The hosts of the servers that list fewer voters than there are."""
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
@@ -43,7 +45,8 @@ class Membership:
                 voters.append(node_of(host))
         idle = tuple(host for host in waiting if node_of(host) in observers)
         quorum = max((quorum_in(each) or len(each.voters) // 2 + 1 for each in records.values() if each), default=0)
-        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum)
+        short = tuple(host for host, each in records.items() if each and 0 < len(each.voters) < len(voters))
+        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum, short)
 
     def differ_from(self, group: Group) -> bool:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)

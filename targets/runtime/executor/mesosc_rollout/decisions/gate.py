@@ -417,9 +417,10 @@ def quorum_remains(turn: Turn) -> str | None:
 def _too_few_followers(turn: Turn) -> str | None:
     """A stopped server may be able to join with its old list only; see `_advice_for_election`."""
     step, voters = turn.step, turn.group.voters
-    stopped = [host for host in turn.hosts if turn.report(host).status == "stopped" and host not in turn.damaged]
+    growing = [host for host in turn.hosts if host in turn.present.short_lists and host not in turn.damaged]
+    stopped = [host for host in growing if turn.report(host).status == "stopped"]
     absent = [host for host in voters if turn.report(host).is_serving is False or turn.serves_alone(host)]
-    has_leader = turn.group.is_ensemble and any(turn.report(host).status == "leading" for host in voters)
+    has_leader = any(turn.report(host).status == "leading" for host in voters)
     gets_final_list = step.action == "restart" and step.wait == "each" and not step.files
     if not (stopped and has_leader and gets_final_list) or len(voters) - len(absent) >= turn.group.quorum:
         return None
@@ -620,8 +621,11 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
     if lacks_voters and turn.step.kind.shrinks and turn.group.is_ensemble:
         return [f"Too few servers remain for a quorum of {turn.present.quorum}.", turn.present.advice(turn.group)]
+    outdated = [host for host in hosts if host in turn.present.short_lists and turn.report(host).status == "starting"]
+    if outdated and turn.step.joins and len(turn.healthy(turn.group.voters)) >= turn.present.quorum:
+        return [f"The list of voters on {listed(outdated)} may lack the leader.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
-        return [_advice_for_election(turn) or _advice_for_old_list(turn) or FINISH_FIRST]
+        return [_advice_for_election(turn) or FINISH_FIRST]
     if is_waiting and turn.step.files:
         restart = offer("full_restart", turn.step.service)
         return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
@@ -642,13 +646,6 @@ def _advice_for_election(turn: Turn) -> str:
         f"Too few servers follow {listed(leaders)} for {listed(waiting)} to join without an election. If `mesosc status --ssh` "
         f"shows no other cause, {placeholder('stop', step.service, *leaders)}{start}, and [[again]]."
     )
-
-
-def _advice_for_old_list(turn: Turn) -> str:
-    """A join precedes the restarts, but a rollout of the present members gives each of them the whole list."""
-    if not turn.step.joins or not turn.group.is_ensemble or len(turn.healthy(turn.group.voters)) < turn.present.quorum:
-        return ""
-    return f"If it stays so, its list of voters may lack the leader. {turn.present.advice(turn.group)}"
 
 
 def _describe_damage(turn: Turn) -> str:

@@ -7,6 +7,7 @@ import math
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import cast
 
 from . import readers_generated as readers
@@ -56,7 +57,7 @@ class Record:
         """Of a bundle."""
         return cast("Mapping[str, object]", self.service.get("settings", {}))
 
-    @property
+    @cached_property
     def voters(self) -> dict[str, object]:
         """The voters that a ZooKeeper server lists, by `server.N`."""
         servers = {name: each for name, each in self.options.items() if name.startswith("server.")}

@@ -357,10 +357,8 @@ def _failure(
     has_zookeeper = not any(each.service in problems for each in run.plan.ensembles)
     if has_zookeeper and run.cluster.lacks_quorum(masters):
         without_quorum.append((masters, run.cluster.voter_reports(masters)))
-    lines += [
-        advice,
-        *(lost_majority.advice_without_quorum(*each, run.cluster.ownership.departed) for each in without_quorum),
-    ]
+    lines.append(advice)
+    lines += [lost_majority.advice_without_quorum(*each, run.cluster.ownership.departed) for each in without_quorum]
     title = "Some services have the planned files, but are not healthy."
     return RolloutError("\n".join([title, *lines]), next_step="run `mesosc status --ssh`, which shows why.")
 
