@@ -30,7 +30,8 @@ class Membership:
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
         """`records` are by host. `waiting` has the hosts that are running but not ready, or whose first start is unfinished."""
-        voters, observers, stranded = [], [], []
+        voters, stranded = [], []
+        observers: list[str] = []
         for host, record in records.items():
             role = _role_in(record, record)
             seen = {_role_in(other, record) for name, other in records.items() if name != host}
