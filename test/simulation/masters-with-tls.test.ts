@@ -48,10 +48,10 @@ from dataclasses import fields
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions.gate import Turn, quorum_remains
 from mesosc_rollout.facts.report import Report
-from mesosc_rollout.inputs.plan import Step
+from mesosc_rollout.inputs.plan import Group, Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
     step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", owner="",
-    group=Fake(name="m", voters="abc", members="abc", is_registrar=True, quorum=2), present=Membership(tuple("abc")),
+    group=Group("m", voters="abc", members="abc", is_registrar=True), present=Membership(tuple("abc")),
     reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);
