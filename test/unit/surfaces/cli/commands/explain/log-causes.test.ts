@@ -94,6 +94,7 @@ test.each([
   ["restore", "recommends the newest intact copy"],
   ["start-empty", "--set full_restart=zookeeper"],
   ["restore-masters", "--set full_restart=mesos-master"],
+  ["restore-masters", "archive may be newer"],
   ["resync", "--set resync=NODE"],
 ])("explain %s", async (word, command) => {
   expect(await explain(word)).toContain(command);
