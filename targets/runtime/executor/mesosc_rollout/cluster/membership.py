@@ -17,7 +17,7 @@ class Membership:
 
     voters: tuple[str, ...] = ()
     observers: tuple[str, ...] = ()
-    """Those that another server lists as a voter come first."""
+    """Observers that another server lists as a voter come first."""
     stranded: tuple[str, ...] = ()
     """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
     waiting_observers: tuple[str, ...] = ()

@@ -415,7 +415,7 @@ def quorum_remains(turn: Turn) -> str | None:
 
 
 def _too_few_followers(turn: Turn) -> str | None:
-    """A stopped server may be able to join with its old list only; see `_advice_for_election`."""
+    """A longer list requires more followers before a stopped server can join; see `_advice_for_election`."""
     step, voters = turn.step, turn.group.voters
     growing = [host for host in turn.hosts if host in turn.present.short_lists and host not in turn.damaged]
     stopped = [host for host in growing if turn.report(host).status == "stopped"]

@@ -397,7 +397,7 @@ def _require_own_data(run: Run) -> None:
 
 
 def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> None:
-    """A member that serves on its own passes every health check. No election explains that, so older reports count too."""
+    """A standalone member passes every health check. It wasn't elected, so earlier reports of a leader still count."""
     pending = schedule.pending_groups(run)
     for group in [group for group in run.plan.groups if group.voters and group.name not in pending]:
         probed = [host for host in group.members if (host, group.service) in reports]
