@@ -7,6 +7,7 @@ from dataclasses import fields
 from unittest.mock import Mock, patch
 
 from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.cluster.data_order import first_data_id
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
@@ -87,6 +88,27 @@ class WaitingServerWithoutId(unittest.TestCase):
 
     def test_is_restarted_if_its_adoption_is_pending(self) -> None:
         self.assertIsNone(refusal_of_full_restart(["s1"]))
+
+
+def refusal_to_remove_unlisted(member: Report) -> str | None:
+    """The leaver has this cluster's data, and a second member serves other data."""
+    reports = {"s1": member, "s2": Report("sole", data="present"), "leaver": copy_of("c", "starting")}
+    group, present = Group("main", voters=("s1", "s2")), Membership(("s1", "s2"), stranded=("leaver",))
+    hosts = {"hosts": ("leaver",), "batch": ("leaver",)}
+    turn = turn_with(owner="c", step=Step("stop"), group=group, reports=reports, present=present, **hosts)
+    return gate.members_share_one_history(turn)
+
+
+def copy_of(owner: str, status: str) -> Report:
+    return Report(status, data="present", data_id=first_data_id(owner, "main", ()))
+
+
+class UnlistedLeaver(unittest.TestCase):
+    def test_is_removed_if_a_member_serves_the_current_data(self) -> None:
+        self.assertIsNone(refusal_to_remove_unlisted(copy_of("c", "sole")))
+
+    def test_stays_if_it_has_the_only_current_copy(self) -> None:
+        self.assertIsNotNone(refusal_to_remove_unlisted(copy_of("another cluster", "sole")))
 
 
 def skips_rotation(deployed: dict[str, str]) -> bool:

@@ -262,7 +262,8 @@ def members_share_one_history(turn: Turn) -> str | None:
     """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
     service, holders = turn.step.service, turn.order.reports
     removes_unlisted = turn.step.kind.shrinks and set(turn.hosts) <= set(turn.present.stranded)
-    if not turn.group.voters or (removes_unlisted and turn.order.replaceable):
+    sources = turn.healthy([host for host in turn.all_copies.hosts("current") if host in holders])
+    if not turn.group.voters or (removes_unlisted and turn.order.replaceable and sources):
         return None
     advice = _advice_for_different_data(turn)
     ids = turn.order.ids
