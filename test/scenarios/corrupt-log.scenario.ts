@@ -91,6 +91,8 @@ for log in log.*; do printf x | dd of=$log bs=1 seek=48 conv=notrunc; done; syst
     const status = async (): Promise<string> => (await mesosc("status prod.mesos --ssh --node z3")).output;
     await expect.poll(status).toMatch(/corrupt data: its log .*resync=z3:zookeeper/);
     assertSucceeded(await run.checkout.rollOut(file, "--set resync=z3:zookeeper"), "the resync");
-    expect(await status()).not.toContain("corrupt");
+    const repaired = await status();
+    expect(repaired).not.toMatch(/corrupt data|resync=/);
+    expect(repaired).toMatch(/healthy again:[^]*CRC check failed/);
   });
 });
