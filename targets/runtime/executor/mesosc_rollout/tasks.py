@@ -74,12 +74,13 @@ BETWEEN_STEPS: dict[str, Function] = {
     "evaluate": checkpoint.evaluate,
     "check_relocation": relocation.check_relocation,
 }
+AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
 AT_THE_END: dict[str, Function] = {
     "check_rollback": recovery.check,
     "watch_rollback": recovery.watch,
     "note_release": release.note_release,
 }
-TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, "update_bundles": bundle_tasks.update, **AT_THE_END}
+TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
 RESTORE_STEPS: dict[str, Function] = {"restore": restore_tasks.act, "undo": undo.act}
 """These decide themselves which failures halt them."""
 

@@ -495,13 +495,11 @@ def downtime_will_end(turn: Turn) -> str | None:
 def host_can_rejoin(turn: Turn) -> str | None:
     """Open connections outlive an expired certificate or a wrong host name. A restart ends them, and a new member has none."""
     step = turn.step
-    override = f"To skip the health checks, add {offer('unchecked', step.service)}"
     for host in turn.hosts if step.connects_to_peers else ():
         report, is_new = turn.report(host), step.kind.grows
         if report.blocker and not is_new:
-            return (
-                f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}. Correct that. {override}"
-            )
+            problem = f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}."
+            return f"{problem} Correct that. To skip the health checks, add {offer('unchecked', step.service)}"
         peers = turn.healthy(turn.group.voters, without=host)
         expired = [peer for peer in peers if turn.report(peer).has_expired or peer in report.expired_peers]
         unread = [peer for peer in peers if turn.report(peer).has_expired is None]
