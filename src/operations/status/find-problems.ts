@@ -22,15 +22,6 @@ import { mayLeadSilently } from "./silent-leader.ts";
 import { sourceOf } from "./setting-source.ts";
 import { hasUnknownRole, isResponding, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
 
-export function findProblems(
-  cluster: Cluster,
-  services: readonly ServiceStatus[],
-): Pick<ClusterStatus, "problems" | "agents"> {
-  const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
-  const { problems, agents } = roleProblems(cluster, services);
-  return { problems: [...own, ...problems], agents };
-}
-
 /** Missing leaders and registrations. */
 export function roleProblems(
   cluster: Cluster,
@@ -61,7 +52,7 @@ export function healthProblems({ service, probe }: ServiceStatus): readonly Diag
   return problems;
 }
 
-function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
+export function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   const { service, probe } = status;
   const { node, desired, endpoint, member } = service;
   const problems = [...healthProblems(status)];

@@ -6,7 +6,7 @@ import { TextUnknown } from "../../support/secret.ts";
 import { probeCertificates } from "./presented-certificates.ts";
 import { probeService } from "./probe-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
-import { findProblems } from "./find-problems.ts";
+import { ownProblems, roleProblems } from "./find-problems.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
 import { runningService } from "./running-record.ts";
 import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./service.ts";
@@ -46,7 +46,8 @@ export async function probeCluster(
   const found = await Promise.all(services.map((service) => slots.run(() => inspect(service)).catch(noteMissing)));
   if (missing.size > 0) throw new TextUnknown([...missing]);
   const all = withRegisteredLeaders(withSilentLeaders(found.filter((each) => each !== undefined)));
-  const { problems, agents } = findProblems(cluster, all);
+  const own = all.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const { problems, agents } = roleProblems(cluster, all);
   const diverged = await divergedServers(all, milliseconds);
-  return { cluster, from: "programs", services: all, problems: [...problems, ...diverged], agents };
+  return { cluster, from: "programs", services: all, problems: [...own, ...problems, ...diverged], agents };
 }
