@@ -90,25 +90,34 @@ class WaitingServerWithoutId(unittest.TestCase):
         self.assertIsNone(refusal_of_full_restart(["s1"]))
 
 
-def refusal_to_remove_unlisted(member: Report) -> str | None:
-    """The leaver has this cluster's data, and a second member serves other data."""
-    reports = {"s1": member, "s2": Report("sole", data="present"), "leaver": copy_of("c", "starting")}
-    group, present = Group("main", voters=("s1", "s2")), Membership(("s1", "s2"), stranded=("leaver",))
-    hosts = {"hosts": ("leaver",), "batch": ("leaver",)}
-    turn = turn_with(owner="c", step=Step("stop"), group=group, reports=reports, present=present, **hosts)
-    return gate.members_share_one_history(turn)
-
-
 def copy_of(owner: str, status: str) -> Report:
     return Report(status, data="present", data_id=first_data_id(owner, "main", ()))
 
 
-class UnlistedLeaver(unittest.TestCase):
-    def test_is_removed_if_a_member_serves_the_current_data(self) -> None:
-        self.assertIsNone(refusal_to_remove_unlisted(copy_of("c", "sole")))
+OWN, FOREIGN, WITHOUT_ID = copy_of("c", "sole"), copy_of("another cluster", "sole"), Report("sole", data="present")
 
-    def test_stays_if_it_has_the_only_current_copy(self) -> None:
-        self.assertIsNotNone(refusal_to_remove_unlisted(copy_of("another cluster", "sole")))
+
+def refusal_to_remove_unlisted(leaver: Report, **members: Report) -> str | None:
+    group, present = Group("main", voters=tuple(members)), Membership(tuple(members), stranded=("leaver",))
+    hosts = {"hosts": ("leaver",), "batch": ("leaver",), "reports": {**members, "leaver": leaver}}
+    turn = turn_with(owner="c", step=Step("stop"), group=group, present=present, **hosts)
+    return gate.members_share_one_history(turn) or current_data_remains(turn)
+
+
+class UnlistedLeaver(unittest.TestCase):
+    def test_is_removed_if_a_member_has_the_current_data(self) -> None:
+        self.assertIsNone(refusal_to_remove_unlisted(copy_of("c", "starting"), s1=OWN, s2=WITHOUT_ID))
+
+    def test_stays_if_it_may_have_the_only_current_copy(self) -> None:
+        for leaver in (copy_of("c", "starting"), *(Report("starting", data=each) for each in ("unknown", "unmounted"))):
+            with self.subTest(leaver.data):
+                refusal = refusal_to_remove_unlisted(leaver, s1=FOREIGN, s2=WITHOUT_ID)
+                self.assertIn("To compare their data", refusal)
+                self.assertNotIn("To replace the data", refusal)
+
+    def test_stays_if_the_members_agree_on_foreign_data(self) -> None:
+        refusal = refusal_to_remove_unlisted(copy_of("c", "starting"), s1=FOREIGN)
+        self.assertRegex(refusal, "on leaver has the current data.* add leaver to the cluster file again")
 
 
 def skips_rotation(deployed: dict[str, str]) -> bool:

@@ -166,7 +166,7 @@ FIXES: dict[str, Disable] = {
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
     "too_few_followers": returning(gate, "_too_few_followers"),
     "unlisted_leader": _edited(gate._advice_to_start, "outdated and turn.step.joins"),
-    "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and turn.order.replaceable"),
+    "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and _with_wrong_data(turn)"),
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
 }
 """By the name that regressions.ts uses."""

@@ -262,8 +262,7 @@ def members_share_one_history(turn: Turn) -> str | None:
     """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
     service, holders = turn.step.service, turn.order.reports
     removes_unlisted = turn.step.kind.shrinks and set(turn.hosts) <= set(turn.present.stranded)
-    sources = turn.healthy([host for host in turn.all_copies.hosts("current") if host in holders])
-    if not turn.group.voters or (removes_unlisted and turn.order.replaceable and sources):
+    if not turn.group.voters or (removes_unlisted and _with_wrong_data(turn)):
         return None
     advice = _advice_for_different_data(turn)
     ids = turn.order.ids
@@ -301,8 +300,15 @@ def members_share_one_history(turn: Turn) -> str | None:
     return None
 
 
+def _with_wrong_data(turn: Turn) -> list[str]:
+    """Empty if the data of a leaving host contradicts the members about which data is current, or might do so."""
+    is_unread = any(turn.report(host).data in ("unknown", "unmounted") for host in turn.hosts)
+    is_in_doubt = turn.step.kind.shrinks and (is_unread or turn.order.current_id != turn.all_copies.current_id)
+    return [] if is_in_doubt else turn.order.replaceable
+
+
 def _advice_for_different_data(turn: Turn) -> str:
-    if foreign := turn.order.replaceable:
+    if foreign := _with_wrong_data(turn):
         return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
@@ -328,17 +334,18 @@ def current_data_remains(turn: Turn) -> str | None:
     order = turn.all_copies
     staying = [host for host in turn.group.voters if host not in turn.joining]
     wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
-    serving = turn.healthy(order.hosts("current"))
+    holders = [host for host in order.hosts("current") if host not in turn.joining]
     unread = [host for host in staying if turn.report(host).is_reached and turn.report(host).data == "unknown"]
-    if not turn.step.kind.shrinks or not serving or not staying or not wrong.union(unread).issuperset(staying):
+    if not turn.step.kind.shrinks or not holders or not staying or not wrong.union(unread).issuperset(staying):
         return None
     if unread:
         cause = turn.report(unread[0]).data_detail
         return f"The data that would remain on {unread[0]} can't be checked ({cause}). Repair that, and [[again]]."
-    return (
-        f"{turn.step.service} on {listed(serving)} serves the current data, but only the different data on "
-        f"{listed(staying)} would remain. {turn.present.advice(turn.group)}"
-    )
+    problem = f"{turn.step.service} on {listed(holders)} has the current data, but only the different data on"
+    advice = turn.present.advice(turn.group)
+    if set(holders) <= set(turn.present.stranded):
+        advice = f"To compare their data, add {listed(holders)} to the cluster file again, and [[restore]]."
+    return f"{problem} {listed(staying)} would remain. {advice}"
 
 
 def membership_change_reaches_all(turn: Turn) -> str | None:
