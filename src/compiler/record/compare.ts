@@ -339,3 +339,9 @@ export function withHosts(value: RecordValue, hostName: HostName): RecordValue {
   });
   return { ...value, servers: servers.sort() };
 }
+
+/** The maximum heap that JVM arguments set, in megabytes. */
+export function heapIn(words: RecordValue | undefined): number | undefined {
+  if (words === undefined || !isList(words)) return undefined;
+  return words.map((word) => memoryIn(String(word))).findLast((memory) => memory?.name === "-Xmx")?.megabytes;
+}

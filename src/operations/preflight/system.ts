@@ -2,7 +2,7 @@
 import { clockSkewed, memoryInsufficient, platformMismatch } from "../../compiler/host/codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { memoryIn } from "../../compiler/model/java/java-options.ts";
+import { heapIn } from "../../compiler/record/compare.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
@@ -43,6 +43,7 @@ export function systemRequirements(node: Node, services: readonly ServiceContext
 }
 
 function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
+  const heapOf = (member: Member): number => heapIn(jvmArguments(member).map(String)) ?? 0;
   const [largest] = members.toSorted((left, right) => heapOf(right) - heapOf(left));
   const total = Math.ceil(members.reduce((sum, member) => sum + heapOf(member), 0));
   if (largest === undefined || total === 0) return [];
@@ -52,12 +53,6 @@ function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
   const span = settingSpan(largest.jvm.get("heap") ?? largest.jvm.get("options"), largest.role);
   const claim = "the heaps fit into memory";
   return [{ test: "memory", arguments: [String(total)], claim, failures: { less }, service: undefined, span }];
-}
-
-/** The maximum heap in megabytes; 0 if it isn't set. */
-function heapOf(member: Member): number {
-  const sizes = jvmArguments(member).map((word) => memoryIn(String(word)));
-  return sizes.findLast((size) => size?.name === "-Xmx")?.megabytes ?? 0;
 }
 
 /** Every init system runs SysV scripts, so those require nothing. */

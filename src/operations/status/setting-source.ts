@@ -1,9 +1,7 @@
 // Finds the source of a service's setting: a location in the cluster file, or a default.
 import type { Member, Setting, Origin } from "../../compiler/model/cluster.ts";
-import { memoryIn } from "../../compiler/model/java/java-options.ts";
-import type { Change } from "../../compiler/record/compare.ts";
-import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
-import { isList } from "../../compiler/record/value.ts";
+import { heapIn, type Change } from "../../compiler/record/compare.ts";
+import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { Span } from "../../compiler/text/source.ts";
 
 /** Empty if the source is unknown. */
@@ -73,10 +71,4 @@ function ofOrigin(origin: Origin | undefined): SettingSource {
     case "command-line":
       return { source: `from -D ${origin.name}` };
   }
-}
-
-/** In megabytes. */
-function heapIn(words: RecordValue | undefined): number | undefined {
-  if (words === undefined || !isList(words)) return undefined;
-  return words.map((word) => memoryIn(String(word))).findLast((memory) => memory?.name === "-Xmx")?.megabytes;
 }
