@@ -995,6 +995,20 @@ export const regressions: readonly Regression[] = [
       "servers: 1 stay, 2 join, 0 leave / plan / leader 3 / s1 is-reinstalled after the change on j1 in the start of zookeeper / stale-revert",
     ],
   },
+  // A restart with announced downtime needed the vote of a peer whose certificate had expired.
+  {
+    fix: "expired_partner",
+    scenarios: [
+      "TLS: 3 stay, 0 join, 0 leave / plan / leader 11 / certificates-expire after the probe on s3 in the 3rd restart of zookeeper on s2 / s2 is-reinstalled before the release on s2 / no-state",
+    ],
+  },
+  // The backups were forgotten if their host was lost while the run took over its lock.
+  {
+    fix: "backups_before_takeover",
+    scenarios: [
+      "backup, a data move: 1 stay, 0 join, 0 leave / plan with apply / leader 10 / s1 reboots before the close_backups on s1 / s1 hangs before the 2nd gather on s1 in the review in the reaction / recompile",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -21,6 +21,7 @@ from mesosc_rollout.run import state_sync
 from mesosc_rollout.run.host import Host
 from mesosc_rollout.run.run import Scope, _is_reversible
 from mesosc_rollout.run.task import Result
+from mesosc_rollout.stages.gather import gather
 from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
 from mesosc_rollout.steps.batch import Batch
 
@@ -168,6 +169,8 @@ FIXES: dict[str, Disable] = {
     "unlisted_leader": _edited(gate._advice_to_start, "outdated and turn.step.joins"),
     "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and _with_wrong_data(turn)"),
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
+    "expired_partner": _edited(gate.host_can_rejoin, "peer not in turn.batch"),
+    "backups_before_takeover": _edited(gather, "unlocked.unreachable"),
 }
 """By the name that regressions.ts uses."""
 

@@ -187,6 +187,10 @@ class SequencePlayer:
             answer = run.advised(name.removeprefix("mesosc_"))
             if answer.items() - kept.items() and self._is_true(name, answer[name].split(",")):
                 return Flags({**given, **answer})
+        if repair := re.search("If you can repair (.*), do that first", run.output):
+            self._boot(map(self.world.host, re.split(", | and ", repair[1])))
+            self.world.clock.sleep(SETTLING_SECONDS)
+            return Flags(kept)
         needs_rollout = run.advised("resync") or any(each.term in ("rollout", "recompile") for each in run.advice)
         if run.flags.maintenance and needs_rollout:
             self._finish(self._roll_out, Flags(run.advised("resync")))

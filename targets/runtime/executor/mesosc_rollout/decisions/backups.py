@@ -114,7 +114,7 @@ class BackupSurvey:
     @cached_property
     def _backups(self) -> list[Backup]:
         """Oldest first."""
-        backups = [each for facts in self.cluster.facts.values() for each in facts.backups]
+        backups = [each for facts in self.cluster.facts.values() if not facts.unreachable for each in facts.backups]
         return sorted(backups, key=lambda each: each.time)
 
     @cached_property

@@ -312,6 +312,8 @@ def _advice_for_different_data(turn: Turn) -> str:
         return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
+        if absent := [host for host in turn.group.voters if not turn.report(host).is_reached]:
+            advice += f"\nIf you can repair {listed(absent)}, do that first: a resync requires a healthy majority."
         # A member that the cluster file has dropped may show whose data is current.
         advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
     return advice if turn.group.is_registrar else f"To compare their data, [[restore]]. {advice}"
@@ -514,8 +516,10 @@ def host_can_rejoin(turn: Turn) -> str | None:
         blockers.update({peer: f"the certificate of {peer} has expired" for peer in expired})
         blockers.update(report.peer_blockers)
         blocked = expired if is_new else [peer for peer in peers if peer in blockers]
+        if step.wait == "together":
+            blocked = [peer for peer in expired if peer not in turn.batch and len(turn.batch) < turn.group.quorum]
         # A member that is down has nothing to lose, unless it is certain to fail.
-        if step.wait == "each" and blocked and (report.is_serving is not False or blocked == peers):
+        if step.wait != "later" and blocked and (report.is_serving is not False or blocked == peers):
             peer, restart = blocked[0], flag("full_restart", step.service)
             action = f"join {peer}" if is_new else f"rejoin {peer} after a restart"
             problem = f"{step.service} on {host} couldn't {action}: {blockers[peer]}."
