@@ -5,9 +5,16 @@ import { assert } from "vitest";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "./harness/assertions.ts";
 import type { Checkout } from "./harness/checkout.ts";
-import { clusterFile, harmlessSetting, ignorePreflight, network, nodesByName } from "./harness/cluster-files.ts";
+import {
+  clusterFile,
+  harmlessSetting,
+  ignorePreflight,
+  network,
+  nodeRange,
+  nodesByName,
+} from "./harness/cluster-files.ts";
 import { shell } from "./harness/hosts.ts";
-import { scenario, type Setup } from "./harness/scenario.ts";
+import { scenario, type Scenario, type Setup } from "./harness/scenario.ts";
 
 const fullRestart = "--set full_restart=zookeeper";
 
@@ -42,12 +49,50 @@ const shortLived: Setup = {
   prepare: ({ checkout }) => issueCertificates(checkout, scaledSeconds(60)),
 };
 
+async function renewAfterExpiry(checkout: Checkout): Promise<void> {
+  await sleep(Date.parse(new X509Certificate(checkout.read("cert.pem")).validTo) + 1000 - Date.now());
+  await issueCertificates(checkout, 365 * 86_400);
+}
+
 scenario("expired certificates between the servers are renewed", shortLived, async (run) => {
-  await sleep(Date.parse(new X509Certificate(run.checkout.read("cert.pem")).validTo) + 1000 - Date.now());
-  await issueCertificates(run.checkout, 365 * 86_400);
+  await renewAfterExpiry(run.checkout);
   await assertRefuses(run, withTls);
   assertNoOutage(run);
   await assertFinishes(run, withTls, fullRestart);
+});
+
+const keyStore = "/etc/server.pem";
+const withKeysOnHosts = (settings = "") => withTls.replace(/secret\(.*\)/, `"${keyStore}" ${settings}`);
+
+async function copyKeys({ checkout, hosts }: Pick<Scenario, "checkout" | "hosts">): Promise<void> {
+  for (const host of [hosts.z1, hosts.z2, hosts.z3])
+    await shell(host, `echo '${checkout.read(`${host.name}.pem`)}' >${keyStore}`);
+}
+
+const keysOnHosts: Setup = {
+  baseline: withKeysOnHosts(),
+  prepare: async (run) => {
+    await issueCertificates(run.checkout, scaledSeconds(60));
+    await copyKeys(run);
+  },
+};
+
+scenario("one of two remaining voters restarts after the other's certificate has expired", keysOnHosts, async (run) => {
+  const { checkout, hosts } = run;
+  await shell(hosts.z3, "systemctl disable --now zookeeper; rm -r /var/lib/mesosc /var/lib/zookeeper/version-2");
+  await checkout.run("rm -r out out.deployed");
+  await renewAfterExpiry(checkout);
+  await copyKeys(run);
+  const { output } = await checkout.rollOut(withKeysOnHosts(`on z2 { ${harmlessSetting} }`));
+  assert.match(output, /z2 couldn't rejoin z1 after a restart: .* has expired.* make z1,z2 the only voters/);
+  const postponed = withKeysOnHosts().replace(nodeRange("1..3"), nodeRange("1..2"));
+  await assertFinishes(
+    run,
+    postponed.replace(/^ensemble/m, "# mesosc: allow ensemble-even temporary\n$&"),
+    fullRestart,
+    [hosts.z1, hosts.z2],
+  );
+  await assertFinishes(run, withKeysOnHosts());
 });
 
 const byName: Setup = { baseline: clusterFile({ nodes: nodesByName }) };
