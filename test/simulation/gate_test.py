@@ -120,6 +120,14 @@ class UnlistedLeaver(unittest.TestCase):
         self.assertRegex(refusal, "on leaver has the current data.* add leaver to the cluster file again")
 
 
+class StartBesideOlderData(unittest.TestCase):
+    def test_advises_to_repair_an_unreachable_member_but_not_a_future_one(self) -> None:
+        reports = {"s1": Report("stopped", data="present", data_id="restore-9"), "s2": copy_of("c", "stopped")}
+        group = Group("main", voters=(*reports, "down", "future"))
+        turn = turn_with(owner="c", step=Step("resume"), group=group, reports=reports, joining={"future"})
+        self.assertIn("If you can repair down, do that first", gate.members_share_one_history(turn))
+
+
 def skips_rotation(deployed: dict[str, str]) -> bool:
     batch = Mock(group=Group("main"))
     batch.run.cluster.members.return_value = [Mock(record=Record({}, deployed), planned=Record({}, {"ca": "new"}))]

@@ -312,7 +312,8 @@ def _advice_for_different_data(turn: Turn) -> str:
         return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
-        if absent := [host for host in turn.group.voters if not turn.report(host).is_reached]:
+        members = [host for host in turn.group.voters if host not in turn.joining]
+        if absent := [host for host in members if not turn.report(host).is_reached]:
             advice += f"\nIf you can repair {listed(absent)}, do that first: a resync requires a healthy majority."
         # A member that the cluster file has dropped may show whose data is current.
         advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
