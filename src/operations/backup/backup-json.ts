@@ -1,27 +1,19 @@
 // A backup in the JSON output of commands.
 import type { BackupMetadata } from "./metadata.ts";
 
-export interface BackupJson {
+export interface BackupJson extends Pick<
+  BackupMetadata,
+  "time" | "daemon" | "cluster" | "ensemble" | "node" | "reason"
+> {
   /** The operand of `mesosc restore`: a path, or `NODE:PATH`. */
   readonly archive: string;
   readonly bytes: number;
-  /** When the backup began, in UTC: `2026-12-27T01:02:03Z`. */
-  readonly time: string;
   /** Negative if a clock is wrong. */
   readonly ageSeconds: number;
-  /** `zookeeper`, or `mesos-master` for a replicated log. */
-  readonly daemon: string;
-  readonly cluster: string;
-  /** `masters` for a replicated log. */
-  readonly ensemble: string;
-  /** The node on which the backup was taken. */
-  readonly node: string;
   /** The version of the daemon that wrote the data. */
   readonly version: string;
   /** The last transaction ID; null for a replicated log. */
   readonly zxid: string | null;
-  /** `scheduled`, `manual`, `upgrade`, `data-move` or `membership`. */
-  readonly reason: string;
   /** Whether the server was stopped or had no quorum, so the backup may lack writes from before its `time`. */
   readonly stale: boolean;
   /** Whether the ensemble's only voter was stopped, which corrupt data may have caused. */

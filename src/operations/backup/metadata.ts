@@ -7,10 +7,10 @@ export const metadataMember = "backup.properties";
 export const archiveFormat = "1";
 
 export interface BackupMetadata {
-  /** The name of the daemon's target: `zookeeper` or `mesos-master`. */
+  /** `zookeeper`, or `mesos-master` for a replicated log. */
   readonly daemon: string;
   readonly cluster: string;
-  /** `masters` for the replicated log of a master. */
+  /** `masters` for a replicated log. */
   readonly ensemble: string;
   /** The node on which the backup was taken. */
   readonly node: string;

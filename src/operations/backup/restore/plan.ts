@@ -19,9 +19,9 @@ export interface RestorePlan {
   readonly steps: readonly RestoreStep[];
   /** When the ensemble is unavailable, as a sentence. */
   readonly downtime: string;
-  /** The services of the cluster file that must restart afterwards, in that order. */
+  /** The services in the cluster file that must restart afterwards, in that order. */
   readonly clients: readonly RestoreClient[];
-  /** Omitted if empty. */
+  /** The declared clients of the ensemble, which must restart afterwards. Omitted if empty. */
   readonly declaredClients?: readonly DeclaredClient[];
   /** What the clients outside the cluster file must do, as a sentence. */
   readonly otherClients: string;

@@ -1,9 +1,8 @@
 // The output of `mesosc restore --format json`. `npm run generate` derives its JSON Schema from these types.
 import type { BackupJson } from "../backup-json.ts";
-import type { DeclaredClient } from "./declared-clients.ts";
-import type { RestoreClient, RestorePlan, RestoreStep } from "./plan.ts";
+import type { RestorePlan, RestoreStep } from "./plan.ts";
 
-export interface RestoreJson {
+export interface RestoreJson extends Pick<RestorePlan, "downtime" | "clients" | "declaredClients" | "otherClients"> {
   readonly cluster: string;
   /** The ensemble whose data is replaced. */
   readonly ensemble: string;
@@ -13,14 +12,6 @@ export interface RestoreJson {
   /** The newer copies on the hosts, and the hosts that may have one, as sentences. Omitted if empty. */
   readonly warnings?: readonly string[];
   readonly steps: readonly RestoreStep[];
-  /** When the ensemble is unavailable, as a sentence. */
-  readonly downtime: string;
-  /** The services in the cluster file that must restart afterwards, in that order. */
-  readonly clients: readonly RestoreClient[];
-  /** The declared clients of the ensemble, which must restart afterwards. Omitted if empty. */
-  readonly declaredClients?: readonly DeclaredClient[];
-  /** What the clients outside the cluster file must do, as a sentence. */
-  readonly otherClients: string;
 }
 
 export function restoreJson(
