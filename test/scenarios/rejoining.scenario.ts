@@ -17,6 +17,7 @@ import { shell } from "./harness/hosts.ts";
 import { scenario, type Scenario, type Setup } from "./harness/scenario.ts";
 
 const fullRestart = "--set full_restart=zookeeper";
+const allowEven = "# mesosc: allow ensemble-even temporary\n";
 
 const withTls = clusterFile({
   settings: `sslQuorum = true
@@ -86,14 +87,26 @@ scenario("one of two remaining voters restarts after the other's certificate has
   const { output } = await checkout.rollOut(withKeysOnHosts(`on z2 { ${harmlessSetting} }`));
   assert.match(output, /z2 couldn't rejoin z1 after a restart: .* has expired.* make z1,z2 the only voters/);
   const postponed = withKeysOnHosts().replace(nodeRange("1..3"), nodeRange("1..2"));
-  await assertFinishes(
-    run,
-    postponed.replace(/^ensemble/m, "# mesosc: allow ensemble-even temporary\n$&"),
-    fullRestart,
-    [hosts.z1, hosts.z2],
-  );
+  await assertFinishes(run, postponed.replace(/^ensemble/m, `${allowEven}$&`), fullRestart, [hosts.z1, hosts.z2]);
   await assertFinishes(run, withKeysOnHosts());
 });
+
+const twoVoters = (settings = "") =>
+  clusterFile({ settings: `observers = [z3]  ${settings}` }).replace(/^ensemble/m, `${allowEven}$&`);
+
+scenario(
+  "a voter and an observer restart while the other voter's port is closed",
+  { baseline: twoVoters() },
+  async (run) => {
+    const changed = twoVoters(`on z[2..3] { ${harmlessSetting} }`);
+    const rule = "tcp dport 3888 tcp flags syn reject with tcp reset";
+    await shell(run.hosts.z1, `nft 'table inet cut { chain input { type filter hook input priority 0; ${rule}; }; }'`);
+    await assertRefuses(run, changed, run.servers, ignorePreflight);
+    assertNoOutage(run);
+    await shell(run.hosts.z1, "nft delete table inet cut");
+    await assertFinishes(run, changed);
+  },
+);
 
 const byName: Setup = { baseline: clusterFile({ nodes: nodesByName }) };
 

@@ -10,9 +10,10 @@ from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.data_order import first_data_id
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import gate
+from mesosc_rollout.decisions.backups import BackupSurvey
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
 from mesosc_rollout.decisions.remaining_steps import Survey
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.report import Report, parse_report
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.records import Record
 from mesosc_rollout.mesos.reelection import unverified_election
@@ -21,6 +22,7 @@ from mesosc_rollout.steps.step_tasks import _skips_rotation
 
 CURRENT = Report("working", data="present", data_id="a")
 UNREADABLE = Report("working", data="unknown", data_detail="Input/output error")
+UNMOUNTED = Report("stopped", data="unmounted", data_detail="/data")
 
 
 def removal_that_leaves(**staying: Report) -> Turn:
@@ -31,6 +33,7 @@ def removal_that_leaves(**staying: Report) -> Turn:
 class Removal(unittest.TestCase):
     def test_is_refused_if_only_unreadable_data_remains(self) -> None:
         self.assertRegex(current_data_remains(removal_that_leaves(s1=UNREADABLE)), "s1 .*Input/output error")
+        self.assertRegex(current_data_remains(removal_that_leaves(s1=UNMOUNTED)), "s1 .*/data is not mounted")
 
     def test_is_permitted_if_one_current_copy_remains(self) -> None:
         self.assertIsNone(current_data_remains(removal_that_leaves(s1=UNREADABLE, s2=CURRENT)))
@@ -118,6 +121,66 @@ class UnlistedLeaver(unittest.TestCase):
     def test_stays_if_the_members_agree_on_foreign_data(self) -> None:
         refusal = refusal_to_remove_unlisted(copy_of("c", "starting"), s1=FOREIGN)
         self.assertRegex(refusal, "on leaver has the current data.* add leaver to the cluster file again")
+
+    def test_is_removed_with_a_broken_disk_if_the_members_agree(self) -> None:
+        """A renamed cluster keeps the ID of its data, which then looks like a foreign one."""
+        self.assertIsNone(refusal_to_remove_unlisted(UNMOUNTED, s1=FOREIGN))
+
+
+BLOCKERS = {
+    ("", "expired"): "certificate of s2 has expired.*set full_restart=daemon",
+    ("", "expiry-unknown"): "can't read the certificate of s2.*If this rollout corrects that",
+    ("expired-peer s2,peer s2 any reason", ""): "any reason. To recover",
+    ("peer s2 its lease has expired", ""): "its lease has expired. If this rollout corrects that",
+}
+"""The refusal for what the probes of s1 and s2 report."""
+
+
+def refusal_to_restart_one_of_two(facts: tuple[str, str], wait: str, *companions: str) -> str | None:
+    def probe(printed: str) -> Report:
+        lines = [f"report daemon {each}" for each in ("status working", *printed.split(","), "end")]
+        return parse_report("daemon", lines, 0)
+
+    group, reports = Group("main", voters=("s1", "s2"), members=("s1", "s2", "observer")), map(probe, facts)
+    turn = turn_with(
+        step=Step("restart", service="daemon", wait=wait),
+        group=group,
+        hosts=("s1",),
+        batch=("s1", *companions),
+        reports=dict(zip(group.voters, reports)),
+        present=Membership(group.voters, ("observer",)),
+    )
+    return gate.host_can_rejoin(turn)
+
+
+class RestartBesideBlockedPeer(unittest.TestCase):
+    def test_is_refused_with_and_without_downtime(self) -> None:
+        for facts, refusal in BLOCKERS.items():
+            for step in (["each"], ["together"], ["together", "observer"]):
+                with self.subTest(facts=facts, step=step):
+                    self.assertRegex(refusal_to_restart_one_of_two(facts, *step) or "", refusal)
+
+    def test_is_permitted_if_the_peer_restarts_too(self) -> None:
+        for facts in BLOCKERS:
+            self.assertIsNone(refusal_to_restart_one_of_two(facts, "together", "s2"))
+            self.assertIsNone(refusal_to_restart_one_of_two(facts, "later"))
+
+    def test_is_permitted_without_a_blocker(self) -> None:
+        for wait in ("each", "together"):
+            self.assertIsNone(refusal_to_restart_one_of_two(("", ""), wait))
+
+
+def keeps_earlier_backup(unreachable: str) -> bool:
+    """The only server is down, and was backed up for the same change."""
+    facts = Mock(unreachable=unreachable, backups=[Mock(service="zookeeper", host="s1", change="c", time=1)])
+    survey = BackupSurvey(Mock(facts={"s1": facts}, plan=Mock(change="c")), (), (), 2)
+    with patch.object(BackupSurvey, "_begun", None), patch.object(BackupSurvey, "_installed", return_value=[]):
+        return survey._is_kept(Group("main", service="zookeeper", members=("s1",)))
+
+
+class EarlierBackup(unittest.TestCase):
+    def test_only_replaces_a_new_one_while_its_host_is_reachable(self) -> None:
+        self.assertEqual([keeps_earlier_backup(each) for each in ("", "timed out")], [True, False])
 
 
 class StartBesideOlderData(unittest.TestCase):

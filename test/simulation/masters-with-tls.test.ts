@@ -56,21 +56,4 @@ turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);
   });
-
-  test.each([
-    ["each", "a", "expired", expect.stringMatching(/certificate of b has expired.*set full_restart=master\b/)],
-    ["each", "a", "expired-peer b,peer b any reason", expect.stringContaining("any reason. To recover")],
-    ["each", "a", "peer b its lease has expired", expect.stringContaining("If this rollout corrects that")],
-    ["together", "ab", "expired", null],
-    ["together", "a", "expired", expect.stringContaining("certificate of b has expired")],
-    ["each", "a", "", null],
-  ])("a restart (%s) of %s beside a peer that reports `%s`", async (wait, batch, fact, expected) => {
-    const script = `
-from mesosc_rollout.decisions.gate import host_can_rejoin
-from mesosc_rollout.facts.report import parse_report
-report = parse_report("master", [f"report master {each}" for each in ("status working", *"${fact}".split(","), "end")], 0)
-step = Fake(service="master", wait="${wait}", connects_to_peers=True, kind=Fake(grows=False))
-result = host_can_rejoin(Fake(step=step, present=Fake(differ_from=lambda _: False), hosts="a", batch="${batch}", group=Fake(voters="ab", quorum=2), report=lambda _: report, healthy=lambda *_, without: ["b"]))`;
-    expect(await executorResult(script)).toEqual(expected);
-  });
 });

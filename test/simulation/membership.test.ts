@@ -40,6 +40,26 @@ test.skipIf(lacks("python3")).each(kinds)("the advice for a blocked change leads
   expect(changes.filter((change) => !leadsToTheEnd(kind, change)).map(({ name }) => name)).toEqual([]);
 });
 
+// The gate relies on this, and doesn't check that such a step's hosts can connect to their peers.
+test.each(kinds)("a downtime that a later step ends restarts every remaining voter: $title", (kind) => {
+  const withObservers = kind.service === "zookeeper" ? observerChangesOf(kind, 4) : [];
+  const changes = [...changesOf(kind, 3), ...sampleOf([...changesOf(kind, 7), ...withObservers], 10 * scale)];
+  expect(changes.filter((change) => keptInDowntime(change).length > 0).map(({ name }) => name)).toEqual([]);
+});
+
+/** The voters that keep running from a step with `wait: "later"` until the step that ends its downtime. */
+function keptInDowntime(change: ClusterChange): readonly string[] {
+  const { steps, unsafe } = planOf(change);
+  const own = unsafe.length > 0 ? [] : steps.filter(({ service }) => service === change.service);
+  const remaining = change.now.filter((node) => change.old.includes(node));
+  return own.flatMap((step, first) => {
+    if (step.wait !== "later" || own[first - 1]?.wait === "later") return [];
+    const last = own.findIndex(({ wait }, index) => index > first && wait !== "later");
+    const restarted = own.slice(first, last + 1).flatMap(({ nodes }) => nodes);
+    return remaining.filter((node) => !restarted.includes(node));
+  });
+}
+
 /** The advice is to keep some members for one more rollout. That rollout must not be blocked, and so on. */
 function leadsToTheEnd(kind: Kind, change: ClusterChange): boolean {
   const { name, old, now } = change;

@@ -169,7 +169,7 @@ FIXES: dict[str, Disable] = {
     "unlisted_leader": _edited(gate._advice_to_start, "outdated and turn.step.joins"),
     "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and _with_wrong_data(turn)"),
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
-    "expired_partner": _edited(gate.host_can_rejoin, "peer not in turn.batch"),
+    "expired_partner": _edited(gate._required_peers, '== "later"', '!= "each"'),
     "backups_before_takeover": _edited(gather, "unlocked.unreachable"),
 }
 """By the name that regressions.ts uses."""

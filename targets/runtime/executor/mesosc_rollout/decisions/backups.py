@@ -113,7 +113,7 @@ class BackupSurvey:
 
     @cached_property
     def _backups(self) -> list[Backup]:
-        """Oldest first."""
+        """Oldest first. A backup on a host that has become unreachable must not replace a new one."""
         backups = [each for facts in self.cluster.facts.values() if not facts.unreachable for each in facts.backups]
         return sorted(backups, key=lambda each: each.time)
 

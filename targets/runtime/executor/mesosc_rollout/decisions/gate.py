@@ -113,6 +113,10 @@ class Turn:
         return (brings_copy or host not in self.joining) and host not in self.step.resync and not is_discarded
 
     @property
+    def joined_voters(self) -> list[str]:
+        return [host for host in self.group.voters if host not in self.joining]
+
+    @property
     def order(self) -> DataOrder:
         return DataOrder(self.owner, self.group, {h: each for h, each in self.reports.items() if self.holds_history(h)})
 
@@ -234,7 +238,7 @@ def no_empty_majority(turn: Turn) -> str | None:
     synced = {*turn.previous, *turn.all_copies.caught_up}
     for host in [host for host in turn.hosts if host in step.resync]:
         waiting = [each for each in step.resync if each == host or each not in synced]
-        sources = [each for each in group.voters if each not in waiting and each not in turn.joining]
+        sources = [each for each in turn.joined_voters if each not in waiting]
         if len(turn.healthy(sources)) < group.quorum:
             peers = [each for each in waiting if each != host and each in group.voters]
             also = [f"{each} is in [[variable resync]] too" for each in peers]
@@ -242,7 +246,7 @@ def no_empty_majority(turn: Turn) -> str | None:
             problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
             return " ".join([problem, *_advice_for_sources(turn, sources)])
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
-    holders = [host for host in group.voters if host not in turn.joining and host not in fresh]
+    holders = [host for host in turn.joined_voters if host not in fresh]
     if len(fresh) >= group.quorum and holders:
         return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. [[Replan]]."
     return None
@@ -302,7 +306,7 @@ def members_share_one_history(turn: Turn) -> str | None:
 
 def _with_wrong_data(turn: Turn) -> list[str]:
     """Empty if the data of a leaving host contradicts the members about which data is current, or might do so."""
-    is_unread = any(turn.report(host).data in ("unknown", "unmounted") for host in turn.hosts)
+    is_unread = any(turn.report(host).why_unread(host) for host in turn.hosts)
     is_in_doubt = turn.step.kind.shrinks and (is_unread or turn.order.current_id != turn.all_copies.current_id)
     return [] if is_in_doubt else turn.order.replaceable
 
@@ -312,8 +316,7 @@ def _advice_for_different_data(turn: Turn) -> str:
         return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
-        members = [host for host in turn.group.voters if host not in turn.joining]
-        if absent := [host for host in members if not turn.report(host).is_reached]:
+        if absent := [host for host in turn.joined_voters if not turn.report(host).is_reached]:
             advice += f"\nIf you can repair {listed(absent)}, do that first: a resync requires a healthy majority."
         # A member that the cluster file has dropped may show whose data is current.
         advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
@@ -333,16 +336,18 @@ def _awaiting_sources(turn: Turn) -> list[str]:
 
 
 def current_data_remains(turn: Turn) -> str | None:
-    """The voters that stay can agree with each other, and still have the wrong data."""
-    order = turn.all_copies
-    staying = [host for host in turn.group.voters if host not in turn.joining]
+    """The voters that stay can agree with each other, and still have the wrong data.
+
+    A leaver with unreadable data is no evidence of that: a broken disk is the usual reason to remove it.
+    """
+    order, staying = turn.all_copies, turn.joined_voters
     wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
     holders = [host for host in order.hosts("current") if host not in turn.joining]
-    unread = [host for host in staying if turn.report(host).is_reached and turn.report(host).data == "unknown"]
+    unread = [host for host in staying if turn.report(host).is_reached and turn.report(host).why_unread(host)]
     if not turn.step.kind.shrinks or not holders or not staying or not wrong.union(unread).issuperset(staying):
         return None
     if unread:
-        cause = turn.report(unread[0]).data_detail
+        cause = turn.report(unread[0]).why_unread(unread[0])
         return f"The data that would remain on {unread[0]} can't be checked ({cause}). Repair that, and [[again]]."
     problem = f"{turn.step.service} on {listed(holders)} has the current data, but only the different data on"
     advice = turn.present.advice(turn.group)
@@ -356,7 +361,7 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
     step = turn.step
     if turn.missing:
         return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
-    others = [host for host in turn.group.voters if host not in turn.batch and host not in turn.joining]
+    others = [host for host in turn.joined_voters if host not in turn.batch]
     absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
     ends_downtime = step.wait == "together" or (step.kind.starts and step.ends_healthy and step.needs_count == 0)
     if absent and step.changes_membership and ends_downtime:
@@ -493,7 +498,7 @@ def downtime_will_end(turn: Turn) -> str | None:
         return f"{required} members of {step.service} have to start at the same time. [[Forks {required}]]"
     if step.wait != "together" or not group.voters:
         return None
-    absent = [host for host in group.voters if host not in turn.joining and not turn.report(host).is_reached]
+    absent = [host for host in turn.joined_voters if not turn.report(host).is_reached]
     others = {host: turn.report(host) for host in group.voters if host not in turn.batch}
     damaged = set(lost_majority.without_data(others)) - turn.joining
     absent += [host for host, each in others.items() if each.stop or (host in damaged and not each.is_serving)]
@@ -504,23 +509,20 @@ def downtime_will_end(turn: Turn) -> str | None:
 
 def host_can_rejoin(turn: Turn) -> str | None:
     """Open connections outlive an expired certificate or a wrong host name. A restart ends them, and a new member has none."""
-    step = turn.step
+    step, peers = turn.step, _required_peers(turn)
     for host in turn.hosts if step.connects_to_peers else ():
         report, is_new = turn.report(host), step.kind.grows
         if report.blocker and not is_new:
             problem = f"{step.service} on {host} couldn't rejoin after a restart: {report.blocker}."
             return f"{problem} Correct that. To skip the health checks, add {offer('unchecked', step.service)}"
-        peers = turn.healthy(turn.group.voters, without=host)
         expired = [peer for peer in peers if turn.report(peer).has_expired or peer in report.expired_peers]
         unread = [peer for peer in peers if turn.report(peer).has_expired is None]
         blockers = {peer: f"openssl can't read the certificate of {peer} to check its expiry" for peer in unread}
         blockers.update({peer: f"the certificate of {peer} has expired" for peer in expired})
         blockers.update(report.peer_blockers)
         blocked = expired if is_new else [peer for peer in peers if peer in blockers]
-        if step.wait == "together":
-            blocked = [peer for peer in expired if peer not in turn.batch and len(turn.batch) < turn.group.quorum]
         # A member that is down has nothing to lose, unless it is certain to fail.
-        if step.wait != "later" and blocked and (report.is_serving is not False or blocked == peers):
+        if blocked and (report.is_serving is not False or blocked == peers):
             peer, restart = blocked[0], flag("full_restart", step.service)
             action = f"join {peer}" if is_new else f"rejoin {peer} after a restart"
             problem = f"{step.service} on {host} couldn't {action}: {blockers[peer]}."
@@ -528,6 +530,13 @@ def host_can_rejoin(turn: Turn) -> str | None:
                 return f"{problem} If this rollout corrects that, restart all members at once with {restart}"
             return f"{problem} {_advice_for_expiry(turn)}"
     return None
+
+
+def _required_peers(turn: Turn) -> list[str]:
+    """The healthy voters that the batch has to connect to. A downtime that a later step ends restarts all of them."""
+    others = [host for host in turn.group.voters if host not in turn.batch]
+    is_quorum = len(turn.group.voters) - len(others) >= turn.group.quorum
+    return [] if is_quorum or turn.step.wait == "later" else turn.healthy(others)
 
 
 def _describe_expiry(turn: Turn, host: str) -> str:
@@ -604,7 +613,7 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
 def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
     """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
     current = set(turn.all_copies.hosts("current")).intersection(turn.step.resync)
-    if unread := [host for host in turn.step.resync if turn.report(host).data in ("unknown", "unmounted")]:
+    if unread := [host for host in turn.step.resync if turn.report(host).why_unread(host)]:
         return [f"The data on {listed(unread)} can't be checked, and may be intact. Repair that, and [[again]]."]
     if sources and turn.healthy(sources) == sources and not current and not turn.group.is_registrar:
         stop = placeholder("stop", turn.step.service, *sources)

@@ -191,9 +191,8 @@ class ReturningData:
         if unreachable := [host for host in self.group.voters if host not in self.cluster.facts]:
             return f"{listed(unreachable)} can't be reached. Repair the connection, or declare another host"
         for host, report in self._former.items():
-            if report.data in ("unmounted", "unknown"):
-                cause = f"{report.data_detail} is not mounted" if report.data == "unmounted" else report.data_detail
-                return f"its data on {host} can't be checked: {cause or report.describe(host)}. Correct that, and [[again]]"
+            if cause := report.why_unread(host):
+                return f"its data on {host} can't be checked: {cause}. Correct that, and [[again]]"
             if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending:
                 return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
         if not self._copies:

@@ -98,6 +98,12 @@ class Report:
     def has_exited_since(self, then: Report) -> bool:
         return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
 
+    def why_unread(self, host: str) -> str:
+        """Why its data can't be checked. Empty if the data was read, or is known to be missing."""
+        if self.data == "unmounted":
+            return f"{self.data_detail} is not mounted"
+        return (self.data_detail or self.describe(host)) if self.data == "unknown" else ""
+
     def describe(self, host: str) -> str:
         if self.is_out_of_service:
             return f"{host} is out of service"
