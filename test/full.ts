@@ -1,15 +1,19 @@
-// `.ci/full` runs its parts one after another, and ends with a table of their results.
-import { spawnSync } from "node:child_process";
+// `.ci/full` runs its parts, and ends with a table of their results.
+import { spawn, spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
-import { mkdirSync, rmSync } from "node:fs";
+import { once } from "node:events";
+import { closeSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
+import { Command } from "commander";
+import { Slots } from "../src/support/slots.ts";
 import { isPassed, readResult, summaryOf, type PartResult } from "./helpers/part-results.ts";
 import { parts, type Part } from "./levels.ts";
 
 const output = join(import.meta.dirname, "../out/full");
 
-function runPart(part: Part, seed: string): PartResult {
+/** The output of parts that run at the same time would be interleaved, so each of them gets a log. */
+async function runPart(part: Part, seed: string, hasLog: boolean): Promise<PartResult> {
   const folder = join(output, part.name);
   const report = join(folder, "results.json");
   rmSync(folder, { recursive: true, force: true });
@@ -27,8 +31,14 @@ function runPart(part: Part, seed: string): PartResult {
   console.log(`\n== ${part.name}: ${part.contents}\n`);
   const start = Date.now();
   const vitest = ["vitest", "run", "--config", ".config/vitest.config.ts", "--mode", `full-${part.name}`];
-  const { status } = spawnSync("npx", vitest, { env, stdio: ["ignore", "inherit", "inherit"] });
-  return readResult(report, { name: part.name, exitCode: status, minutes: (Date.now() - start) / 60_000 });
+  const log = hasLog ? openSync(join(folder, "output.log"), "w") : "inherit";
+  const child = spawn("npx", vitest, { env, stdio: ["ignore", log, log] });
+  await once(child, "exit");
+  if (log !== "inherit") closeSync(log);
+  const minutes = (Date.now() - start) / 60_000;
+  const result = readResult(report, { name: part.name, exitCode: child.exitCode, minutes });
+  console.log(summaryOf([result]));
+  return result;
 }
 
 function prepare(): void {
@@ -45,24 +55,32 @@ function listParts(): string {
   return parts.map(({ name, contents }) => `${name.padEnd(width)}  ${contents}`).join("\n");
 }
 
-function main(names: readonly string[]): number {
-  if (names.includes("--list") || names.includes("--help")) {
-    console.log(`Usage: .ci/full [PART...]\n\n${listParts()}`);
+const program = new Command(".ci/full")
+  .argument("[part...]", "the parts to run, in this order; by default, all")
+  .option("--jobs <count>", "how many parts run at the same time", Number, 1)
+  .option("--list", "describe the parts");
+
+function partNamed(name: string): Part {
+  const part = parts.find((each) => each.name === name);
+  return part ?? program.error(`There is no part named ${name}. The parts are:\n\n${listParts()}`, { exitCode: 2 });
+}
+
+async function main(): Promise<number> {
+  const { jobs, list } = program.parse().opts<{ jobs: number; list?: true }>();
+  if (list) {
+    console.log(listParts());
     return 0;
   }
-  const unknown = names.find((name) => !parts.some((part) => part.name === name));
-  if (unknown !== undefined) {
-    console.error(`There is no part named ${unknown}. The parts are:\n\n${listParts()}`);
-    return 2;
-  }
+  if (!Number.isInteger(jobs) || jobs < 1) program.error("--jobs requires a positive integer.", { exitCode: 2 });
+  const selected = program.args.length === 0 ? parts : [...new Set(program.args)].map(partNamed);
   const seed = process.env["FUZZ"] ?? String(randomInt(2, 1_000_000));
   const setting = `Seed ${seed}, on ${cpus().length} cores of ${cpus()[0]?.model}. To repeat a part: FUZZ=${seed} .ci/full PART`;
   console.log(setting);
   prepare();
-  const selected = parts.filter(({ name }) => names.length === 0 || names.includes(name));
-  const results = selected.map((part) => runPart(part, seed));
-  console.log(`\n${summaryOf(results)}\n\n${setting}\nThe reports and the scenarios' logs are in out/full/.`);
+  const slots = new Slots(jobs);
+  const results = await Promise.all(selected.map((part) => slots.run(() => runPart(part, seed, jobs > 1))));
+  console.log(`\n${summaryOf(results)}\n\n${setting}\nThe reports and the logs are in out/full/.`);
   return results.every(isPassed) ? 0 : 1;
 }
 
-process.exitCode = main(process.argv.slice(2));
+process.exitCode = await main();
