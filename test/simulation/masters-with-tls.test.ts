@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { executorResult } from "./executor.ts";
 import { lacks } from "../helpers/needs.ts";
 
-/** Finds the exits that fail a step. A probe is `[host, seconds, status]`, and the masters in `changed` have restarted. */
+/** Finds the exits that fail a step, and the hosts whose log is read. A probe is `[host, seconds, status]`, and the masters in `changed` have restarted. */
 const watch = (probes: unknown, changed: string): string => `
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -13,8 +13,11 @@ from mesosc_rollout.mesos.watch import Watch
 with TemporaryDirectory() as directory:
     run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
     watch = Watch(run, 0, None, {(host, "master"): Report("working") for host in "${changed}"})
-    hosts = (Fake(name=name, probe=lambda _: Report(status, time)) for name, time, status in ${JSON.stringify(probes)})
-    result = [host.name for host in hosts if watch._find_exit(Fake(host=host))]`;
+    result = {"failed": [], "read": []}
+    for name, time, status in ${JSON.stringify(probes)}:
+        host = Fake(name=name, probe=lambda _: Report(status, time), note_errors=lambda _: result["read"].append(name))
+        if watch._find_exit(Fake(host=host)):
+            result["failed"].append(name)`;
 
 const exits = (host: string, status: string, seconds: number) => [
   [host, 0, status],
@@ -32,7 +35,7 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
     ["a standby exits", exits("a", "working", 60), "abc", ["a"]],
     ["the next leader may have the old settings", exits("a", "starting", 60), "ab", ["a"]],
   ])("the exits that fail a step if %s", async (_, probes, changed, expected) => {
-    expect(await executorResult(watch(probes, changed))).toEqual(expected);
+    expect(await executorResult(watch(probes, changed))).toEqual({ failed: expected, read: expected });
   });
 
   test.each([

@@ -94,6 +94,8 @@ class Watch:
             elif self._has_stalled(host, report):
                 self.stalled.put(True, host)
             else:
+                # The checkpoint's own probe may find it hanging in its next crash, and then doesn't read the log.
+                task.host.note_errors(service)
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
 
