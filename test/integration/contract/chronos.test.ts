@@ -87,7 +87,7 @@ describeContract("Chronos", (contract) => {
     expect(chronos.output()).toContain("Framework has been removed");
   });
 
-  contract("stays listed as active while ZooKeeper is down, and then subscribes again", async (testbed, expect) => {
+  contract("stays listed as active while ZooKeeper is down, and then subscribes or stalls", async (testbed, expect) => {
     const master = await startLeader(testbed);
     const zooKeeper = await testbed.startZooKeeper(testbed.address(9));
     const chronos = startChronos(testbed, 21, { zk_hosts: `${testbed.address(9)}:2181` });
@@ -97,14 +97,26 @@ describeContract("Chronos", (contract) => {
     await pause(3000);
     expect(await master.get("/master/state-summary")).toMatchObject({ frameworks: [{ pid, active: true }] });
     const restart = Date.now() / 1000;
+    const registeredAgain = {
+      frameworks: [{ reregistered_time: expect.toSatisfy((time: number) => time > restart) as number }],
+    };
     zooKeeper.start();
+    // A race in Chronos; see its messages.yaml. mesosc recognizes it by the time of the registration, and advises a restart.
+    const hasStalled = (): boolean => chronos.output().includes("FrameworkIdUtil.fetch");
+    await listedFramework(testbed, master, "chronos", (model) => model.pid !== pid || hasStalled());
+    if (hasStalled()) {
+      await untilPong(testbed, chronos);
+      const listed = await master.get("/master/frameworks");
+      expect(listed).toMatchObject({ frameworks: [{ pid, active: true }] });
+      expect(listed).not.toMatchObject(registeredAgain);
+      await chronos.stop();
+      chronos.start();
+    }
     expect(await listedFramework(testbed, master, "chronos", (model) => model.pid !== pid)).toMatchObject({
       id,
       active: true,
     });
-    expect(await master.get("/master/frameworks")).toMatchObject({
-      frameworks: [{ reregistered_time: expect.toSatisfy((time: number) => time > restart) as number }],
-    });
+    expect(await master.get("/master/frameworks")).toMatchObject(registeredAgain);
     expect(chronos.ended()).toBeUndefined();
   });
 });
