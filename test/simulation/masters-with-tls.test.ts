@@ -3,7 +3,10 @@ import { describe, expect, test } from "vitest";
 import { executorResult } from "./executor.ts";
 import { lacks } from "../helpers/needs.ts";
 
-/** Finds the exits that fail a step, and the hosts whose log is read. A probe is `[host, seconds, status]`, and the masters in `changed` have restarted. */
+/**
+ * Finds the exits that fail a step, and the hosts whose log is read.
+ * A probe is `[host, seconds, status]`, and the masters in `changed` have restarted.
+ */
 const watch = (probes: unknown, changed: string): string => `
 from pathlib import Path
 from tempfile import TemporaryDirectory
