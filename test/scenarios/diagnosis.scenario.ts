@@ -156,6 +156,26 @@ scenario("the leader freezes, its port is blocked, and a server gets a wrong myi
   await follow(run, await statusWith(run, /myid has the ID 2, not 1/), "mesosc apply");
 });
 
+scenario("a start is interrupted by a stop, and another by its timeout", { baseline }, async ({ checkout, hosts }) => {
+  const startWith = (setting: string): string => `systemctl stop zookeeper
+mkdir -p /run/systemd/system/zookeeper.service.d
+printf '[Service]\\nExecStartPre=/bin/sleep 1000\\n${setting}\\n' >/run/systemd/system/zookeeper.service.d/slow.conf
+systemctl daemon-reload; systemctl start --no-block zookeeper`;
+  const status = async (): Promise<string> => (await checkout.run(`mesosc status --ssh --node z1 ${ssh}`)).output;
+
+  await shell(
+    hosts.z1,
+    `${startWith("")}; until pgrep -fx '/bin/sleep 1000'; do sleep 0.2; done; systemctl stop zookeeper`,
+  );
+  const stopped = await status();
+  assert.match(stopped, /ended .* stopped\n.*it was stopped on its host/);
+  assert.notInclude(stopped, "crash");
+
+  await shell(hosts.z1, startWith("TimeoutStartSec=1\\nRestart=no"));
+  await shell(hosts.z1, "until journalctl -u zookeeper | grep \"result 'timeout'\"; do sleep 0.2; done");
+  assert.match(await status(), /ended .* killed by SIGTERM/);
+});
+
 scenario(
   "a SysV script under systemd loses its server and its supervisor",
   { baseline: baseline.replace("os = debian12", "os = debian12  init = sysv") },

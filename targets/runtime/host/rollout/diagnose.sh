@@ -69,11 +69,13 @@ list_ends() {
     done
 }
 
+# If a unit is stopped before it has started, systemd omits "Stopping", and only logs that SIGTERM has ended its ExecStartPre.
 ends_in_journal() {
   timeout 20 journalctl --no-pager --quiet --output=short-iso --lines=1000 "UNIT=$service.service" _PID=1 | awk '
-    /: Start(ed|ing) / { is_stopping = is_oom = 0 }
+    /: Start(ed|ing) / { is_stopping = is_oom = is_overdue = 0 }
     /: Started / { last = $1 "|started" }
-    /: Stopping / { is_stopping = 1; last = ""; print $1 "|stopped" }
+    / operation timed out/ { is_overdue = 1 }
+    /: Stopping / || (/: [Cc]ontrol process exited, code=killed,? status=15/ && !is_overdue) { is_stopping = 1; last = ""; print $1 "|stopped" }
     /killed by the OOM killer/ { is_oom = 1 }
     /process exited, code=/ && !is_stopping && match($0, /status=[0-9]+/) {
       print $1 "|" (is_oom ? "oom" : (/code=exited/ ? "status " : "signal ") substr($0, RSTART + 7, RLENGTH - 7)); last = ""
