@@ -8,7 +8,7 @@ import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile } from "./harness/cluster-files.ts";
-import { isListening, shell, waitFor, within } from "./harness/hosts.ts";
+import { isListening, shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 const ssh = '--ssh-config "$SSH_CONFIG"';
@@ -157,22 +157,23 @@ scenario("the leader freezes, its port is blocked, and a server gets a wrong myi
 });
 
 scenario("a start is interrupted by a stop, and another by its timeout", { baseline }, async ({ checkout, hosts }) => {
-  const startWith = (setting: string): string => `systemctl stop zookeeper
-mkdir -p /run/systemd/system/zookeeper.service.d
-printf '[Service]\\nExecStartPre=/bin/sleep 1000\\n${setting}\\n' >/run/systemd/system/zookeeper.service.d/slow.conf
-systemctl daemon-reload; systemctl start --no-block zookeeper`;
+  const startSlowly = async (...settings: readonly string[]): Promise<void> => {
+    const dropIn = ["[Service]", "ExecStartPre=/bin/sleep 1000", ...settings, ""].join("\n");
+    await writeOnHost(hosts.z1, "/run/systemd/system/zookeeper.service.d/slow.conf", dropIn);
+    await shell(hosts.z1, "systemctl stop zookeeper; systemctl daemon-reload; systemctl start --no-block zookeeper");
+  };
+  const succeeds = async (script: string): Promise<boolean> => (await hosts.z1.run("sh", "-c", script)).status === 0;
   const status = async (): Promise<string> => (await checkout.run(`mesosc status --ssh --node z1 ${ssh}`)).output;
 
-  await shell(
-    hosts.z1,
-    `${startWith("")}; until pgrep -fx '/bin/sleep 1000'; do sleep 0.2; done; systemctl stop zookeeper`,
-  );
+  await startSlowly();
+  await waitFor("the slow ExecStartPre", () => succeeds("pgrep -fx '/bin/sleep 1000'"));
+  await shell(hosts.z1, "systemctl stop zookeeper");
   const stopped = await status();
   assert.match(stopped, /ended .* stopped\n.*it was stopped on its host/);
   assert.notInclude(stopped, "crash");
 
-  await shell(hosts.z1, startWith("TimeoutStartSec=1\\nRestart=no"));
-  await shell(hosts.z1, "until journalctl -u zookeeper | grep \"result 'timeout'\"; do sleep 0.2; done");
+  await startSlowly("TimeoutStartSec=1", "Restart=no");
+  await waitFor("the timeout", () => succeeds(`journalctl -u zookeeper | grep "result 'timeout'"`));
   assert.match(await status(), /ended .* killed by SIGTERM/);
 });
 
