@@ -7,6 +7,7 @@ import { assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "
 import type { Checkout } from "./harness/checkout.ts";
 import {
   clusterFile,
+  defaultTimeout,
   harmlessSetting,
   ignorePreflight,
   network,
@@ -87,7 +88,8 @@ scenario("one of two remaining voters restarts after the other's certificate has
   const { output } = await checkout.rollOut(withKeysOnHosts(`on z2 { ${harmlessSetting} }`));
   assert.match(output, /z2 couldn't rejoin z1 after a restart: .* has expired.* make z1,z2 the only voters/);
   const postponed = withKeysOnHosts().replace(nodeRange("1..3"), nodeRange("1..2"));
-  await assertFinishes(run, postponed.replace(/^ensemble/m, `${allowEven}$&`), fullRestart, [hosts.z1, hosts.z2]);
+  const args = `${fullRestart} ${defaultTimeout}`;
+  await assertFinishes(run, postponed.replace(/^ensemble/m, `${allowEven}$&`), args, [hosts.z1, hosts.z2]);
   await assertFinishes(run, withKeysOnHosts());
 });
 
@@ -104,7 +106,7 @@ scenario(
     await assertRefuses(run, changed, run.servers, ignorePreflight);
     assertNoOutage(run);
     await shell(run.hosts.z1, "nft delete table inet cut");
-    await assertFinishes(run, changed);
+    await assertFinishes(run, changed, defaultTimeout);
   },
 );
 

@@ -3,7 +3,7 @@ import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
-import { clusterFile, controllerAddress, nodeRange } from "./harness/cluster-files.ts";
+import { clusterFile, controllerAddress, defaultTimeout, nodeRange } from "./harness/cluster-files.ts";
 import { isListening, pids, shell } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 import { readTrees } from "./harness/workload.ts";
@@ -87,8 +87,7 @@ scenario(
     await abandon(run, withoutNodes, run.servers);
     assertSucceeded(await run.checkout.rollOut(withoutNodes));
     await shell(z3, "rm -r /var/lib/zookeeper/version-2");
-    // If the only follower is behind, the first elections of 3.8.0 can time out (see ZOOKEEPER-4685).
-    await assertFinishes(run, baseline, "--set tries=300");
+    await assertFinishes(run, baseline, defaultTimeout);
     await assertReturned(run);
   },
 );
