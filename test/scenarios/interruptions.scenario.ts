@@ -5,6 +5,7 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { brokenChange, harmlessChange, ignorePreflight } from "./harness/cluster-files.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { firstToStop, pids, shell } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
 
@@ -70,7 +71,7 @@ scenario("a host goes silent during its restart", {}, async (run) => {
 
 scenario("Java exits at once with the new options", {}, async (run) => {
   const before = await pids(run.servers);
-  const job = run.checkout.rollOut(brokenChange, `--set tries=300 ${ignorePreflight}`, { deadline: 45 });
+  const job = run.checkout.rollOut(brokenChange, `${defaultTimeout} ${ignorePreflight}`, { deadline: 45 });
   const { first, others } = await firstToStop(run.servers);
   const result = await job;
   assertFailed(result);

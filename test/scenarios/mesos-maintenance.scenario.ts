@@ -8,6 +8,7 @@ import { lacks, rollouts } from "../helpers/needs.ts";
 import { contractVersions, java8Home, mesosRoot } from "../integration/simulators/real-daemons.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
 import { addresses, nodeRange } from "./harness/cluster-files.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment } from "./harness/environment.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
@@ -30,7 +31,7 @@ masters on z1
 agents on z[2..3] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
 framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" } }
 `;
-  assertSucceeded(await environment.checkout.rollOut(source, "--set tries=300", { deadline: 900 }));
+  assertSucceeded(await environment.checkout.rollOut(source, defaultTimeout, { deadline: 900 }));
   const agents = [z2, z3];
   const cmd = `if [ -e /etc/broken ]; then sleep 2; exit 1; fi; ${command("pinned")}`;
   const app = { id: "/web", cmd, instances: 2, constraints: [["hostname", "UNIQUE"]] };

@@ -13,6 +13,7 @@ import { contractVersions, mesosRoot } from "../integration/simulators/real-daem
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { addresses, controllerAddress, type HostName } from "./harness/cluster-files.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
@@ -249,7 +250,7 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     await shell(z5, "systemctl stop ssh-of-the-test");
     assertFailed(await rollOut(change));
     // The rollout pauses for the clients while the masters accept both protocols.
-    expect((await rollOut(change, "--set down=z5 --set tries=300")).output).toContain("again to resume");
+    expect((await rollOut(change, `--set down=z5 ${defaultTimeout}`)).output).toContain("again to resume");
     const { output } = await checkout.run("mesosc status prod.mesos --timeout 20");
     expect(output).toMatch(/z5 .*TLS off, not optional/);
     expect(output).toContain("TLS optional, not required");
@@ -258,7 +259,7 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     expect(refused.output).toContain("z5 can't be reached, but is still registered");
     expect(await activeAgents()).toBe(2);
     await serveSsh(currentRun().folders[0], [z5]);
-    assertSucceeded(await rollOut(change, "--set clients_updated=all --set tries=300"));
+    assertSucceeded(await rollOut(change, `--set clients_updated=all ${defaultTimeout}`));
     assertSucceeded(await checkout.run("mesosc status prod.mesos --timeout 20"), "status");
     expect(endedTasks(before)).toEqual([]);
   });

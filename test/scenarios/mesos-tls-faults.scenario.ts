@@ -5,6 +5,7 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
 import { assertFailed } from "./harness/assertions.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { shortenValidity } from "./harness/expiry.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { assertCompleted, assertHarmless, assertKeptTasks } from "./mesos/assertions.ts";
@@ -12,7 +13,7 @@ import { openBlankCluster, rollOutFile, tasksOf } from "./mesos/cluster.ts";
 import { clusterFile, masterAddresses } from "./mesos/cluster-files.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 import { startApps } from "./mesos/tasks.ts";
-import { assertEncrypted, assertLaunchesTasks, issue, marathonUrl, patience, withTls } from "./mesos/tls.ts";
+import { assertEncrypted, assertLaunchesTasks, issue, marathonUrl, withTls } from "./mesos/tls.ts";
 
 const fullRestart = "full_restart=mesos-master";
 
@@ -22,7 +23,7 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
     const { masters } = cluster;
     const processes = (): Promise<string[]> => Promise.all(masters.map((host) => mainProcess(host, "mesos-master")));
     const before = await processes();
-    const running = rollOutFile(cluster, clusterFile({ masters: "max_completed_frameworks = 40" }), patience);
+    const running = rollOutFile(cluster, clusterFile({ masters: "max_completed_frameworks = 40" }), defaultTimeout);
     await waitFor("the leader's restart", async () => (await processes()).every((pid, at) => pid !== before[at]));
     const rule = `iif != lo ip saddr { ${masterAddresses.join(", ")} } tcp dport 5050 reject with tcp reset`;
     for (const host of masters)
@@ -54,7 +55,7 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
       assert.include(refused.output, fullRestart);
       assert.equal(refused.leaderSeconds, 0, "the refused run restarted the leader");
       assertKeptTasks(refused);
-      assertHarmless(await rollOutFile(cluster, withTls, `${patience} --set ${fullRestart}`));
+      assertHarmless(await rollOutFile(cluster, withTls, `${defaultTimeout} --set ${fullRestart}`));
       await assertEncrypted(cluster);
       await assertLaunchesTasks(cluster);
     },

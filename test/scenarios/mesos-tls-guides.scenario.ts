@@ -3,18 +3,19 @@ import { describe } from "vitest";
 import { follow } from "../helpers/manual.ts";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
 import { controllerAddress } from "./harness/cluster-files.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { waitFor } from "./harness/hosts.ts";
 import { assertCompleted } from "./mesos/assertions.ts";
 import { openBlankCluster, rollOutFile, tasksOf } from "./mesos/cluster.ts";
 import { readmeCluster } from "./mesos/cluster-files.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 import { startApps } from "./mesos/tasks.ts";
-import { assertEncrypted, change, issue, marathonUrl, patience, tls, withTls } from "./mesos/tls.ts";
+import { assertEncrypted, change, issue, marathonUrl, tls, withTls } from "./mesos/tls.ts";
 
 describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
   mesosScenario("the manual's commands enable TLS", { isFinal: true }, async (cluster) => {
     cluster.checkout.write("prod.mesos", withTls);
-    const values = { apply: `apply --yes --ssh-config "$SSH_CONFIG" ${patience} --set clients_updated=all` };
+    const values = { apply: `apply --yes --ssh-config "$SSH_CONFIG" ${defaultTimeout} --set clients_updated=all` };
     await follow("docs/mesos/security.md#tls", (script) => cluster.checkout.run(script, { deadline: 900 }), { values });
     await assertEncrypted(cluster);
   });

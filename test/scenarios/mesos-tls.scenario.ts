@@ -1,13 +1,14 @@
 // The life cycle of `tls = true` on a Mesos cluster with running tasks.
 import { describe } from "vitest";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { waitFor } from "./harness/hosts.ts";
 import { assertCompleted } from "./mesos/assertions.ts";
 import { openBlankCluster, rollOutFile, tasksOf } from "./mesos/cluster.ts";
 import { clusterFile } from "./mesos/cluster-files.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 import { startApps, startJob } from "./mesos/tasks.ts";
-import { assertEncrypted, change, issue, marathonUrl, patience, withTls } from "./mesos/tls.ts";
+import { assertEncrypted, change, issue, marathonUrl, withTls } from "./mesos/tls.ts";
 
 describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
   mesosScenario("TLS is enabled and renewed for Mesos", { isFinal: true }, async (cluster) => {
@@ -23,7 +24,7 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
     { open: (log) => openBlankCluster(log, ["marathon", "chronos"]) },
     async (cluster) => {
       await issue(cluster);
-      assertCompleted(await rollOutFile(cluster, withTls, patience));
+      assertCompleted(await rollOutFile(cluster, withTls, defaultTimeout));
       await startApps(cluster.lab, marathonUrl);
       await startJob(cluster.lab);
       await waitFor("the tasks", () => tasksOf(cluster).length === 4);

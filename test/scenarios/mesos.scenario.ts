@@ -5,6 +5,7 @@ import type { Node } from "../e2e/boot/node.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { assertFailed } from "./harness/assertions.ts";
 import { assertInSync } from "./harness/collector.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";
 import { assertCompleted, assertFailedSafely, assertHarmless } from "./mesos/assertions.ts";
 import { assertKeptTasks, assertStaysHealthy } from "./mesos/assertions.ts";
@@ -66,7 +67,7 @@ mesosScenario("a setting fails only in the leading master", {}, async (cluster) 
 
 mesosScenario("an agent exits with its new settings", {}, async (cluster) => {
   // The default timeout is far longer than the masters wait for an agent.
-  const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, "--set tries=300");
+  const rollout = await rollOut(cluster, { agents: 'modules_dir = "/srv/missing"' }, defaultTimeout);
   await assertFailedSafely(cluster, rollout);
   assertHarmless(await rollOut(cluster, {}));
 });

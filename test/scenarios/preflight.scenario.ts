@@ -8,7 +8,7 @@ import { serviceState } from "../e2e/boot/services.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { addresses, clusterFile, nodesByName, type HostName } from "./harness/cluster-files.ts";
-import { driver, playbook } from "./harness/driver.ts";
+import { defaultTimeout, driver, playbook } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, writeOnHost } from "./harness/hosts.ts";
 import { appendRow, createLog } from "./harness/report.ts";
@@ -391,7 +391,7 @@ for (const [title, suite, faults] of [
 
     it("has no finding before, during or after the first rollout", async () => {
       await assertHealthy();
-      const result = await environment.checkout.rollOut(suite.source, "--set tries=300", { deadline: 900 });
+      const result = await environment.checkout.rollOut(suite.source, defaultTimeout, { deadline: 900 });
       assertSucceeded(result);
       assert.notInclude(result.output, "Warning:");
       await assertHealthy();

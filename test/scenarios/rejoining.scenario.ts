@@ -7,13 +7,13 @@ import { assertFinishes, assertNoOutage, assertRefuses, assertSucceeded } from "
 import type { Checkout } from "./harness/checkout.ts";
 import {
   clusterFile,
-  defaultTimeout,
   harmlessSetting,
   ignorePreflight,
   network,
   nodeRange,
   nodesByName,
 } from "./harness/cluster-files.ts";
+import { defaultTimeout } from "./harness/driver.ts";
 import { shell } from "./harness/hosts.ts";
 import { scenario, type Scenario, type Setup } from "./harness/scenario.ts";
 

@@ -50,9 +50,3 @@ export const brokenChange = clusterFile({ jvm: 'options = ["-XX:+NoSuchOption"]'
 
 /** For scenarios about the safeguards that come after preflight. */
 export const ignorePreflight = "--set ignore_preflight=all";
-
-/**
- * The default timeout, instead of the harness's short one, for an election with only one follower. If that follower is
- * behind, ZooKeeper 3.8.0 can fail to synchronize it several times, for 20 seconds each (ZOOKEEPER-4685).
- */
-export const defaultTimeout = "--set tries=300";

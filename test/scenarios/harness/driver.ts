@@ -15,6 +15,13 @@ export interface Driver {
 
 const withTimeout = (args: string): string => `--set tries=${scaledSeconds(30)} ${args}`;
 
+/**
+ * Replaces the harness's short timeout with mesosc's default, which some elections need. ZooKeeper 3.8.0 can fail to
+ * synchronize its only follower several times, for 20 seconds each (ZOOKEEPER-4685). With TLS, an elected Mesos master can
+ * stall for a minute before the next one takes over.
+ */
+export const defaultTimeout = "--set tries=300";
+
 /** The playbook doesn't ask for these consents, so a scenario's refusal must not depend on them. */
 const applyCommand = (args: string): string =>
   `mesosc apply prod.mesos --yes --allow downtime --ssh-config "$SSH_CONFIG" ${withTimeout(args)}`;

@@ -4,6 +4,7 @@ import { assert } from "vitest";
 import type { StatusJson } from "../../../src/operations/status/status-json.ts";
 import { assertSucceeded } from "../harness/assertions.ts";
 import { assertInSync } from "../harness/collector.ts";
+import { defaultTimeout } from "../harness/driver.ts";
 import { shell, waitFor } from "../harness/hosts.ts";
 import { assertHarmless, assertKeptTasks, assertStaysHealthy } from "./assertions.ts";
 import { rollOutFile, tasksOf, type Cluster } from "./cluster.ts";
@@ -12,9 +13,6 @@ import { clusterFile, marathonAddresses, masterAddresses } from "./cluster-files
 export const tls = "tls = true";
 export const withTls = clusterFile({ masters: tls, agents: tls, marathon: tls, chronos: tls });
 export const marathonUrl = `https://${marathonAddresses[0]}:8443`;
-
-/** The default. With TLS, an elected master can stall for a minute before the next one takes over. */
-export const patience = "--set tries=300";
 
 export async function issue({ checkout }: Cluster, flags = "", file = withTls): Promise<void> {
   checkout.write("prod.mesos", file);
@@ -25,11 +23,11 @@ export async function issue({ checkout }: Cluster, flags = "", file = withTls): 
 export async function change(cluster: Cluster, file: string): Promise<void> {
   cluster.checkout.write("prod.mesos", file);
   assertSucceeded(await cluster.checkout.run("mesosc plan"), "plan");
-  let rollout = await rollOutFile(cluster, file, patience);
+  let rollout = await rollOutFile(cluster, file, defaultTimeout);
   if (rollout.output.includes("again to resume")) {
     assertKeptTasks(rollout);
     await assertStaysHealthy(cluster);
-    rollout = await rollOutFile(cluster, file, `${patience} --set clients_updated=all`);
+    rollout = await rollOutFile(cluster, file, `${defaultTimeout} --set clients_updated=all`);
   }
   assertHarmless(rollout);
   await assertStaysHealthy(cluster);
