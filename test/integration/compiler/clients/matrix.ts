@@ -87,7 +87,8 @@ client ${product.name} as app { zk = main/app  session_timeout = 120s }
   test.skipIf([home, python, newer].includes(undefined))(
     `${product.name}, ZooKeeper ${version}, ${mode}: ${protection}`,
     async () => {
-      const folder = temporaryFolder({ "c.mesos": text });
+      const folder = temporaryFolder({ "c.mesos": text, "zk1.log": "" });
+      const serverLog = (): string => readFileSync(join(folder, "zk1.log"), "utf8");
       await createCertificates(folder, mode);
       await (await compile({ source: { text }, folder, environment })).write("out");
       const lab = await openLab("10.76.0.254");
@@ -99,7 +100,7 @@ client ${product.name} as app { zk = main/app  session_timeout = 120s }
       }
       async function shell(script: string, ...args: readonly string[]): Promise<string> {
         const { status, stdout, stderr } = await lab.run("bash", "-ec", `cd "$0"\n${script}`, folder, ...args);
-        expect(status, stdout + stderr).toBe(0);
+        expect(status, `${stdout}${stderr}\nThe server's log ends with:\n${serverLog().slice(-8000)}`).toBe(0);
         return stdout;
       }
       async function writableByOthers(): Promise<Record<string, boolean>> {
@@ -110,7 +111,7 @@ client ${product.name} as app { zk = main/app  session_timeout = 120s }
       writeFileSync(join(folder, "zkcli.sh"), await settingsFor("zkcli"));
       await shell(startServer, version === "3.8" ? "" : `${newer}/usr/share/java`);
       expect(await writableByOthers()).toEqual({});
-      expect(readFileSync(join(folder, "zk1.log"), "utf8")).toContain(`zookeeper.version=${version}.`);
+      expect(serverLog()).toContain(`zookeeper.version=${version}.`);
       for (const file of printedFiles(await settingsFor("app")))
         await shell('cd /run/app; mkdir -p "$(dirname "$1")"; printf %s "$2" >>"$1"', ...file);
       await shell(`${prelude}\n${product.script}`, home ?? "");

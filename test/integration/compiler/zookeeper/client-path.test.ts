@@ -18,11 +18,15 @@ client plain as nested { zk = main/a/b/c  tls = false }
 `;
 
 test.skipIf(!canRun)("the notes create the path, with TLS, a password or missing parents", async () => {
-  const { folder, start, serving, shell } = await openEnsemble();
+  const { folder, start, serving, shell, log } = await openEnsemble();
   await start(source, "zk1");
   await serving("zk1");
   const run = async (script: string): Promise<string> =>
     (await shell(`cd "$1"; exec 2>&1\n${script.replaceAll("/etc/zookeeper-client", folder)}`)).stdout;
+  async function expectOutput(script: string, expected: string): Promise<void> {
+    const output = await run(script);
+    expect(output, `The server's log ends with:\n${log("zk1").slice(-8000)}`).toContain(expected);
+  }
   for (const name of ["app", "nested"]) {
     const { results, messages } = await mesosc(["client-config", "--for", name], { folder, environment: passwords });
     const copies = Array.from(messages.matchAll(/^# copy (\S+) to ([^\s,]+)/gm), ([, from, to]) => `cp ${from} ${to}`);
@@ -30,8 +34,8 @@ test.skipIf(!canRun)("the notes create the path, with TLS, a password or missing
     await run([`mkdir ${name}`, ...copies, `echo '${login}' >${name}/login.conf`].join("\n"));
     const command = /first connects.*\n# (.*)/.exec(messages)?.[1] ?? "";
     const write = `${/CLIENT_JVMFLAGS=.* -server/.exec(command)?.[0]} ${results.trim()} create /first`;
-    if (name === "app") expect(await run(write)).toContain("Node does not exist");
-    expect(await run(command)).toContain(`Created ${results.trim().replace(/^[^/]*/, "")}`);
-    expect(await run(write)).toContain("Created /first");
+    if (name === "app") await expectOutput(write, "Node does not exist");
+    await expectOutput(command, `Created ${results.trim().replace(/^[^/]*/, "")}`);
+    await expectOutput(write, "Created /first");
   }
 });
