@@ -97,8 +97,9 @@ solr/bin/solr zk ls /collections/a | grep state.json`,
 export const clickhouse: Product = {
   name: "clickhouse",
   install: () => installed("clickhouse", `${pip} chdb-core==26.11.1`),
+  // ZooKeeper 3.8.0's Netty server can answer an early `addauth` before the connect request, which ends the connection.
   script: `config=/etc/clickhouse-server/config.d/zookeeper.xml
-{ sed -n '/run in zkCli.sh/,/-->/s/^  //p' $config; echo quit; } | sh ../zkcli.sh
+{ sed -n '/run in zkCli.sh/,/-->/s/^  //p' $config; echo quit; } | sh ../zkcli.sh -waitforconnection
 "$home/bin/python" - >log 2>&1 <<END
 import os, chdb
 connection = chdb.connect("data?config-file=$config")
