@@ -16,7 +16,8 @@ ensemble main on z* {
 }
 client app { zk = main/app }
 `;
-const [password, token] = [String.raw`a "b" \\c $d é`, "t0k&n '$x"];
+// Base64 has no underscore, so a search for the start of the token can't match a random certificate.
+const [password, token] = [String.raw`a "b" \\c $d é`, "t0_k&n '$x"];
 
 /** Connects to nothing, and runs the script on the directory with the name of the address. */
 const ssh = `#!/bin/sh
@@ -54,8 +55,8 @@ const loseController = "git clean -qfdx -e /hosts -e /bin";
 test.skipIf(lacks("git"))("secrets/ is all that a checkout needs besides Git", async () => {
   const project = await deployed();
   expect(project.sh("find . -type f -perm 600 ! -path './out/*' ! -path './secrets/*'")).toBe("");
-  expect(project.sh("git ls-files secrets; git grep -l -e 'PRIVATE KEY' -e t0k || true")).toBe("");
-  expect(project.sh("grep -rl t0k out | xargs stat -c %a | sort -u")).toBe("600\n");
+  expect(project.sh("git ls-files secrets; git grep -l -e 'PRIVATE KEY' -e t0_k || true")).toBe("");
+  expect(project.sh("grep -rl t0_k out | xargs stat -c %a | sort -u")).toBe("600\n");
   expect(project.read("certs/c/nodes/z1.pem")).toBe(project.read("secrets/certs/c/nodes/z1.pem"));
   project.sh(`${loseController} -e secrets`);
   expect(await run(project, "plan --check")).toMatchObject({ exitCode: 0 });
