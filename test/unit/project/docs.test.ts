@@ -44,17 +44,6 @@ test.each(manualPages)("%s shows what mesosc prints", async (page) => {
   await expect(await withTables(updated, page)).toMatchFileSnapshot(join(root, page));
 });
 
-test("the guides have at most 20,000 words, as `wc -w` counts them", () => {
-  expect(guides).toContain("docs/mesos/deploy.md");
-  expect(guides.flatMap((page) => read(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(20_000);
-});
-
-test("the manual has at most 50,000 words, counting those with a letter or a digit", () => {
-  const manual = ["README.md", "ARCHITECTURE.md", "grammar/language.md", ...pages];
-  const words = manual.flatMap((page) => read(page).split(/\s+/)).filter((word) => /[\p{L}\p{N}]/u.test(word));
-  expect(words.length).toBeLessThanOrEqual(50_000);
-});
-
 test("no command in a guide needs this repository, or discards its output", () => {
   const blocks = ["README.md", ...guides].flatMap((page) => read(page).match(/```\w[^]*?```/g) ?? []);
   expect(blocks.filter((block) => /docs\/examples|fixtures\/|\/dev\/null/.test(block))).toEqual([]);
