@@ -114,15 +114,15 @@ async function buildProgram() {
   copy(".config/launcher.cjs", "mesosc.js", 0o755);
   // Without the walkthrough's settings, the cluster has diagnostics, so the caches include the code that prints them.
   copy("fixtures/walkthrough/cluster.mesos", "cluster.mesos");
-  await Promise.all([writeCodeCache("program", "compile"), writeCodeCache("check", "check")]);
+  await Promise.all([writeCodeCache("compile"), writeCodeCache("check")]);
   for (const name of ["cluster.mesos", "out"]) rmSync(join(dist, name), { recursive: true });
   return metafiles;
 }
 
 /** Runs a command once, so that the bundle's cache has the functions that it calls. */
-function writeCodeCache(name, command) {
-  const code = `const script = require("./dist/mesosc.js");
-    process.once("exit", () => require("fs").writeFileSync("dist/${name}.cache", script.createCachedData()));`;
+function writeCodeCache(command) {
+  const code = `const { script, cache } = require("./dist/mesosc.js");
+    process.once("exit", () => require("fs").writeFileSync(cache, script.createCachedData()));`;
   return node("-e", code, "mesosc", command, "dist/cluster.mesos");
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Runs a bundle with V8's code cache from the build. A different version of Node ignores the cache.
+// Runs a bundle, with V8's code cache if this build of Node wrote it.
 "use strict";
-const { existsSync, readFileSync } = require("node:fs");
+const { existsSync, readFileSync, statSync } = require("node:fs");
 const { Script } = require("node:vm");
 
 // Most commands end before optimized code has paid for its compilation, so V8 is set to optimize later, and without inlining.
@@ -15,9 +15,12 @@ if (process.version.startsWith("v20.")) {
 const isCheck = process.argv[2] === "check" && !process.argv.includes("--fix");
 const bundle = isCheck && existsSync(`${__dirname}/check.cjs`) ? "check" : "program";
 const filename = `${__dirname}/${bundle}.cjs`;
-const cache = `${__dirname}/${bundle}.cache`;
+// V8 only compares its own version, so the releases of Node 20 accept each other's caches, and then crash.
+// The size of the executable distinguishes two builds of one release.
+const nodeBuild = `${process.version}-${process.arch}-${statSync(process.execPath, { throwIfNoEntry: false })?.size}`;
+const cache = `${__dirname}/${bundle}.${nodeBuild}.cache`;
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
 const script = new Script(readFileSync(filename, "latin1"), { filename, cachedData });
-// The build creates the cache from this export.
-module.exports = script;
+// The build creates the cache from these exports.
+module.exports = { script, cache };
 script.runInThisContext()(exports, require, module, filename, __dirname);

@@ -34,6 +34,8 @@ export interface EditorOptions {
   readonly environment?: Readonly<Record<string, string>>;
   /** Workspace folders, relative to the temporary directory. */
   readonly folders?: readonly string[];
+  /** The paths of Node and of mesosc, instead of those that run the tests. */
+  readonly command?: readonly [node: string, mesosc: string];
 }
 
 export interface Editor {
@@ -94,7 +96,8 @@ export function plainText(text: unknown): string {
 /** Starts an editor in a temporary directory with these files. Its server is the built bundle. */
 export async function startEditor(files: Files, options: EditorOptions = {}): Promise<EditorWithProcess> {
   const folder = temporaryFolder(files);
-  const server = spawn(process.execPath, [bundle, "lsp", "--stdio"], {
+  const [node, program] = options.command ?? [process.execPath, bundle];
+  const server = spawn(node, [program, "lsp", "--stdio"], {
     cwd: folder,
     env: environmentOf(options),
     stdio: ["pipe", "pipe", "inherit"],
