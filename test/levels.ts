@@ -161,7 +161,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: "backup-operations",
-    contents: "scheduled and failing backups, and those of rollouts",
+    contents: "scheduled and failing backups, pruning, and the backups of rollouts",
     ...scenarios("backup-*"),
   },
   { name: "load-check", contents: "the load check of backups, on the same versions", ...scenarios("load-check") },

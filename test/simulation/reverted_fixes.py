@@ -128,7 +128,7 @@ FIXES: dict[str, Disable] = {
     "unread_drift": _edited(Host.gather, "put(True,", "put(not words_after('drifted', reply.lines),"),
     "serving_minority": _edited(gate._advice_for_sources, "turn.healthy(sources) == sources"),
     "awaited_host": _edited(gate.quorum_remains, ", host, *group.voters}", "}"),
-    "unused_backups": _edited(rollout_survey._unused_backups, "each.has_archives"),
+    "unused_backups": _edited(rollout_survey._unused_backups, "hosts_with_unused_backups(cluster, step)", "[]"),
     "rollback_with_lost_log": _edited(gate._rolls_back_leaderless_masters, " and not turn.damaged", ""),
     "whole_removal": _edited(gate._missing_leavers, "turn.step.hosts", "turn.hosts"),
     "interrupted_peers": returning(step_tasks, "_interrupted_peers"),

@@ -936,6 +936,13 @@ const cases: Readonly<Record<string, Case>> = {
     [backedUp, { source: cluster(`${backup()}  maxClientCnxns = 99`) }],
     { ...restarted, archives: [] },
   ],
+  "the summary of an empty start beside backups names the restore": [
+    [deployed, { source: moved }, { source: moved, by: "bob", reinstalled: ["z1", "z2", "z3"] }],
+    {
+      status: 0,
+      ...saying("zookeeper has started without data. Its earlier backups on z1, z2 and z3 are never pruned."),
+    },
+  ],
   "a data move begins with a backup, although the same change adds `backup`": [
     [deployed, { source: moved }],
     { ...restarted, archives: archives("data-move"), ...saying("before the data move: z1:/backup/") },

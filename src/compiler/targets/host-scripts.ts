@@ -12,7 +12,7 @@ const backup = {
     zookeeper: [...loadCheck, ...partsIn("backup", "zookeeper-files zookeeper-members zookeeper zookeeper-load")],
     "mesos-master": ["backup/mesos-master.sh"],
   },
-  after: partsIn("backup", "take forms catalog commands"),
+  after: partsIn("backup", "take forms catalog history commands"),
 };
 
 /** Only defines functions, so that a node's requirements can follow. */

@@ -1,8 +1,8 @@
 # Finds, lists and prunes this node's archives. Other nodes and clusters may use the same directory.
 #: environment MESOSC_BACKUP_KEEP MESOSC_BACKUP_NODES
 #: reads archive cluster ensemble every keep node prefix properties records schedule_file service stopped to
-#: sets archive step_backups
-#: internal newest_first properties
+#: sets archive file properties step_backups
+#: internal newest_first others
 
 # How many backups from before each kind of risky step are kept. Five cover an upgrade through every version from 3.4 to 3.9.
 step_backups=5
@@ -58,11 +58,12 @@ choose_if_wanted() {
 
 # prune REASON [VERDICT]: deletes the oldest archives with that reason, so that scheduled backups never displace the one from before
 # an upgrade. VERDICT is that of the new archive, if there is one. An archive is only displaced by those with the same verdict or a
-# better one. Manual and unreadable archives are never deleted, nor are those of an unfinished rollout, which MESOSC_BACKUP_KEEP lists.
+# better one. Manual and unreadable archives are never deleted, nor are those of another history (history.sh), or those of an
+# unfinished rollout, which MESOSC_BACKUP_KEEP lists.
 #
 # A server may have stopped because its data is corrupt, so its scheduled backup only replaces others that were taken while stopped.
 prune() {
-  local kind=$1 limit entry file newest_first=() surplus=() only_stopped="" verified=0 usable=0 all=0 rank
+  local kind=$1 limit entry file newest_first=() surplus=() only_stopped="" verified=0 usable=0 all=0 others=0 rank
   case $kind in
     manual) return ;;
     scheduled) if [ -n "$stopped" ]; then limit=1 only_stopped=yes; else limit=$keep; fi ;;
@@ -81,12 +82,14 @@ prune() {
     attempt "${2:+saved $archive, but }can't delete the older backup $file: %s." rm -f -- "$file"
     echo "Deleted ${file##*/}."
   done
+  [[ $others == 0 || -z ${2-} ]] || echo "Archives from before a restore or an empty start are never pruned; this node has $others in $to."
 }
 
 add_if_prunable() {
   [[ $'\n'${MESOSC_BACKUP_KEEP-}$'\n' != *$'\n'"$file"$'\n'* ]] || return 0
   [ -z "$only_stopped" ] || has_property stopped true || return 0
-  if [ "$file" != "${archive-}" ] && has_property reason "$kind"; then newest_first=("$(property loadable) $file" "${newest_first[@]}"); fi
+  [ "$file" != "${archive-}" ] && has_property reason "$kind" || return 0
+  if shares_history; then newest_first=("$(property loadable) $file" "${newest_first[@]}"); else others=$((others + 1)); fi
 }
 
 # Prints blocks of key=value lines, with an empty line between them: the schedule and its last run, and then each archive.

@@ -1,6 +1,6 @@
 # Selects the files of a master's replicated log. It is a LevelDB database, which can only be copied while the master is stopped.
 #: reads address directories port service
-#: sets loadable
+#: sets data_id loadable
 #: internal database database_stamps
 
 select_files() {
@@ -13,6 +13,10 @@ select_files() {
     [[ -f $file && ${file##*/} =~ ^[A-Za-z0-9._-]{1,80}$ ]] || fail "$file doesn't belong to a LevelDB database. Move it elsewhere."
     add_member "data/replicated_log/${file##*/}" "$file" "$(size_of "$file")"
   done
+}
+
+identify_data() {
+  read -r data_id 2>/dev/null <"${directories[0]}/replicated_log/mesosc.id"
 }
 
 require_stopped() {

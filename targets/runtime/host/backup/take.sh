@@ -1,11 +1,13 @@
-# Takes a backup. The daemon's part defines `select_files`, which adds the members and may set `loadable`, and `check_unchanged`.
-#: reads archive cluster daemon data_id directories ensemble last_mount load_problem loadable names node prefix service
-#: reads sizes sources stale stopped to version work zxid
-#: sets archive began load_problem loadable names sizes sources stopped unchanged work zxid
+# Takes a backup. The daemon's part defines `identify_data`, which sets `data_id` and may set `founded`; `select_files`, which adds
+# the members and may set `loadable`; and `check_unchanged`.
+#: reads archive cluster daemon data_id directories ensemble history_after last_mount load_problem loadable names node prefix
+#: reads service sizes sources stale stopped to version work zxid
+#: sets archive began data_id founded history_after load_problem loadable names sizes sources stopped unchanged work zxid
 
 # take REASON [ID]: sets `archive`, and prunes the older ones.
 take() {
-  local reason=$1 id=${2-} began selected copied zxid="" stale="" stopped="" loadable="" load_problem="" data_id="" unchanged="The older backups are unchanged."
+  local reason=$1 id=${2-} began selected copied zxid="" stale="" stopped="" loadable="" load_problem="" unchanged="The older backups are unchanged."
+  local data_id="" founded="" history_after=""
   require_mounts "$to" "${directories[@]}"
   require_destination
   attempt "can't create the directory $to: %s." create_destination
@@ -21,6 +23,7 @@ take() {
     fail "the file system of $to ignores permissions, so other users could read the backups. Mount it with file_mode=0600 or fmask=177."
   name_archive
   select_files
+  find_history
   selected=$(milliseconds)
   add_properties
   require_space
@@ -112,14 +115,14 @@ remember_mount() {
 name_archive() {
   local suffix=-$reason
   [ "$reason" != scheduled ] || suffix=""
-  while began=$(date +%s) && archive=$to/$prefix-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ)$suffix.tar && [ -e "$archive" ]; do sleep 1; done
+  while began=$(date +%s) && archive=$to/$prefix-$(name_time "$began")$suffix.tar && [ -e "$archive" ]; do sleep 1; done
 }
 
 # The properties are the first member, but depend on the others.
 add_properties() {
   local key text="" format=1 time
   time=$(iso_time "$began")
-  for key in format daemon cluster ensemble node version zxid time reason id stale stopped loadable load_problem data_id; do
+  for key in format daemon cluster ensemble node version zxid time reason id stale stopped loadable load_problem data_id history_after; do
     [ -z "${!key}" ] || text+=$key=${!key}$'\n'
   done
   add_text backup.properties "$text"
@@ -139,7 +142,7 @@ require_space() {
   done
   has_free_space "$needed" || make_room
   has_free_space "$needed" ||
-    fail "$to has $(megabytes "$(free_space)") free, but the backup needs $(megabytes "$needed")$why. $unchanged Lower \`keep\`, or free some space."
+    fail "$to has $(megabytes "$(free_space)") free, but the backup needs $(megabytes "$needed")$why. $unchanged Lower \`keep\`, or free some space. Archives from before a restore or an empty start are never pruned."
 }
 
 has_free_space() {
@@ -156,6 +159,7 @@ free_space() {
 # After `keep` was lowered, the surplus archives may be what fills the disk.
 make_room() {
   local deleted
+  find_history
   deleted=$(stopped="" prune scheduled) || fail "can't delete the backups beyond \`keep\` in $to."
   [ -z "$deleted" ] || { echo "$deleted" && unchanged="Only the backups beyond \`keep\` were deleted."; }
 }
@@ -166,6 +170,10 @@ megabytes() {
 
 milliseconds() {
   echo $(($(date +%s%N) / 1000000))
+}
+
+name_time() {
+  date -u -d "@$1" +%Y%m%dT%H%M%SZ
 }
 
 iso_time() {

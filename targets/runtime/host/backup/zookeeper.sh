@@ -5,7 +5,7 @@
 # committed, so the logs up to it never change, whatever the server appends or truncates during the copy.
 #: reads address allows_stale command corruption descriptors directories followers held is_only_voter key_store names
 #: reads patience port position problem service settle_seconds sizes sources tls version
-#: sets address data_id logs names port sizes snapshot snapshot_zxid snapshots sources stale stopped target version zxid
+#: sets address data_id founded logs names port sizes snapshot snapshot_zxid snapshots sources stale stopped target version zxid
 #: internal answer corruption problem snapshot_stamp
 
 # A session, a `multi` that only checks that / exists, and the end of the session. Unlike `sync`, a `multi` needs a quorum, so a
@@ -32,9 +32,21 @@ select_files() {
   [ ${#names[@]} -gt 0 ] || fail "$service has no data: $snapshots has no snapshot, and $logs has no transactions."
   [ -n "$snapshot" ] || require_whole_history
   zxid=$(hex "$position")
-  read -r data_id 2>/dev/null <"${directories[0]}/version-2/mesosc.id"
   add_epochs
   judge_files
+}
+
+# `founded` is the time of the ensemble's first transaction, while the server still has it. That is usually in epoch 0 or 1, but
+# can be in any epoch on a server that has started empty. It can be a backup's own session, so the time is set back by 5 seconds.
+identify_data() {
+  local first name time logs=${directories[1]:-${directories[0]}}/version-2
+  read -r data_id 2>/dev/null <"${directories[0]}/version-2/mesosc.id"
+  read -r first name < <(list_by_zxid "$logs" log) && (((first & 0xffffffff) == 1)) || return 0
+  ((first >> 32 <= 1)) || [ -e "${directories[0]}/version-2/snapshot.0" ] || return 0
+  time=$(od -An -v -tx1 -j 48 -N 8 "$logs/$name" 2>/dev/null | tr -d ' \n')
+  # A corrupt time is usually in the future.
+  [[ $time =~ ^0000[0-9a-f]{12}$ ]] && ((16#$time / 1000 <= $(date +%s) + 5)) || return 0
+  founded=$(iso_time $((16#$time / 1000 - 5)))
 }
 
 # If it fails, `corruption` or `problem` says why.

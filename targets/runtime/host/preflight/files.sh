@@ -147,7 +147,7 @@ test_backup_space() {
   local sizes free needed directory existing shortage kept last=0
   [[ ! -d $1 || -r $1 ]] || { needs_root; return; }
   existing=$(nearest_existing "$1")
-  mapfile -t sizes < <(limited stat -c %s -- "$1/$2"-[0-9]???????T??????Z.tar)
+  mapfile -t sizes < <(prunable_sizes "$1/$2"-[0-9]???????T??????Z.tar)
   kept=${#sizes[@]}
   ((kept == 0)) || last=${sizes[kept - 1]}
   free=$(limited stat -f -c '%a * %S' -- "$existing") || { outcome unknown "can't query its file system"; return; }
@@ -160,4 +160,17 @@ test_backup_space() {
   shortage="the next one needs $(((needed >> 20) + 1)) MB, but only $((free >> 20)) MB are free"
   for (( ; kept > 1 && free < needed; kept--)); do free=$((free + sizes[${#sizes[@]} - kept])); done
   if ((free < needed)); then outcome small "$shortage"; else outcome short "$shortage; it fits with keep = $kept"; fi
+}
+
+# Prints the sizes of the archives that have the history of the last one. See backup/history.sh.
+prunable_sizes() {
+  local file current
+  current=$(history_of "${!#}")
+  for file; do
+    [ "$(history_of "$file")" != "$current" ] || limited stat -c %s -- "$file"
+  done
+}
+
+history_of() {
+  limited tar -x -O --force-local -f "$1" --occurrence backup.properties 2>/dev/null | grep -E '^(data_id|history_after)='
 }

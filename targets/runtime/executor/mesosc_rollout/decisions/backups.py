@@ -187,6 +187,14 @@ def _changes(member: Member) -> list[str]:
     return [name for record in (member.recorded, member.pending) if record for name in differences(record, planned)]
 
 
+def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
+    """If the step starts an ensemble without data, its hosts that have archives of that ensemble."""
+    if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).before:
+        return []
+    reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
+    return [host for host, each in reports.items() if each and each.has_archives]
+
+
 def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
     """Every member with a backup script saves its data, healthy or not. A rerun does so again, for the later writes."""
     return f"{BUNDLE}{service}-backup" in cluster.facts_of(host).bundles and not _is_skipped(cluster, host)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from ..base.wording import listed
+from ..decisions.backups import hosts_with_unused_backups
 from ..decisions.bundles import around, describe_done, describe_planned
 from ..run import clients, history, removals, review, schedule, stopped
 from ..run.run import ROLLBACK, Run
@@ -19,7 +20,7 @@ def describe(run: Run) -> Account:
             would_change=review.has_steps(run),
         )
     lines = _failed(run) if run.has_failed else _paused(run) if run.has_work_left else _finished(run)
-    return Account([*lines, *backup_tasks.describe(run)], repeated=_repeated(run))
+    return Account([*lines, *backup_tasks.describe(run), *_empty_starts(run)], repeated=_repeated(run))
 
 
 def _repeated(run: Run) -> list[str]:
@@ -83,6 +84,17 @@ def _taken(run: Run, index: int) -> str:
     verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
     version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
     return f"{step.describe(verb, hosts)}{version}."
+
+
+def _empty_starts(run: Run) -> list[str]:
+    """Without an operand, `mesosc restore` would now recommend the new, empty data."""
+    started = [step for index, step in enumerate(run.rollout.steps) if run.done(index).names()]
+    return [
+        f"{step.service} has started without data. Its earlier backups on {listed(hosts)} are never pruned. "
+        "To restore one, choose its archive from `mesosc backups`, and run `mesosc restore ARCHIVE`."
+        for step in started
+        if (hosts := hosts_with_unused_backups(run.cluster, step))
+    ]
 
 
 def _not_resynced(run: Run) -> list[str]:

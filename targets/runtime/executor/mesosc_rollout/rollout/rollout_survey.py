@@ -11,7 +11,7 @@ from ..base.options import check_names
 from ..base.wording import listed
 from ..cluster import lost_majority
 from ..cluster.cluster import Cluster
-from ..decisions.backups import BackupSurvey
+from ..decisions.backups import BackupSurvey, hosts_with_unused_backups
 from ..decisions.bundles import bundle_changes, script_updates
 from ..decisions.firewall import FirewallSurvey
 from ..decisions.old_majority import require_old_majority
@@ -173,13 +173,11 @@ def _kept_drift(run: Run, rollout: Rollout) -> str:
 
 def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
     """After all servers were reinstalled, only their backups may show that the ensemble isn't new."""
-    for step in [each for each in steps if each.joins and not each.returning and not each.needs_count]:
-        reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
-        hosts = [host for host, each in reports.items() if each and each.has_archives]
-        if hosts and not cluster.plan.group(step.group).before:
+    for step in steps:
+        if hosts := hosts_with_unused_backups(cluster, step):
             yield (
-                f"{step.service} starts without data, but there are backups of it on {listed(hosts)}, "
-                "which its schedule may prune. To start from one of them, [[restore]]."
+                f"{step.service} starts without data, but there are backups of it on {listed(hosts)}. "
+                "To start from one of them, [[restore]]."
             )
 
 
