@@ -1,16 +1,17 @@
 // `.ci/full` runs its parts, and ends with a table of their results.
 import { spawn, spawnSync } from "node:child_process";
-import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
-import { Command } from "commander";
+import { Command, Option } from "commander";
+import glob from "fast-glob";
 import { Slots } from "../src/support/slots.ts";
 import { isPassed, readResult, summaryOf, type PartResult } from "./helpers/part-results.ts";
-import { parts, type Part } from "./levels.ts";
+import { parts, recordedSeed, releaseCheck, type Part } from "./levels.ts";
 
-const output = join(import.meta.dirname, "../out/full");
+const root = join(import.meta.dirname, "..");
+const output = join(root, "out/full");
 
 /** The output of parts that run at the same time would be interleaved, so each of them gets a log. */
 async function runPart(part: Part, seed: string, hasLog: boolean): Promise<PartResult> {
@@ -50,30 +51,68 @@ function prepare(): void {
   }
 }
 
-function listParts(): string {
-  const width = Math.max(...parts.map(({ name }) => name.length));
-  return parts.map(({ name, contents }) => `${name.padEnd(width)}  ${contents}`).join("\n");
+function listParts(listed: readonly Part[]): string {
+  const width = Math.max(...listed.map(({ name }) => name.length));
+  const row = (part: Part): string =>
+    `${part.name.padEnd(width)}  ${releaseCheck.includes(part) ? "release" : "area   "}  ${part.contents}`;
+  return listed.map(row).join("\n");
+}
+
+interface Options {
+  readonly all?: true;
+  readonly since?: string;
+  readonly jobs?: number;
+  readonly list?: true;
 }
 
 const program = new Command(".ci/full")
-  .argument("[part...]", "the parts to run, in this order; by default, all")
-  .option("--jobs <count>", "how many parts run at the same time", Number, 1)
-  .option("--list", "describe the parts");
+  .argument("[part...]", "the parts to run, in this order; by default, the release check")
+  .addOption(new Option("--all", "run all parts").conflicts("since"))
+  .option("--since <commit>", "run the parts outside the release check whose areas have changed since this commit")
+  .option("--jobs <count>", "how many parts run at the same time; by default 3, or 1 for named parts", Number)
+  .option("--list", "describe the selected parts instead of running them; without a selection, all parts");
+
+const refuse = (message: string): never => program.error(message, { exitCode: 2 });
 
 function partNamed(name: string): Part {
   const part = parts.find((each) => each.name === name);
-  return part ?? program.error(`There is no part named ${name}. The parts are:\n\n${listParts()}`, { exitCode: 2 });
+  return part ?? refuse(`There is no part named ${name}. The parts are:\n\n${listParts(parts)}`);
+}
+
+/** Includes deleted, uncommitted and untracked files. */
+function hasChanged({ area, include }: Part, commit: string): boolean {
+  if (area === undefined) return false;
+  // Git doesn't expand braces.
+  const paths = glob
+    .generateTasks([...area, ...include])
+    .flatMap(({ positive }) => positive.map((each) => `:(glob)${each}`));
+  const queries = [
+    ["diff", "--name-only", "--end-of-options", commit],
+    ["ls-files", "--others", "--exclude-standard"],
+  ];
+  return queries.some((query) => {
+    const { status, stdout, stderr } = spawnSync("git", [...query, "--", ...paths], { cwd: root, encoding: "utf8" });
+    return status === 0 ? stdout !== "" : refuse(`Git can't list the changes since ${commit}. ${stderr ?? ""}`.trim());
+  });
+}
+
+function select(names: readonly string[], { all, since, list }: Options): readonly Part[] {
+  if (names.length > 0 && (all || since !== undefined)) refuse("Named parts can't be combined with --all or --since.");
+  if (names.length > 0) return [...new Set(names)].map(partNamed);
+  if (since !== undefined) return parts.filter((part) => hasChanged(part, since));
+  return all || list ? parts : releaseCheck;
 }
 
 async function main(): Promise<number> {
-  const { jobs, list } = program.parse().opts<{ jobs: number; list?: true }>();
-  if (list) {
-    console.log(listParts());
+  const options = program.parse().opts<Options>();
+  const { jobs = program.args.length === 0 ? 3 : 1 } = options;
+  if (!Number.isInteger(jobs) || jobs < 1) refuse("--jobs requires a positive integer.");
+  const selected = select(program.args, options);
+  if (options.list || selected.length === 0) {
+    console.log(listParts(selected) || `No part's area has changed since ${options.since}.`);
     return 0;
   }
-  if (!Number.isInteger(jobs) || jobs < 1) program.error("--jobs requires a positive integer.", { exitCode: 2 });
-  const selected = program.args.length === 0 ? parts : [...new Set(program.args)].map(partNamed);
-  const seed = process.env["FUZZ"] ?? String(randomInt(2, 1_000_000));
+  const seed = process.env["FUZZ"] || recordedSeed;
   const setting = `Seed ${seed}, on ${cpus().length} cores of ${cpus()[0]?.model}. To repeat a part: FUZZ=${seed} .ci/full PART`;
   console.log(setting);
   prepare();

@@ -12,6 +12,8 @@ export interface Part extends Selection {
   readonly name: string;
   readonly contents: string;
   readonly environment?: Readonly<Record<string, string>>;
+  /** Globs for the files that it tests. A change of them, or of its tests, selects it. The release check's parts have none. */
+  readonly area?: readonly string[];
   /** Whether it tries all generated inputs, from the seed of the run. */
   readonly isSeeded?: boolean;
   /** Whether it needs the real Mesos, Marathon and Chronos in `MESOSC_DAEMONS`. Other parts use the simulators. */
@@ -29,8 +31,7 @@ const tests = (directory: string, names: string): readonly string[] => filesIn(d
 const scenarios = (names: string): Selection => ({ include: filesIn("scenarios", "scenario", names), isSerial: true });
 
 /** The campaigns of the simulation, whose size `SIMULATE` sets. */
-const rolloutCampaigns = tests("simulation", "rollout mesos-rollout");
-const otherCampaigns = tests("simulation", "membership restore maintenance sequences");
+const campaigns = tests("simulation", "rollout mesos-rollout membership restore maintenance sequences");
 
 const slowSimulations = tests(
   "simulation",
@@ -60,7 +61,7 @@ const slowIntegrationTests = tests(
 
 export const npmTest: Selection = {
   include: ["test/{unit,simulation}/**/*.test.ts"],
-  exclude: [...rolloutCampaigns, ...otherCampaigns, ...slowSimulations, ...slowUnitTests],
+  exclude: [...campaigns, ...slowSimulations, ...slowUnitTests],
 };
 
 /** What `.ci/run` runs after `npm test`. That stage has no Python, so all of the simulation runs here. */
@@ -74,38 +75,103 @@ export const ciRun: Selection = {
   exclude: slowIntegrationTests,
 };
 
-/** The parts of `.ci/full`. Each must take less than 40 minutes on two cores. */
-export const parts: readonly Part[] = [
-  {
-    name: "sweeps",
-    contents: "the unit tests of each module, with all generated inputs",
-    include: ["test/unit/**/*.test.ts"],
-    exclude: ["test/unit/system/*.test.ts"],
-    isSeeded: true,
-  },
-  {
-    name: "system-sweeps",
-    contents: "the same for the tests of the whole compiler",
-    include: ["test/unit/system/*.test.ts"],
-    isSeeded: true,
-  },
+/** The seed of `.ci/full`, unless `FUZZ` has another. */
+export const recordedSeed = "1034";
+
+/** What `.ci/full` runs by default. The longest parts come first, so that parallel jobs end at about the same time. */
+export const releaseCheck: readonly Part[] = [
   {
     name: "simulation",
-    contents: "typical rollouts, with ten times as many simulated faults as in .ci/run",
-    include: rolloutCampaigns,
+    contents: "the simulation, with ten times as many faults as in .ci/run",
+    include: campaigns,
     environment: { SIMULATE: "10" },
     isSeeded: true,
   },
   {
-    name: "simulation-other",
-    contents: "the same for membership changes, restores, maintenance and sequences of them",
-    include: otherCampaigns,
-    environment: { SIMULATE: "10" },
+    name: "mesos-tls",
+    contents: "TLS and stalled elections on the real Mesos",
+    ...scenarios("mesos-tls"),
+    usesRealMesos: true,
+  },
+  {
+    name: "membership",
+    contents: "membership changes and removals",
+    ...scenarios("membership missed-operations removal shared-facts"),
+  },
+  {
+    name: "matrix",
+    contents: "one life cycle each on minimal Debian 11 and 13, with firewalld, and with Docker",
+    ...scenarios("matrix"),
+  },
+  {
+    name: "rollouts",
+    contents: "rollouts with failing hosts, locks, probes and state files",
+    ...scenarios("data evidence interruptions lock probes rejoining resync state"),
+  },
+  {
+    name: "restores",
+    contents: "restores, also with late servers, new hosts and bad archives",
+    ...scenarios("restore restore-*"),
+  },
+  {
+    name: "mesos-operations",
+    contents: "diagnosis, maintenance and import on the real Mesos",
+    ...scenarios("mesos-{diagnosis,import,maintenance}"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos",
+    contents: "rollouts on the real Mesos with running tasks",
+    ...scenarios("mesos"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos-recovery",
+    contents: "recovery on the real Mesos",
+    ...scenarios("mesos-recovery"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos-frameworks",
+    contents: "rollouts of the real Marathon and Chronos",
+    ...scenarios("mesos-frameworks"),
+    usesRealMesos: true,
+  },
+  {
+    name: "mesos-contract",
+    contents: "the contract tests, on the real Mesos, Marathon and Chronos",
+    include: ["test/integration/contract/*.test.ts"],
+    isSerial: true,
+    usesRealMesos: true,
+  },
+  { name: "teams", contents: "hosts that other checkouts or versions deploy", ...scenarios("previous-release teams") },
+];
+
+const executor = "targets/runtime/executor/mesosc_rollout";
+const host = "targets/runtime/host";
+const backupScript = [`${host}/backup/**`, `${host}/lib/{load*,LoadCheck.java,mounts.sh,requests.sh}`];
+const commands = "src/surfaces/cli/commands/**";
+
+/** The parts that `.ci/full --since` selects by their areas. */
+const areaParts: readonly Part[] = [
+  {
+    name: "sweeps",
+    contents: "the unit tests, with all generated inputs",
+    area: ["{grammar,src}/**", "targets/**/*.{yaml,hbs}"],
+    include: ["test/unit/**/*.test.ts"],
     isSeeded: true,
   },
   {
     name: "integration",
     contents: "slow tests with real programs, and those with generated inputs",
+    area: [
+      "src/{compiler/generate,operations/status/monitoring,surfaces/lsp}/**",
+      "targets/{clients,systemd,sysv,upstart,runtime/adapters/ansible}/**",
+      `${host}/{copies,rollout}/**`,
+      ...backupScript,
+      "{editors/vscode,test/integration/simulators}/**",
+      "{package.json,.config/build.mjs}",
+    ],
     include: [
       ...slowIntegrationTests,
       ...tests(
@@ -120,124 +186,137 @@ export const parts: readonly Part[] = [
   {
     name: "end-to-end",
     contents: "the other life cycles on booted hosts, and the host contract",
+    area: [
+      "src/compiler/generate/**",
+      "targets/{systemd,sysv,upstart}/**",
+      `${host}/{guard,lib,rollout}/**`,
+      "test/simulation/{commands.py,restore_commands.py,contract/**}",
+    ],
     include: ["test/e2e/*.test.ts"],
     exclude: lifeCycles,
     isSeeded: true,
   },
   {
-    name: "rollouts",
-    contents: "rollouts with failing hosts, locks, probes and state files",
-    ...scenarios("data evidence interruptions lock probes rejoining resync state"),
+    name: "diagnosis",
+    contents: "outages, repaired with the advice of status",
+    area: [
+      "src/operations/{logs,status}/**",
+      "targets/zookeeper/messages.yaml",
+      `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
+    ],
+    ...scenarios("diagnosis"),
   },
-  {
-    name: "membership",
-    contents: "membership changes and removals",
-    ...scenarios("membership missed-operations removal shared-facts"),
-  },
-  { name: "diagnosis", contents: "outages, repaired with the advice of status", ...scenarios("diagnosis") },
   {
     name: "security",
     contents: "authentication and the firewall",
+    area: [
+      "src/compiler/{generate/firewall.ts,model/clients/**,model/network/**}",
+      "src/operations/plan/{clients,strategy}/**",
+      "targets/zookeeper/options/**",
+      `${host}/{firewall/**,rollout/credentials.sh,rollout/firewall.sh}`,
+      `${executor}/{decisions/firewall,run/clients}.py`,
+    ],
     ...scenarios("authentication firewall lockout"),
   },
-  { name: "tls", contents: "certificates and lost keys", ...scenarios("lost-controller tls") },
+  {
+    name: "tls",
+    contents: "certificates and lost keys",
+    area: [
+      "src/{compiler/model/tls,operations/certs}/**",
+      "src/operations/plan/{certificates,clients,strategy}/**",
+      `${executor}/run/clients.py`,
+    ],
+    ...scenarios("lost-controller tls"),
+  },
   {
     name: "hosts",
     contents: "preflight and installation",
+    area: [
+      "src/{compiler/model/software.ts,operations/preflight/**}",
+      "targets/{platforms/**,repositories.yaml}",
+      `${host}/{preflight/**,lib/packages.sh,rollout/install.sh}`,
+      `${executor}/{run/preflight,run/software,steps/software_tasks,steps/tarballs}.py`,
+    ],
     ...scenarios("packages preflight production"),
   },
-  { name: "maintenance", contents: "restarts, reboots and stopped nodes", ...scenarios("maintenance storage") },
   {
-    name: "matrix",
-    contents: "one life cycle each on minimal Debian 11 and 13, with firewalld, and with Docker",
-    ...scenarios("matrix"),
+    name: "maintenance",
+    contents: "restarts, reboots and stopped nodes",
+    area: [
+      `${host}/{lib/storage,rollout/boot,rollout/maintenance}.sh`,
+      `${executor}/{maintenance/**,run/restart_progress.py,run/stopped.py,steps/boot.py}`,
+    ],
+    ...scenarios("maintenance storage"),
   },
-  { name: "adoption", contents: "imported clusters", ...scenarios("imports") },
-  { name: "teams", contents: "hosts that other checkouts or versions deploy", ...scenarios("previous-release teams") },
+  {
+    name: "adoption",
+    contents: "imported clusters",
+    area: [
+      "src/operations/{hosts,import}/**",
+      `${host}/{collect,rollout/handover,rollout/launchers,rollout/predecessor}.sh`,
+    ],
+    ...scenarios("imports"),
+  },
   {
     name: "backups",
-    contents: "backups, on five versions of ZooKeeper",
+    contents: "backups and their load check, on five versions of ZooKeeper",
+    area: [...backupScript, "src/compiler/generate/{backup,load-check}.ts", `${host}/rollout/restore*.sh`],
     ...scenarios("backup"),
   },
   {
     name: "backup-operations",
     contents: "scheduled and failing backups, pruning, and the backups of rollouts",
+    area: [
+      ...backupScript,
+      "src/{compiler/generate/backup.ts,operations/backup/*.ts}",
+      `${host}/rollout/backup.sh`,
+      `${executor}/{decisions/backups,steps/backup_tasks}.py`,
+    ],
     ...scenarios("backup-*"),
   },
-  { name: "load-check", contents: "the load check of backups, on the same versions", ...scenarios("load-check") },
-  { name: "restores", contents: "restores", ...scenarios("restore") },
   {
-    name: "restore-faults",
-    contents: "restores with late servers, new hosts and bad archives",
-    ...scenarios("restore-*"),
+    name: "disasters",
+    contents: "corrupt data and lost majorities",
+    area: [
+      "src/operations/{backup/restore,restore}/**",
+      `${host}/{copies/**,guard/**,rollout/data.sh,rollout/diagnose.sh}`,
+      `${executor}/cluster/{data_order,lost_majority}.py`,
+    ],
+    ...scenarios("corrupt-log lost-majority"),
   },
-  { name: "disasters", contents: "corrupt data and lost majorities", ...scenarios("corrupt-log lost-majority") },
   {
     name: "clients",
     contents: "Kafka, Solr, ClickHouse and Patroni, in every mode",
+    area: ["{src/compiler/link,src/compiler/model,targets}/clients/**", "test/integration/compiler/clients/**"],
     ...scenarios("clients"),
   },
   {
     name: "manual",
     contents: "the commands of the ZooKeeper guides",
+    area: [
+      commands,
+      "README.md",
+      "docs/{production,tutorial,upgrades,backup,restore}.md",
+      "docs/{firewall,maintenance,monitoring,replace,rollout,rollout-failures,status}.md",
+      "docs/{authentication,certificates,clients,lost-controller,secrets,tls}.md",
+    ],
     ...scenarios("manual-{operations,production,restore,security}"),
   },
   {
     name: "manual-tools",
     contents: "the commands of the other pages",
+    area: [
+      commands,
+      "README.md",
+      "docs/{addresses,adopt,ansible,editors,pipelines,production,teams}.md",
+      "docs/{mesos/*,internals/new-releases,reference/performance}.md",
+    ],
     ...scenarios("manual-{automation,mesos,teams,tools}"),
   },
-  {
-    name: "playbook",
-    contents: "scenarios of other parts, with Ansible instead of apply",
-    ...scenarios("interruptions lock resync state"),
-    environment: { DRIVER: "playbook" },
-  },
-  {
-    name: "mesos-contract",
-    contents: "the contract tests, on the real Mesos, Marathon and Chronos",
-    include: ["test/integration/contract/*.test.ts"],
-    isSerial: true,
-    usesRealMesos: true,
-  },
-  {
-    name: "mesos",
-    contents: "rollouts on the real Mesos with running tasks",
-    ...scenarios("mesos"),
-    usesRealMesos: true,
-  },
-  {
-    name: "mesos-frameworks",
-    contents: "the same for Marathon and Chronos",
-    ...scenarios("mesos-frameworks"),
-    usesRealMesos: true,
-  },
-  {
-    name: "mesos-operations",
-    contents: "diagnosis, maintenance and import on the real Mesos",
-    ...scenarios("mesos-{diagnosis,import,maintenance}"),
-    usesRealMesos: true,
-  },
-  {
-    name: "mesos-recovery",
-    contents: "recovery on the real Mesos",
-    ...scenarios("mesos-recovery"),
-    usesRealMesos: true,
-  },
-  { name: "mesos-tls", contents: "TLS on the real Mesos", ...scenarios("mesos-tls"), usesRealMesos: true },
-  {
-    name: "mesos-tls-guides",
-    contents: "the same with the commands of the manual",
-    ...scenarios("mesos-tls-guides"),
-    usesRealMesos: true,
-  },
-  {
-    name: "mesos-tls-faults",
-    contents: "stalled elections and expired certificates on the real Mesos",
-    ...scenarios("mesos-tls-faults"),
-    usesRealMesos: true,
-  },
 ];
+
+/** The parts of `.ci/full`. */
+export const parts: readonly Part[] = [...releaseCheck, ...areaParts];
 
 /** By Vitest's `--mode`. Without a mode, the arguments can select any `*.test.ts`. */
 export const selections: Readonly<Record<string, Selection>> = {

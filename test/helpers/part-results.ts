@@ -4,7 +4,6 @@ import { join, relative } from "node:path";
 import type { JsonTestResults } from "vitest/node";
 
 const root = join(import.meta.dirname, "../..");
-const limitMinutes = 40;
 
 interface PartRun {
   readonly name: string;
@@ -45,8 +44,7 @@ export function isPassed({ exitCode, passed, failed, skipped }: PartResult): boo
 function rowOf(result: PartResult): readonly string[] {
   const { name, passed, failed, skipped, minutes } = result;
   const verdict = isPassed(result) ? "passed" : "FAILED";
-  const advice = minutes > limitMinutes ? `; split it, to stay under ${limitMinutes} minutes` : "";
-  return [name, ...[passed, failed.length, skipped.length].map(String), minutes.toFixed(1), verdict + advice];
+  return [name, ...[passed, failed.length, skipped.length].map(String), minutes.toFixed(1), verdict];
 }
 
 /** The tests that didn't pass, and then a table with a row for each part. */

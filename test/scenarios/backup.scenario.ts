@@ -1,4 +1,5 @@
 // Backups of real ZooKeeper servers on loopback addresses, while a client writes. Each archive is then restored.
+// The load check is compared with the same servers.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, existsSync, readFileSync, watch, writeFileSync } from "node:fs";
@@ -11,6 +12,8 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
 import { quickJava } from "../helpers/java.ts";
 import { lacks } from "../helpers/needs.ts";
+import { agrees, compareWithServer, incompleteSnapshot, savedData } from "../integration/runtime/backup/corruptions.ts";
+import type { Comparison } from "../integration/runtime/backup/corruptions.ts";
 import { clientPort, debianRelease, startEnsemble, treeIn } from "../integration/runtime/backup/ensemble.ts";
 import type { EnsembleSetup, Release, Server } from "../integration/runtime/backup/ensemble.ts";
 import { archiveOf, password, scriptOf } from "../integration/runtime/backup/script.ts";
@@ -156,12 +159,26 @@ function createKeyStores({ address, home }: Server): void {
   execFileSync("sh", ["-c", script, password], { cwd: home, stdio: "pipe" });
 }
 
+/** Corrupts a server's files with this many seeds, and returns the cases in which the load check and the server disagree. */
+async function disagreements(release: Release, count: number, settings = ""): Promise<readonly Comparison[]> {
+  const saved = await savedData({ release, settings });
+  const results = [await compareWithServer(saved, incompleteSnapshot)];
+  for (let seed = 0; seed < count; seed++) results.push(await compareWithServer(saved, seed));
+  // Only a digest can show that a snapshot includes transactions that are in no log. Versions before 3.6 have none.
+  const isUnprovable = ({ server, verdict }: Comparison): boolean =>
+    /^3\.[45]\./.test(release.version) && server === "complete" && /^no .* transactions are missing/.test(verdict);
+  return results.filter((each) => !agrees(each) && !isUnprovable(each));
+}
+
 const canRun = !lacks("util-linux", "namespaces", "java", "zookeeper");
 
 describe.skipIf(!canRun)("under load", () => {
   test.each([
     { title: "3.8.0 with a dataLogDir", release: debianRelease, hasLogDirectory: true },
-    ...otherReleases.map((release) => ({ title: release.version, release, hasLogDirectory: false })),
+    // The oldest and the newest version. The tests below run all of them.
+    ...otherReleases
+      .filter((_, index) => index === 0 || index === otherReleases.length - 1)
+      .map((release) => ({ title: release.version, release, hasLogDirectory: false })),
   ])("every backup of $title restores all earlier writes", async ({ title, release, hasLogDirectory }) => {
     const servers = startEnsemble({ voters: 3, release, hasLogDirectory });
     await Promise.all(servers.map(serving));
@@ -233,6 +250,10 @@ put_back /started.tar; tree`;
     expect(trees.map((tree, index) => lostIn(tree, index === 0 ? early : crashed))).toEqual([[], [], [], []]);
   });
 
+  test("the load check agrees with the server about corrupt data", async () => {
+    expect(await disagreements(release, release === debianRelease ? 60 : 20)).toEqual([]);
+  });
+
   test("an observer is saved, and a server without a quorum only on request", async () => {
     const servers = startEnsemble({ voters: 3, observers: 1, release, hasLogDirectory: true });
     const [first, second, third, observer = first] = servers;
@@ -270,6 +291,10 @@ describe.skipIf(!canRun)("settings", () => {
       expect(membersOf(each.archive)).toMatch(member);
       expect(lostIn(await treeIn(each.archive), each)).toEqual([]);
     }
+  });
+
+  test.each(["gz", "snappy"])("the load check agrees with the server about corrupt %s snapshots", async (method) => {
+    expect(await disagreements(debianRelease, 20, `snapshot.compression.method = ${method}`)).toEqual([]);
   });
 
   test.each([

@@ -1,9 +1,11 @@
 // The runner of `.ci/full`, with scripts in place of the build and of Vitest.
-import { chmodSync, existsSync, readFileSync, symlinkSync } from "node:fs";
+import { chmodSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { runAsync } from "../../helpers/installed.ts";
+import { run, runAsync } from "../../helpers/installed.ts";
+import { lacks } from "../../helpers/needs.ts";
+import { parts, releaseCheck } from "../../levels.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -22,24 +24,37 @@ echo "end $part" >>"$EVENTS"
 [ $status = passed ]
 `;
 
+interface Setup {
+  readonly together?: number;
+  readonly seed?: string;
+  /** Changes the checkout after its only commit. */
+  readonly change?: (folder: string) => void;
+}
+
 /** Runs a copy of the runner, because it replaces the reports in out/full/ of its checkout. */
-async function runFull(args: readonly string[], together = 1) {
+async function runFull(args: readonly string[], { together = 1, seed = "7", change }: Setup = {}) {
   const folder = temporaryFolder({
     "package.json": '{ "type": "module" }',
     "test/full.ts": readFileSync(join(root, "test/full.ts")),
     "bin/npm": "#!/bin/sh\n",
     "bin/npx": vitest,
+    "docs/backup.md": "",
     events: "",
   });
   for (const path of ["node_modules", "src", "test/helpers", "test/levels.ts"]) {
     symlinkSync(join(root, path), join(folder, path));
   }
   for (const name of ["npm", "npx"]) chmodSync(join(folder, "bin", name), 0o755);
+  if (change !== undefined) {
+    const commit = 'cd "$0" && git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a';
+    expect(run("sh", ["-c", commit, folder]).status).toBe(0);
+    change(folder);
+  }
   const result = await runAsync("env", [
     `PATH=${folder}/bin:${dirname(process.execPath)}:/usr/bin:/bin`,
     `EVENTS=${folder}/events`,
     `TOGETHER=${together}`,
-    "FUZZ=7",
+    `FUZZ=${seed}`,
     "MESOSC_DAEMONS=/real",
     join(root, "node_modules/.bin/tsx"),
     join(folder, "test/full.ts"),
@@ -58,7 +73,7 @@ test("parts run in the order of the arguments, each with its own seed and daemon
 });
 
 test("with --jobs, each part has a log, and a failure fails the run after all parts have ended", async () => {
-  const { status, stdout, events, read } = await runFull(["--jobs", "2", "tls", "hosts", "teams"], 2);
+  const { status, stdout, events, read } = await runFull(["--jobs", "2", "tls", "hosts", "teams"], { together: 2 });
   expect(events.slice(0, 2).sort()).toEqual(["start hosts", "start tls"]);
   expect(events[2]).toMatch(/^end /);
   expect(stdout).not.toContain("output of");
@@ -67,7 +82,32 @@ test("with --jobs, each part has a log, and a failure fails the run after all pa
   expect(status).toBe(1);
 });
 
+const started = (events: readonly string[]): string[] => events.flatMap((each) => /^start (.*)/.exec(each)?.[1] ?? []);
+
+test("the default is the release check, with the recorded seed and three jobs", async () => {
+  const { status, events, read } = await runFull([], { together: 3, seed: "" });
+  expect(started(events).sort()).toEqual(releaseCheck.map(({ name }) => name).sort());
+  expect(started(events.slice(0, 3))).toHaveLength(3);
+  expect(read("out/full/simulation/output.log")).toContain("with seed '1034'");
+  expect(status).toBe(0);
+});
+
+test("--all runs every part", async () => {
+  expect(started((await runFull(["--all"])).events)).toHaveLength(parts.length);
+});
+
+test.skipIf(lacks("git")).for<[string, (folder: string) => void, string[]]>([
+  ["no change", () => {}, []],
+  ["a deleted page", (folder) => rmSync(join(folder, "docs/backup.md")), ["manual"]],
+  ["an untracked page", (folder) => writeFileSync(join(folder, "docs/teams.md"), ""), ["manual-tools"]],
+])("--since selects the parts for %s", async ([, change, expected]) => {
+  const { status, events } = await runFull(["--since", "HEAD"], { change });
+  expect([status, started(events)]).toEqual([0, expected]);
+});
+
 test.for([
+  [["--since", "no-such-commit"], "Git can't list the changes since no-such-commit."],
+  [["--all", "hosts"], "Named parts can't be combined with --all or --since."],
   [["--jobs", "0"], "--jobs requires a positive integer."],
   [["--jobs", "two"], "--jobs requires a positive integer."],
   [["hosts", "host"], "There is no part named host."],

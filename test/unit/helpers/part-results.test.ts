@@ -25,7 +25,7 @@ skipped: test/unit/helpers/part-results.test.ts > test 1
 failed:  test/unit/helpers/part-results.test.ts
 
 part      passed   failed  skipped  minutes  result
-slow           2        0        0     41.0  passed; split it, to stay under 40 minutes
+slow           2        0        0     41.0  passed
 failure        1        1        0      1.0  FAILED
 skip           1        0        1      1.0  FAILED
 load           0        1        0      1.0  FAILED

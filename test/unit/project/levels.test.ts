@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import glob from "fast-glob";
 import { expect, test } from "vitest";
-import { ciRun, npmTest, parts, type Selection } from "../../levels.ts";
+import { ciRun, npmTest, parts, releaseCheck, type Selection } from "../../levels.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -59,7 +59,7 @@ const otherVariables = {
     "npm_execpath",
   ],
   "repeats existing tests with other inputs or output": [
-    ...["MESOSC", "SCENARIO", "SCREENSHOTS", "UPDATE", "ZOOKEEPER_VERSION"],
+    ...["DRIVER", "MESOSC", "SCENARIO", "SCREENSHOTS", "UPDATE", "ZOOKEEPER_VERSION"],
   ],
 };
 
@@ -82,9 +82,27 @@ test("no test depends on a variable that no command sets", () => {
 });
 
 test("each pattern matches a file", () => {
-  const patterns = levels.flatMap(({ include, exclude = [] }) => [...include, ...exclude]);
+  const patterns = [
+    ...levels.flatMap(({ include, exclude = [] }) => [...include, ...exclude]),
+    ...parts.flatMap(({ area = [] }) => area),
+  ];
   const alternatives = glob.generateTasks(patterns).flatMap(({ positive }) => positive);
   expect(alternatives.filter((pattern) => find([pattern]).length === 0)).toEqual([]);
+});
+
+test("each part is either in the release check, or has an area", () => {
+  expect(parts.filter(({ area = [] }) => area.length === 0)).toEqual(releaseCheck);
+});
+
+test("the area of a part has the pages whose commands it runs", () => {
+  const missing = parts.flatMap((part) => {
+    if (part.area === undefined) return [];
+    const area = find(part.area);
+    const followers = filesOf(part).filter((file) => file.startsWith("test/scenarios/"));
+    const pages = followers.flatMap((file) => read(file).match(/(?<=["`])(?:docs\/[\w/-]+|README)\.md(?=#)/g) ?? []);
+    return pages.filter((page) => !area.includes(page)).map((page) => `${part.name}: ${page}`);
+  });
+  expect(missing).toEqual([]);
 });
 
 test("a file that samples its inputs is also run with all of them", () => {
