@@ -1,14 +1,17 @@
-// Pruning neither counts nor deletes the archives of another history. test/scenarios/backup-history.scenario.ts has real servers.
+// Pruning neither counts nor deletes the archives of another history. test/scenarios/backup-history.scenario.ts has booted hosts.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
+import { startEnsemble } from "./ensemble.ts";
 import { log, snapshot, zxid, zxids } from "./files.ts";
 import { clusterFile, host, listen, type Files } from "./host.ts";
 import { archiveOf, filesIn, installScript, scriptOf, withStubbedJava } from "./script.ts";
+import { keepWriting } from "./writer.ts";
 import { withPrivateMounts } from "../../private-mounts.ts";
 
 /** A log whose first transaction is from this day in January 2020. */
@@ -119,6 +122,27 @@ describe.skipIf(lacks("root", "util-linux"))("pruning", () => {
     expect(filesIn(join(folder, "to"))).toEqual([...names.toSpliced(1, 1), basename(newest)]);
   });
 });
+
+test.skipIf(lacks("root", "util-linux", "java", "zookeeper"))(
+  "the first transaction of a real server shows an empty start, although neither an ID nor the zxid does",
+  async () => {
+    const [server] = startEnsemble({ voters: 1 });
+    const writer = keepWriting([server.endpoint]);
+    await writer.after(1);
+    await writer.stop();
+    const earlier = archiveOf(await server.backup("run"));
+    await server.stop();
+    rmSync(server.snapshots, { recursive: true });
+    // The script allows 5 seconds for a backup's own session.
+    await sleep(6000);
+    server.start();
+    await keepWriting([server.endpoint]).after(100);
+    expect((await server.backup("run")).stdout).toContain("never pruned; this node has 1 in");
+    expect((await server.backup("list")).stdout).toContain(
+      `history_after=${/\d{8}T\d{6}Z/.exec(basename(earlier))?.[0]}`,
+    );
+  },
+);
 
 test.skipIf(lacks("namespaces", "dash"))("a lower `keep` makes no room at the cost of another history", async () => {
   const script = scriptOf(clusterFile(1, await listen(undefined, ""), "/srv/data", 'to = "/srv/to"  keep = 1'), "zk1");
