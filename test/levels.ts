@@ -208,15 +208,15 @@ const areaParts: readonly Part[] = [
   },
   {
     name: "security",
-    contents: "authentication and the firewall",
+    contents: "authentication, secrets and the firewall",
     area: [
-      "src/compiler/{generate/firewall.ts,model/clients/**,model/network/**}",
+      "src/compiler/{generate/firewall.ts,model/clients/**,model/commands/**,model/network/**}",
       "src/operations/plan/{clients,strategy}/**",
       "targets/zookeeper/options/**",
       `${host}/{firewall/**,rollout/credentials.sh,rollout/firewall.sh}`,
       `${executor}/{decisions/firewall,run/clients}.py`,
     ],
-    ...scenarios("authentication firewall lockout"),
+    ...scenarios("authentication firewall lockout secrets"),
   },
   {
     name: "tls",

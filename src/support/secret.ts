@@ -78,6 +78,11 @@ export class Secret extends Hidden {
     return new Secret(revealOutline(text), () => mask(original));
   }
 
+  /** A secret that is quoted for an interpreter. Its only part is the original, which is what programs print. */
+  static quoted(secret: Secret, quote: (text: string) => string): Secret {
+    return new Secret(quote(secret.#text), () => mask(secret), [secret]);
+  }
+
   digestWith(digestOf: (text: string) => string): SecretDigest {
     return new SecretDigest(isKnown(this) ? digestOf(this.#text) : noDigest, digestOf);
   }

@@ -91,6 +91,7 @@ export { default as optionManaged } from "./options/option-managed.ts";
 export { default as optionRequired } from "./options/option-required.ts";
 export { default as optionsDisagree } from "./options/options-disagree.ts";
 export { default as secretExposed } from "./options/secret-exposed.ts";
+export { default as secretInterpreted } from "./options/secret-interpreted.ts";
 export { default as settingFatal } from "./options/setting-fatal.ts";
 export { default as settingIneffective } from "./options/setting-ineffective.ts";
 export { default as settingRisky } from "./options/setting-risky.ts";

@@ -1,6 +1,8 @@
 // The lines that the `service` section adds to a systemd unit: the hardening, and the user's directives.
 import { directives, type UnitSection } from "../targets/directives.ts";
 import type { Member } from "../model/cluster.ts";
+import { joinTexts } from "../../support/secret.ts";
+import { wordsIn } from "../model/java/jvm-words.ts";
 import { jvmArguments } from "../model/service-settings.ts";
 import {
   directivesOf,
@@ -83,10 +85,8 @@ const directoryOption = /^(?:-D(?:java\.io\.tmpdir|[\w.]*log[s.]*dir)|\w*LOG_DIR
 
 /** The daemon's directories, and those that the JVM's options name. The JVM and its tools communicate through /tmp. */
 function writablePaths(member: Member, { directories, workingDirectory }: Paths): readonly string[] {
-  const variables = member.environment.flatMap(({ name, text }) =>
-    typeof text === "string" ? [`${name}=${text}`, ...text.split(/\s+/)] : [],
-  );
-  const words = [...jvmArguments(member).filter((word) => typeof word === "string"), ...variables];
+  const variables = member.environment.flatMap(({ name, text }) => [joinTexts([name, text], "="), ...wordsIn(text)]);
+  const words = [...jvmArguments(member), ...variables].filter((word) => typeof word === "string");
   const named = words.flatMap(
     (word) =>
       fileOption.exec(word)?.[1] ??

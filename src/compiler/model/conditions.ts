@@ -2,10 +2,10 @@
 import { listOf, type Condition, type Conditional } from "../catalog/condition.ts";
 import type { CertificateFacts, Option } from "../catalog/option.ts";
 import { inVersionRange } from "../catalog/version.ts";
-import { ifKnown, matches } from "../../support/secret.ts";
+import { ifKnown, matches, type Text } from "../../support/secret.ts";
 import type { FeatureLimit } from "../targets/target.ts";
 import { settingOf, type Member, type Setting } from "./cluster.ts";
-import { hasValue, isInvalid, isNameSet, isSet, wordOf } from "./option-values.ts";
+import { hasValue, isInvalid, isNameSet, isSet, outsideValue, wordOf } from "./option-values.ts";
 import { passedText } from "./secret-settings.ts";
 
 /** Whether a fact applies. False if it depends on an invalid value. `own` is the setting that the fact describes. */
@@ -73,8 +73,10 @@ function optionMeets(member: Member, option: string, condition: Condition): bool
   if ((like ?? unlike ?? lacking ?? below ?? powerOfTwo) !== undefined) {
     return setting !== undefined && settingMeets(setting, condition);
   }
-  // A variable sets the option to a value that is not checked here.
-  if (setting === undefined && isSet(member, facts)) return (is ?? not === undefined) ? true : undefined;
+  if (setting === undefined && isSet(member, facts) !== false) {
+    if (is === undefined) return not === undefined ? isSet(member, facts) : undefined;
+    return mentions(outsideValue(member, facts), listOf(is)) ? true : undefined;
+  }
   if (is !== undefined) {
     const found = listOf(is).map((value) => hasValue(member, option, value));
     return found.includes(true) || (found.includes(undefined) ? undefined : false);
@@ -82,4 +84,11 @@ function optionMeets(member: Member, option: string, condition: Condition): bool
   if (not === undefined) return isSet(member, facts);
   const has = hasValue(member, option, not);
   return has === undefined ? undefined : !has;
+}
+
+/** Whether the value of a property or a variable is evidently one of these. Daemons also accept other spellings. */
+function mentions(value: Text | undefined, wanted: readonly string[]): boolean {
+  if (typeof value !== "string") return false;
+  const words = value === "1" ? ["1", "true"] : value.toLowerCase().split(/["',]/);
+  return wanted.some((each) => words.includes(each.toLowerCase()));
 }

@@ -1,11 +1,14 @@
 // Tests a member's option values, whether they come from the cluster file, a variable or a default.
+import { memoize } from "../../support/memoize.ts";
+import { joinTexts, mapText, type Text } from "../../support/secret.ts";
 import { listOf, type Condition } from "../catalog/condition.ts";
 import { familyOf, type OptionFacts } from "../catalog/option.ts";
 import { entryForVersion } from "../catalog/version.ts";
 import { settingOf, type Member, type Setting } from "./cluster.ts";
+import { mayHide, publicStart, wordsIn } from "./java/jvm-words.ts";
 import { layoutOf } from "./layout-of.ts";
 import { isPassed } from "./secret-settings.ts";
-import { serviceUser } from "./service-settings.ts";
+import { jvmArguments, serviceUser } from "./service-settings.ts";
 
 /** The setting's value if it is one of `wanted`; for a list, the matching item. */
 export function wordOf(wanted: Condition["is"], { option, value, text }: Setting): string | undefined {
@@ -37,40 +40,80 @@ export function isInvalid({ invalidOptions }: Member, { name }: OptionFacts): bo
   return invalidOptions.has(name) || [...invalidOptions].some((key) => familyOf(key) === name);
 }
 
-/** Whether the option is set in the cluster file, as a Java property, or by an environment variable. */
-export function isSet(member: Member, facts: OptionFacts): boolean {
+/**
+ * Whether the option is set in the cluster file, as a Java property, or by an environment variable. Undefined if a secret
+ * among the JVM options could set it.
+ */
+export function isSet(member: Member, facts: OptionFacts): boolean | undefined {
   if (isInvalid(member, facts)) return true;
   const setting = facts.name.endsWith(".N")
     ? [...member.settings.values()].find(({ option }) => option.facts === facts)
     : settingOf(member, facts.name);
   if (setting !== undefined) return isPassed(setting);
-  if (hasProperty(member, facts)) return true;
-  const variables = [facts.environment, entryForVersion(facts.default ?? [], member.version)?.variable];
-  return member.environment.some(({ name }) => variables.includes(name));
+  if (outsideValue(member, facts) !== undefined) return true;
+  const start = propertyStart(member, facts);
+  if (start === undefined || member.role.target.notProperties.includes(facts.name)) return false;
+  return jvmWords(member).some((word) => mayHide(word, start)) ? undefined : false;
 }
 
 /** Like `isSet`, by name. A name that isn't an option is treated as a variable, which must be enabled. */
-export function isNameSet(member: Member, name: string): boolean {
+export function isNameSet(member: Member, name: string): boolean | undefined {
   const facts = member.role.target.options.get(name);
   if (facts !== undefined) return isSet(member, facts);
   return member.environment.some((each) => each.name === name && !["false", "0"].includes(String(each.text)));
 }
 
-/** Whether `-Dzookeeper.ssl.keyStore.location=…` in `jvm { options }`, or in a variable that Java gets, sets the option. */
-function hasProperty(member: Member, { name, systemProperty }: OptionFacts): boolean {
-  const { propertyPrefix } = member.role.target;
-  const property = systemProperty ?? (propertyPrefix === undefined ? undefined : propertyPrefix + name);
-  const options = member.jvm.get("options");
-  if (property === undefined || (options === undefined && member.environment.length === 0)) return false;
-  const readByJava = jvmVariables(member);
-  const variables = member.environment.filter((each) => readByJava.includes(each.name));
-  const texts = [options?.secret ?? options?.text ?? "", ...variables.map(({ text }) => text)];
-  // Options that contain a secret can't be read here, so they may set it.
-  return texts.some((text) => typeof text !== "string" || text.includes(`-D${property}=`.replace(/\.N=$/, ".")));
+/** The value that an option gets from a Java property or an environment variable. It isn't validated. */
+export function outsideValue(member: Member, facts: OptionFacts): Text | undefined {
+  const start = propertyStart(member, facts);
+  const word = start === undefined ? undefined : jvmWords(member).findLast((each) => publicStart(each).includes(start));
+  if (word !== undefined) return mapText(word, (text) => text.slice(text.indexOf("=") + 1));
+  const variables = [facts.environment, entryForVersion(facts.default ?? [], member.version)?.variable];
+  return member.environment.find(({ name }) => variables.includes(name))?.text;
 }
+
+/** How the JVM option that sets an option starts, such as `-Dzookeeper.ssl.keyStore.location=`. */
+function propertyStart({ role }: Member, { name, systemProperty }: OptionFacts): string | undefined {
+  const { propertyPrefix } = role.target;
+  const property = systemProperty ?? (propertyPrefix === undefined ? undefined : propertyPrefix + name);
+  return property === undefined ? undefined : `-D${property}=`.replace(/\.N=$/, ".");
+}
+
+/** The JVM options of the cluster file: those in variables that Java gets, and those in `jvm { options }`. */
+export const jvmWords = memoize((member: Member): readonly Text[] => {
+  const names = member.environment.length === 0 ? [] : jvmVariables(member);
+  const variables = member.environment.filter(({ name }) => names.includes(name));
+  return [...variables.flatMap(({ text }) => wordsIn(text)), ...jvmArguments(member)];
+});
+
+/** Whether a secret among the JVM options could determine the value of a system property. */
+export function mayHideProperty(member: Member, property: string): boolean {
+  return jvmWords(member).some((word) => mayHide(word, `-D${property}=`));
+}
+
+/**
+ * The member without the secrets that could be any JVM option. Generated files and ports can't be left undecided, so they
+ * assume that such a secret sets none of the daemon's options.
+ */
+export function withoutUnknownOptions(member: Member): Member {
+  const isNamed = (word: Text): boolean => typeof word === "string" || publicStart(word).includes("=");
+  if (jvmWords(member).every(isNamed)) return member;
+  const names = jvmVariables(member);
+  const environment = member.environment.map((each) =>
+    names.includes(each.name) ? { ...each, text: joinTexts(wordsIn(each.text).filter(isNamed), " ") } : each,
+  );
+  const jvm = new Map(member.jvm);
+  const options = jvm.get("options");
+  if (options?.value.kind === "list")
+    jvm.set("options", { ...options, value: { kind: "list", items: options.value.items.filter(isNamed) } });
+  return { ...member, environment, jvm };
+}
+
+/** The variables from which Java itself takes options. */
+export const javaVariables: readonly string[] = ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"];
 
 /** The variables from which Java or the start script takes JVM options. */
 export function jvmVariables(member: Member): readonly string[] {
   const ofScript = (layoutOf(member)?.scriptJvmOptions ?? []).flatMap(({ variable }) => variable ?? []);
-  return ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", ...ofScript];
+  return [...javaVariables, ...ofScript];
 }

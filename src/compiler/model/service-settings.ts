@@ -4,6 +4,7 @@ import { parseDuration } from "../catalog/types/amount.ts";
 import type { Text } from "../../support/secret.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
+import { wordsIn } from "./java/jvm-words.ts";
 import { memoize, memoizeText } from "../../support/memoize.ts";
 
 export interface ServiceLimits {
@@ -62,6 +63,7 @@ const bufferPrefix = "-Djute.maxbuffer=";
 /** Cached, because each client reads them. */
 const bufferOptions = memoize((member: Member): readonly string[] =>
   [...member.environment.map(({ text }) => text), ...jvmArguments(member)]
-    .flatMap((text) => (typeof text === "string" ? text.split(/\s+/) : []))
+    .flatMap(wordsIn)
+    .filter((word) => typeof word === "string")
     .filter((word) => word.startsWith(bufferPrefix)),
 );

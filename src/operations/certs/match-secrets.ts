@@ -96,9 +96,15 @@ async function unquoted(
   reproduces: (values: SecretValues) => Promise<boolean>,
 ): Promise<SecretValues | undefined> {
   if ([...values.values()].every((value) => /^[\w+/=.-]+$/.test(value))) return values;
-  for (const decode of decoders) {
-    const candidate = new Map([...values].map(([name, value]) => [name, decode(value)]));
-    if (await reproduces(candidate)) return candidate;
+  const tried = new Set<string>();
+  // A secret in a shell's script is quoted twice: for that shell, and for its file.
+  for (const inner of decoders) {
+    for (const outer of decoders) {
+      const candidate = new Map([...values].map(([name, value]) => [name, inner(outer(value))]));
+      const key = JSON.stringify([...candidate]);
+      if (!tried.has(key) && (await reproduces(candidate))) return candidate;
+      tried.add(key);
+    }
   }
   return undefined;
 }

@@ -36,15 +36,11 @@ export function defaultOptions(member: Member): readonly NamedValue[] {
   const { options, propertyPrefix } = member.role.target;
   const words = jvmWords(member);
   const properties = new Set(words.map((word) => parseAssignment(word)?.name));
-  const hasHiddenOptions = words.some((word) => word.startsWith("(secret"));
-  // `isSet` would assume that a secret in any JVM option sets every property.
-  const withoutJvm: Member = { ...member, jvm: new Map() };
   return [...options.values()].flatMap((facts) => {
     const option = optionOf(member, facts.name);
     if (option === undefined || member.settings.has(option.name)) return [];
     const property = facts.systemProperty ?? (propertyPrefix && propertyPrefix + facts.name);
-    const mayBeProperty = property !== undefined && (hasHiddenOptions || properties.has(`-D${property}`));
-    return mayBeProperty || isSet(withoutJvm, facts) ? [] : defaultJson(option);
+    return properties.has(`-D${property}`) || isSet(member, facts) !== false ? [] : defaultJson(option);
   });
 }
 

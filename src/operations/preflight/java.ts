@@ -5,6 +5,7 @@ import type { Member } from "../../compiler/model/cluster.ts";
 import { formatJavaRange, supportedJava } from "../../compiler/model/java/java-runtime.ts";
 import { launchOf, launchSetting, type LaunchName } from "../../compiler/model/launch.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
+import { wordsIn } from "../../compiler/model/java/jvm-words.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -55,7 +56,7 @@ function addsClasses({ member }: ServiceContext): boolean {
 
 /** Java and its start scripts read options from several variables. */
 function wordsInEnvironment({ environment }: Member): readonly string[] {
-  return environment.flatMap(({ text }) => (typeof text === "string" ? text.split(/\s+/) : []));
+  return environment.flatMap(({ text }) => wordsIn(text)).filter((word) => typeof word === "string");
 }
 
 /** The class path, JAR and working directory that the cluster file declares. */

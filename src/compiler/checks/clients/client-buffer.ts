@@ -1,5 +1,6 @@
 // client-buffer: a client whose `jute.maxbuffer` differs from its ensemble's.
 import { effectiveValue, numericValue } from "../../model/member-settings.ts";
+import { mayHideProperty } from "../../model/option-values.ts";
 import { bufferProperty } from "../../model/service-settings.ts";
 import { declareCheck, type Finding } from "../check.ts";
 import { inEachSession, relatedSetting, type Session } from "./client-sessions.ts";
@@ -29,6 +30,7 @@ function* differentBuffer({ client, zk: { maxBuffer }, ensemble, product }: Sess
   }
   // ZooKeeper's default is one byte less than 1MB.
   const limit = ensemble.members
+    .filter((member) => !mayHideProperty(member, "jute.maxbuffer"))
     .flatMap((member) => bufferProperty(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer")) ?? [])
     .find((bytes) => Math.abs(bytes - value) > 1);
   if (limit === undefined) return;

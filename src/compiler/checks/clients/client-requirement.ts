@@ -64,7 +64,7 @@ export function shortfall(member: Member, { option: key, value, items }: ClientS
   const [option, actual] = [optionOf(member, key), actualValue(member, key)];
   if (option === undefined || actual === undefined) return undefined;
   // A Java property or a variable overrides the default.
-  if (settingOf(member, key) === undefined && isSet(member, option.facts)) return undefined;
+  if (settingOf(member, key) === undefined && isSet(member, option.facts) !== false) return undefined;
   const text = String(value);
   const wanted = readText(text, option);
   if (option.type === "list") {

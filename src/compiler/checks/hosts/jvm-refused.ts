@@ -16,6 +16,7 @@ import {
 } from "../../model/java/jvm-command-line.ts";
 import type { Member, Setting } from "../../model/cluster.ts";
 import { isInJavaRange, javaRuntimeOf, supportedJava } from "../../model/java/java-runtime.ts";
+import { hasKnownEffect } from "../../model/java/jvm-words.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { jvmArguments } from "../../model/service-settings.ts";
@@ -64,7 +65,7 @@ function* conflicts(member: Member): Generator<Finding> {
   const options = jvmCommandLine(member);
   const effective = effectiveAssignments(options);
   // A secret or a file can contain an option that resolves the conflict.
-  const isCertain = options.every(({ word }) => typeof word === "string" && !/^@|^-XX:VMOptionsFile=/.test(word));
+  const isCertain = options.every(({ word }) => hasKnownEffect(word) && !/^@|^-XX:VMOptionsFile=/.test(String(word)));
   // Java ignores a collector that it doesn't have, if this flag is set.
   const isLenient = effective.get("IgnoreUnrecognizedVMOptions")?.value === "+";
   const found = [

@@ -43,7 +43,7 @@ function acceptsAnyone(member: Member): boolean {
   if (member.role.kind === "framework")
     return (
       nameOf("http_credentials") !== undefined &&
-      !["http_credentials", "plugin_conf"].some((key) => isNameSet(member, key))
+      !["http_credentials", "plugin_conf"].some((key) => isNameSet(member, key) !== false)
     );
   const switches = ["authenticate", "authenticate_frameworks", "authenticate_http_frameworks"].flatMap(
     (key) => nameOf(key) ?? [],

@@ -3,6 +3,7 @@ import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import { addItem } from "../../syntax/edits.ts";
 import { spanText } from "../../text/source.ts";
 import { membersOf, type Member } from "../../model/cluster.ts";
+import { mayHideProperty } from "../../model/option-values.ts";
 import { effectiveAssignments, jvmCommandLine } from "../../model/java/jvm-command-line.ts";
 import { portsOf, rmiPortProperty } from "../../model/network/ports.ts";
 import { roleTitle } from "../../model/role-title.ts";
@@ -44,7 +45,7 @@ function findingsFor(member: Member): readonly Finding[] {
     help,
     fix,
   });
-  if (registry !== undefined && !options.has(`-D${rmiPortProperty}`))
+  if (registry !== undefined && !options.has(`-D${rmiPortProperty}`) && !mayHideProperty(member, rmiPortProperty))
     return [finding(`add "-D${rmiPortProperty}=${registry.port}" to \`jvm { options }\``)];
   if (localOnly?.value !== "false") return [];
   const isScript = localOnly.span === undefined || localOnly.source === "`JMXLOCALONLY`";

@@ -6,6 +6,7 @@ import { settingSpan } from "../../model/spans.ts";
 import { sectionsOf } from "../../link/values/language-settings.ts";
 import { settingOf, type Cluster } from "../../model/cluster.ts";
 import { numericValue } from "../../model/member-settings.ts";
+import { mayHideProperty } from "../../model/option-values.ts";
 import { bufferProperty } from "../../model/service-settings.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
 
@@ -58,7 +59,9 @@ function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
     for (const role of onJava) {
       if (
         !usesEnsemble(role, ensemble, cluster) ||
-        role.members.every((member) => (bufferProperty(member) ?? largestDefault) >= bytes)
+        role.members.every(
+          (member) => mayHideProperty(member, property) || (bufferProperty(member) ?? largestDefault) >= bytes,
+        )
       )
         continue;
       yield {

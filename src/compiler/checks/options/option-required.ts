@@ -44,7 +44,7 @@ function* missingOptions(role: Role): Generator<Finding> {
   const required = optionsWith(role.target, "required");
   for (const member of role.members) {
     for (const unset of member.unsetOptions.values()) {
-      if (!isRequired(unset.option, member) || isSet(member, unset.option.facts)) continue;
+      if (!isRequired(unset.option, member) || isSet(member, unset.option.facts) !== false) continue;
       const { omittedIf } = unset.option.facts;
       const canDisable = omittedIf !== undefined && !unset.option.required;
       yield {
@@ -57,7 +57,7 @@ function* missingOptions(role: Role): Generator<Finding> {
     }
     for (const facts of required) {
       if (member.unsetOptions.has(facts.name)) continue;
-      if (optionIn(facts, member.version)?.required !== true || isSet(member, facts)) continue;
+      if (optionIn(facts, member.version)?.required !== true || isSet(member, facts) !== false) continue;
       yield {
         span: role.span,
         message: `missing required option \`${facts.name}\` for ${roleTitle(role)}: ${daemonTitle(member)} does not start without it`,
@@ -77,7 +77,9 @@ function* missingDependencies(role: Role): Generator<Finding> {
     const facts = role.target.options.get(option);
     if (facts === undefined || !inVersionRange(facts, member.version)) continue;
     const isSatisfied =
-      value === undefined ? isSet(member, facts) : listOf(has).some((each) => hasValue(member, option, each) !== false);
+      value === undefined
+        ? isSet(member, facts) !== false
+        : listOf(has).some((each) => hasValue(member, option, each) !== false);
     if (isSatisfied) continue;
     const isShown = is !== undefined && !listOf(is).includes("true");
     const wanted = value === undefined ? `\`${option}\`` : `\`${value}\` in \`${option}\``;

@@ -144,7 +144,7 @@ function messageForFiles(problems: readonly LocatedProblem[], message: string): 
 
 /** The password of a member's key: empty if there is none, undefined if it is unknown. */
 export function keyPassword(member: Member, { passwords = [] }: CertificateFacts): Text | undefined {
-  const name = passwords.findLast((each) => isNameSet(member, each));
+  const name = passwords.findLast((each) => isNameSet(member, each) !== false);
   const setting = name === undefined ? undefined : member.settings.get(name);
   if (setting === undefined) return name === undefined ? "" : undefined;
   if (!isKnown(passedText(setting))) return undefined;

@@ -5,6 +5,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import type { Member, Setting } from "../../model/cluster.ts";
 import { propertiesIn, sectionsOf, syntaxErrorIn } from "../../model/java/jaas.ts";
 import { unquoted } from "../../model/java/jaas-syntax.ts";
+import { mayHideProperty } from "../../model/option-values.ts";
 import { effectiveAssignments, jvmCommandLine } from "../../model/java/jvm-command-line.ts";
 import { effectiveText } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
@@ -53,10 +54,10 @@ const standardProperty = /^(?:file|java|jdk|line|native|os|path|stderr|stdout|su
 
 /** A warning, because a start script can set properties that mesosc has no data about. */
 function unsetProperty(setting: Setting, member: Member): readonly Problem[] {
-  const options = jvmCommandLine(member);
-  if (options.some(({ word }) => typeof word !== "string")) return [];
-  const assigned = effectiveAssignments(options);
-  if (propertiesIn(setting).every((name) => standardProperty.test(name) || assigned.has(`-D${name}`))) return [];
+  const assigned = effectiveAssignments(jvmCommandLine(member));
+  const mayBeSet = (name: string): boolean =>
+    standardProperty.test(name) || assigned.has(`-D${name}`) || mayHideProperty(member, name);
+  if (propertiesIn(setting).every(mayBeSet)) return [];
   return [
     {
       severity: "warning",

@@ -4,6 +4,8 @@ import type { EnsembleServer, Member } from "../../model/cluster.ts";
 import { optionsMissingFrom } from "../../model/java/java-environment.ts";
 import { optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
+import { mayHide } from "../../model/java/jvm-words.ts";
+import { jvmWords } from "../../model/option-values.ts";
 import { jvmArguments } from "../../model/service-settings.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { addSetting } from "../fixes.ts";
@@ -68,5 +70,5 @@ function* addressProblems({ otherAddresses }: EnsembleServer, members: readonly 
 
 function passesToJava(member: Member, option: string): boolean {
   const texts = [...jvmArguments(member), ...member.environment.map(({ text }) => text)];
-  return optionsMissingFrom(texts, [option]).length === 0;
+  return optionsMissingFrom(texts, [option]).length === 0 || jvmWords(member).some((word) => mayHide(word, option));
 }

@@ -120,8 +120,7 @@ function* conflicts(member: Member, { peerUsers, kerberos, clientKerberos, peerK
   const section = peerUsers ?? kerberos;
   if (section === undefined) return;
   const { area, keySpan: span } = section;
-  const hasSecretOptions = member.jvm.get("options")?.secret !== undefined;
-  if (member.settings.has(jaasOption) || (!hasSecretOptions && isNameSet(member, jaasOption))) {
+  if (member.settings.has(jaasOption) || isNameSet(member, jaasOption) === true) {
     const message = `\`${area}\` generates a JAAS file, but \`${jaasOption}\` specifies another one`;
     yield { span, message, help: "remove one of them: Java reads only one file" };
   }

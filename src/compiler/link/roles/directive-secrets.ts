@@ -3,6 +3,8 @@ import { isKnown, matches, Secret } from "../../../support/secret.ts";
 import type { Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
+import { quoteFor } from "../../model/commands/nested-code.ts";
+import { unitRoutes } from "../../model/commands/unit-command.ts";
 import { secretVariablePrefix } from "../../model/unit-directives.ts";
 
 /** Adds the secrets to `variables`. Returns undefined if an error was reported. */
@@ -37,6 +39,10 @@ export function withoutSecrets(
     else if (/[$%\\]$/.test(text.replaceAll(/\$\$|%%|\\./g, "")))
       return reject("`$$`, `%%` or `\\\\` before the secret");
     else text += `\${${variable}}`;
+  }
+  for (const [variable, route] of unitRoutes(text)) {
+    const secret = variables.get(variable);
+    if (secret !== undefined) variables.set(variable, quoteFor(route, secret));
   }
   return { kind: "string", text, span: datum.span };
 }

@@ -7,7 +7,7 @@ import { certificateFiles } from "../../model/tls/certificates.ts";
 import type { Feature, Member, Origin } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
 import { javaRuntimeOf } from "../../model/java/java-runtime.ts";
-import { isNameSet } from "../../model/option-values.ts";
+import { isNameSet, withoutUnknownOptions } from "../../model/option-values.ts";
 import type { FeatureOption, FeatureValue } from "../../targets/facts/feature-facts.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
 import { featureNames, isOwnOption, languageOption } from "../values/language-settings.ts";
@@ -59,12 +59,7 @@ export function isExplicit(member: Member, key: string): boolean {
   const setting = member.settings.get(key);
   if (setting !== undefined) return setting.keySpan !== undefined;
   if (member.unsetOptions.has(key) || member.invalidOptions.has(key)) return true;
-  return isNameSet(withoutSecretOptions(member), key);
-}
-
-/** JVM options that contain a secret count as setting every property, which would disable the whole feature. */
-function withoutSecretOptions(member: Member): Member {
-  return member.jvm.get("options")?.secret === undefined ? member : { ...member, jvm: new Map() };
+  return isNameSet(member, key) === true;
 }
 
 export function featureOrigin({ name, span }: Feature, { why }: FeatureValue): Origin {
@@ -81,7 +76,7 @@ function isFor(entry: FeatureOption, member: Member): boolean {
   const { packaging, oldestJava = 0 } = entry;
   const java = javaRuntimeOf(member)?.version ?? Infinity;
   return (
-    applies(entry, withoutSecretOptions(member)) &&
+    applies(entry, withoutUnknownOptions(member)) &&
     packaging?.includes(member.packaging) !== false &&
     java >= oldestJava
   );

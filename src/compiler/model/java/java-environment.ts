@@ -2,6 +2,7 @@
 import { isKnown, joinTexts, matches, type Text } from "../../../support/secret.ts";
 import type { EnvironmentVariable, Member } from "../cluster.ts";
 import { ignoresJavaHome, inferredJavaRuntime, javaRuntimeOf, supportedJava } from "./java-runtime.ts";
+import { wordsIn } from "./jvm-words.ts";
 import { daemonTitle } from "../role-title.ts";
 import { jvmArguments } from "../service-settings.ts";
 import { hasUnit, isSecretVariable } from "../unit-directives.ts";
@@ -71,7 +72,8 @@ export function requiredJvmOptions(member: Member): readonly string[] {
 
 /** Java accepts both `--add-opens=VALUE` and `--add-opens VALUE`. */
 export function optionsMissingFrom(passed: readonly Text[], options: readonly string[]): readonly string[] {
-  const line = joinTexts(passed.filter(isKnown), " ");
+  // A secret that is a whole option can only be read if it is available.
+  const line = joinTexts(passed.flatMap(wordsIn).filter(isKnown), " ");
   return options.filter((option) => {
     const pattern = option.replaceAll(/[^\w=]/g, "\\$&").replace("=", "(?:=|\\s+)");
     return !matches(line, new RegExp(`(?:^|\\s)${pattern}(?:\\s|$)`));

@@ -1,18 +1,19 @@
 // The options that a service's JVM receives from all sources, in the order in which later ones override earlier ones.
-import type { Text } from "../../../support/secret.ts";
+import { joinTexts, type Text } from "../../../support/secret.ts";
 import type { ScriptJvmOptions } from "../../targets/facts/layout-facts.ts";
 import type { Span } from "../../text/source.ts";
 import type { EnvironmentVariable, Member, Role } from "../cluster.ts";
 import { applies } from "../conditions.ts";
 import { parseAssignment } from "./java-options.ts";
 import { javaRuntimeOf } from "./java-runtime.ts";
+import { wordsIn } from "./jvm-words.ts";
 import { layoutOf } from "../layout-of.ts";
 import { isPassed } from "../secret-settings.ts";
 import { jvmArguments } from "../service-settings.ts";
 import { isWritten, settingSpan, wordSpan } from "../spans.ts";
 
 export interface JvmOption {
-  /** A secret stands for any number of unknown options. */
+  /** A word that starts with a secret stands for any number of unknown options. */
   readonly word: Text;
   /** For messages: `the start script`, or the name of a setting or variable in backticks. */
   readonly source: string;
@@ -82,17 +83,22 @@ function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Mem
     const [, name = variable, fallback = ""] = reference.exec(option) ?? [];
     const own = variableOf(member, name);
     const value = own?.text ?? layoutOf(member)?.service.environment?.[name ?? ""] ?? fallback;
-    const word = typeof value === "string" ? option.replace(reference, () => value) : value;
+    const word = withValue(option, value);
     if (own === undefined) return { word, source: "the start script", span: undefined, variable: name };
     return { word, source: `\`${own.name}\``, span: own.keySpan };
   });
 }
 
+function withValue(option: string, value: Text): Text {
+  const found = reference.exec(option);
+  if (found === null) return option;
+  return joinTexts([option.slice(0, found.index), value, option.slice(found.index + found[0].length)]);
+}
+
 function variableOptions(variable: EnvironmentVariable | undefined): readonly JvmOption[] {
   if (variable === undefined) return [];
   const { name, text, keySpan } = variable;
-  const words = typeof text === "string" ? (text.match(/\S+/g) ?? []) : [text];
-  return words.map((word) => ({ word, source: `\`${name}\``, span: keySpan }));
+  return wordsIn(text).map((word) => ({ word, source: `\`${name}\``, span: keySpan }));
 }
 
 /** Start scripts treat an empty variable as unset. */

@@ -5,6 +5,7 @@ import { effectiveText, blockSetting } from "../member-settings.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { PortFacts } from "../../targets/target.ts";
 import { partOf, spanText, type Span } from "../../text/source.ts";
+import { withoutUnknownOptions } from "../option-values.ts";
 import { effectiveAssignments, jvmCommandLine } from "../java/jvm-command-line.ts";
 import { isWildcard } from "./loopback.ts";
 import { isWritten } from "../spans.ts";
@@ -74,7 +75,7 @@ function portFor(facts: PortFacts, member: Member): Port | undefined {
   const { role } = member;
   const key = facts.setting;
   // An invalid value was reported; the intended port is unknown.
-  if (member.invalidOptions.has(key) || !applies(facts, member)) return undefined;
+  if (member.invalidOptions.has(key) || !applies(facts, withoutUnknownOptions(member))) return undefined;
   const outside = portFromEnvironment(member, key);
   const port = portOfServer(member, key) ?? Number(effectiveText(member, key) ?? outside?.text ?? facts.fallback);
   // 0 means any free port, or disables the service.

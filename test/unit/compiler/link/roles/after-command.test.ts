@@ -38,6 +38,18 @@ test.each([
   [String.raw`printf '<%s>' \'§ "\"§" "domain\§" '\§'`, String.raw`<'§><"§><domain\§><\§>`],
   ["# it's §\nprintf '<%s>' a#'§'", "<a#§>"],
   [`cat <<END && printf %s §\nit's "§\nEND\nprintf %s '§'`, `it's "§\n§§`],
+  [`sh -c "printf '<%s>' § x§ '§' \\"§\\""`, "<§><x§><§><§>"],
+  [`env A=b /bin/bash -o pipefail -ec 'printf "<%s>" "$(printf %s §)" §' name`, "<§><§>"],
+  [`sh -c 'printf "<%s>" "\`printf %s § "§"\`"'`, "<§§>"],
+  [`sh -c "bash -c 'printf %s §'"`, "§"],
+  [`sh -c 'printf %s "$1"' name §`, "§"],
+  [`eval printf %s § && trap "printf %s '§'" EXIT`, "§§"],
+  [`sh <<END\nprintf %s § '§'\nEND\nprintf %s §`, "§§§"],
+  [`cat <<END | bash -s\nprintf %s "§"\nEND`, "§"],
+  [`flock -w 9 /dev/null -c "printf %s §"`, "§"],
+  [`ssh() { shift 3; sh -c "$*"; }; ssh -p 22 host printf %s § "'§'"`, "§§"],
+  [`printf '<%s>' --service ssh host §`, "<--service><ssh><host><§>"],
+  [`printf %s § | sh -c cat`, "§"],
 ])("a secret stays text in %j", (command, output) => {
   for (const shell of ["sh", "bash"]) expect(outputOf(shell, command)).toBe(output.split("§").join(password));
 });
