@@ -188,7 +188,12 @@ run_daemon_command() {
 with_install_log() {
   (trap - PIPE && cd / && "$@") >install.log 2>&1 </dev/null 9>&- && return
   echo "The command $1 has failed with exit status $?:"
-  tail -n 8 install.log
+  # The compiler moves the secrets of a command into these variables (after-command.ts).
+  if [[ $1 == bash && ${daemon_command-} == *mesosc_secret_1=* ]]; then
+    echo "Its output could contain a secret, so it is only in $PWD/install.log."
+  else
+    tail -n 8 install.log
+  fi
   return 1
 }
 

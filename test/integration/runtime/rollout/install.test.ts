@@ -28,6 +28,14 @@ run daemon_services=a 'daemon_command=: hunter2; env >/environment'; grep -c hun
     expect(await printedBy(`${steps} || true`)).toBe("0\n0");
   });
 
+  test("doesn't print the output of a failed command that has a secret", async () => {
+    const steps = `${prepare}
+run daemon_services=a 'daemon_command=mesosc_secret_1=hunter2; echo "$mesosc_secret_1"; false'; cat /reply`;
+    const printed = await printedBy(steps);
+    expect(printed).toContain("only in /var/lib/mesosc/install.log");
+    expect(printed).not.toContain("hunter2");
+  });
+
   test("fails if yum has skipped a package", async () => {
     const steps = `${prepare}; rm -f /usr/bin/dnf
 printf '%s\\n' '#!/bin/sh' 'touch /installed' >/usr/local/bin/yum

@@ -13,6 +13,7 @@ function resultOf(settings: string, environment: Record<string, string>) {
   const source = `cluster c { os = debian12  firewall = nftables }
 let p = secret("env:P")
 node z[1..3] at 10.0.0.[1..3]
+client app at 10.1.0.0/24 { zk = main/app }
 ensemble main on z* { ${settings} }`;
   const { cluster, diagnostics } = analysisOf(source, { environment, withoutSecrets: !("P" in environment) });
   const member = cluster?.roles[0]?.members[0];
