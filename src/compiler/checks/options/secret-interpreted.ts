@@ -5,7 +5,6 @@ import { openQuoteIn, routesIn, type Limit, type Special } from "../../model/com
 import { outlineOf } from "../../model/commands/outline.ts";
 import { parseScript } from "../../model/commands/shell-script.ts";
 import { unitRoutes } from "../../model/commands/unit-command.ts";
-import { layoutOf } from "../../model/layout-of.ts";
 import { javaVariables, jvmVariables } from "../../model/option-values.ts";
 import { itemSpan, settingSpan } from "../../model/spans.ts";
 import { directivesOf, secretVariablesOf } from "../../model/unit-directives.ts";
@@ -20,14 +19,14 @@ export default declareRoleCheck({
 
 Similarly, Java and its start scripts split JVM options at whitespace, so the rest of a password becomes another option.
 
-This is an error if the secret contains such a character. If it doesn't, or if the secret is missing, the message is only informational.`,
+This is an error if the secret contains such a character. Otherwise, a command gets an informational message, also if the secret is missing.`,
   bad: `
 let password = secret("env:PASSWORD")
 ensemble main on m[1..3] {
   backup {
     to    = "/backup"
     after = "python3 -c \\"import vault; vault.login('\${password}')\\""
-            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ can't be quoted
+            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the secret has a special character
   }
 }`,
   good: [`vault.login('\${password}')\\""`, `import sys; vault.login(sys.argv[1])\\" \${password}"`],
@@ -37,7 +36,6 @@ ensemble main on m[1..3] {
       yield* inUnit(member);
       yield* inScript(member.backup?.written.get("after"), member);
       yield* inScript(member.software?.written.get("command"), member);
-      yield* inJvmOptions(member);
       yield* inJvmVariables(member);
     }
   },
@@ -71,22 +69,15 @@ function inCommand(secret: Text, { program, special }: Limit, { option }: Settin
   return {
     span,
     severity: isBroken ? "error" : "information",
-    message: `\`${program}\` ${isBroken ? "would" : "can"} read part of a secret in \`${option.name}\` as code`,
-    label: "can't be quoted",
+    message: `\`${program}\` parses a secret in \`${option.name}\` as part of its code`,
+    label: isBroken ? "the secret has a special character" : "can't be quoted",
     help: `pass the secret to \`${program}\` as a separate argument or in a variable, or use a secret without ${special.words}`,
   };
 }
 
 const whitespace: Special = { pattern: /\s/, words: "whitespace" };
 
-/** `jvm-refused` reports the options whose values are known. */
-function* inJvmOptions(member: Member): Generator<Finding> {
-  const options = member.jvm.get("options");
-  if (options?.value.kind !== "list" || layoutOf(member)?.launch !== undefined) return;
-  for (const [index, word] of options.value.items.entries())
-    if (!isKnown(word)) yield splitOption(word, "the start script", whitespace, itemSpan(options, member.role, index));
-}
-
+/** `jvm-refused` reports the same problem in `jvm { options }`. */
 function* inJvmVariables(member: Member): Generator<Finding> {
   for (const { name, text, keySpan } of member.environment) {
     if (typeof text === "string" || !jvmVariables(member).includes(name)) continue;
@@ -98,8 +89,13 @@ function* inJvmVariables(member: Member): Generator<Finding> {
       // A secret that starts a word is meant as a list of options.
       if (quote === undefined && !/\S$/.test(before)) continue;
       const special = isReadByJava ? specialForJava(quote) : whitespace;
-      if (!isKnown(secret) || matches(secret, special.pattern))
-        yield splitOption(secret, isReadByJava ? "Java" : "the start script", special, keySpan);
+      if (!isKnown(secret) || !matches(secret, special.pattern)) continue;
+      yield {
+        span: keySpan,
+        message: `${isReadByJava ? "Java" : "the start script"} would read part of a secret in \`${name}\` as another option`,
+        label: "can't be quoted",
+        help: `use a secret without ${special.words}`,
+      };
     }
   }
 }
@@ -108,14 +104,4 @@ function* inJvmVariables(member: Member): Generator<Finding> {
 function specialForJava(quote: string | undefined): Special {
   if (quote !== undefined) return { pattern: new RegExp(quote), words: quote };
   return { pattern: /[\s"']/, words: "whitespace or quotation marks" };
-}
-
-function splitOption(secret: Text, reader: string, { words }: Special, span: Span): Finding {
-  return {
-    span,
-    severity: isKnown(secret) ? "error" : "information",
-    message: `${reader} would misread a JVM option ${isKnown(secret) ? "because" : "if"} its secret contains ${words}`,
-    label: "can't be quoted",
-    help: `use a secret without ${words}`,
-  };
 }

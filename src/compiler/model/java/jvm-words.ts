@@ -1,5 +1,5 @@
-// The words in JVM options and in variables that contain secrets. A secret's value is never read, even if it is available, so
-// that ports, rules and diagnostics are the same with and without it.
+// The words in JVM options and in variables that contain secrets.
+// A secret's value is never read, so that ports, rules and diagnostics are the same with and without it.
 import { joinTexts, Secret, type Text } from "../../../support/secret.ts";
 
 /** Splits a value at the whitespace outside its secrets, as a start script does. */

@@ -92,7 +92,7 @@ test.for([
   expect([harmless, harmful, undefined].map((password) => severitiesFor(settings, password))).toEqual([
     [],
     ["error"],
-    ["information"],
+    [],
   ]);
 });
 
