@@ -82,10 +82,11 @@ function between([first = "", ...parts]: readonly string[], line: string): reado
   return values.includes("") ? undefined : values;
 }
 
-/** For plain files, shells, JAAS, JSON and properties, and units. */
+/** For plain files, shells with and without the outer quotes, JAAS, JSON and properties, and units. */
 const decoders: readonly ((text: string) => string)[] = [
   (text) => text,
   (text) => text.replace(/^'(.*)'$/, "$1").replaceAll(String.raw`'\''`, "'"),
+  (text) => text.replaceAll(String.raw`'\''`, "'"),
   withoutBackslashes,
   (text) => withoutBackslashes(text.replace(/^"(.*)"$/, "$1")).replaceAll(/([%$])\1/g, "$1"),
 ];

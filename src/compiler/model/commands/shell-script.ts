@@ -84,7 +84,7 @@ class Scanner {
 
   #readWord(end: string | undefined): string {
     let word = "";
-    while (/^[^\t\n ;&|<>()]/.test(this.#rest) && this.#rest[0] !== end) {
+    while (/^[^\t\n ;&|<>()]/.test(this.#rest) && !(end === "`" && this.#rest.startsWith(end))) {
       word += /^["']/.test(this.#rest) ? this.#readQuotes() : this.#readPart("word");
     }
     return word;

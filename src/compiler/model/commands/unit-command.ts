@@ -40,9 +40,9 @@ function parseUnitCommands(outline: string): readonly Command[] {
 function valueOf(text: string): string {
   return text
     .replaceAll(quoted, (escape, double?: string, single?: string) => double ?? single ?? escape)
-    .replaceAll(/\\(?:x([\da-f]{2})|([0-7]{3})|(.))/giu, (whole, hex?: string, octal?: string, letter: string = "") => {
+    .replaceAll(/\\(?:x([\da-f]{2})|([0-7]{3})|(.))/giu, (whole, hex?: string, octal?: string, letter?: string) => {
       if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
-      return octal === undefined ? (escapes[letter] ?? whole) : String.fromCharCode(Number.parseInt(octal, 8));
+      return octal === undefined ? (escapes[letter ?? ""] ?? whole) : String.fromCharCode(Number.parseInt(octal, 8));
     })
     .replaceAll(/([$%])\1|\$\{\w+\}|%\w/g, (_, doubled?: string) => doubled ?? expanded);
 }

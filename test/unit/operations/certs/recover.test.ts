@@ -34,8 +34,8 @@ async function run(project: Project, command: string, environment: Record<string
 }
 
 /** Leaves the archives and records of a rollout in hosts/. */
-async function deployed(): Promise<Project> {
-  const project = new Project(text);
+async function deployed(source = text): Promise<Project> {
+  const project = new Project(source);
   expect(await run(project, "certs")).toMatchObject({ exitCode: 0 });
   project.write("secrets/app", password);
   expect(await run(project, "compile --format ansible")).toMatchObject({ exitCode: 0 });
@@ -110,6 +110,13 @@ test.skipIf(lacks("git"))(
     expect(output).not.toMatch(/way-unsafe|may have to change|auth.login.config/);
   },
 );
+
+test.skipIf(lacks("git"))("--recover restores a password that is quoted for a second shell", async () => {
+  const project = await deployed(text.replace(/after = ".*"/, 'after = "ssh vault login ${token}"'));
+  project.sh(loseController);
+  await run(project, "certs --recover", {});
+  expect(project.read("secrets/env-TOKEN")).toBe(`${token}\n`);
+});
 
 test.skipIf(lacks("git"))("--recover takes nothing from the hosts of another cluster", async () => {
   const project = await deployed();
