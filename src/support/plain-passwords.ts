@@ -1,45 +1,85 @@
-// Recognizes passwords that aren't declared as secrets, so that output for sharing can omit them too.
+// Finds passwords that aren't declared as secrets. Every diagnostic and every output uses `findPasswords`.
+import { explicitStart, forms, harmless, mention, passwordName, relatedWord } from "./password-patterns.ts";
 
-const nameEnding = String.raw`(?:passw(?:or)?d|passphrase|[._-](?:pass|pwd)|secret|token|credentials?|superdigest|(?:api|access|secret)[._-]?key)`;
-const passwordName = new RegExp(`${nameEnding}$`, "i");
-
-/** Nothing, a flag, a path, a shell variable, or a value that is masked already. */
-const harmless = /^(?:|true|false|(?:file:\/\/)?(?:\/[\w.-]+){2,}|\$[({].*|\$[\d_a-z]+|\(secret[^)]*\))$/s;
-
-const value = String.raw`\(secret[^)]*\)(?![^\s"';])|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|[^\s"']+`;
-
-/** What precedes a password on a command line: `--password x`, `curl -u NAME:x`, or an HTTP header. */
-const argumentStart = String.raw`(?<=\s)--[\w-]{0,40}${nameEnding} (?!-)|(?<=\s)(?:-u|--user) ["']?[\w.@-]{1,64}:(?!\d+\b)|Authorization: (?:Bearer|Basic) `;
-
-/** `password=x`, `"password": "x"`, `user_NAME="x"` in a JAAS file, or an argument. */
-const assignment = new RegExp(
-  String.raw`(${nameEnding}(?:=| = |": ?(?="))|(?<![\w.-])user_[\w.@-]+ ?= ?(?=")|${argumentStart})(${value})`,
-  "gi",
-);
-
-const urlCredentials = /(?<=:\/\/)[^\s/:"',]*:[^\s/"]*(?=@)/g;
-
-/** Ignores a password that a shell fills in, as in `ftp://backup:$PASSWORD@vault`. */
-export function hasUrlPassword(text: string): boolean {
-  return text.match(urlCredentials)?.some((each) => !/^[^:]*:(?:$|\$[\w({])/.test(each)) === true;
+export interface Password {
+  /** The offsets in the text, without quotes. */
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+  /** Otherwise, it is a guess, which is masked, but never a reason to fail a check. */
+  readonly isCertain: boolean;
 }
 
-/** For shell commands, which have passwords in URLs, arguments and assignments. */
-export function hasPlainPassword(command: string): boolean {
-  const rest = command.replaceAll(urlCredentials, "").replaceAll(/(?<=[\s=:"])\$\w+/g, "$$x");
-  return hasUrlPassword(command) || maskPlainPasswords(rest) !== rest;
+/** The passwords in a text, in order. `name` is the key, the variable or the file of which the text is the value. */
+export function findPasswords(text: string, name = ""): readonly Password[] {
+  if (passwordName.test(name) && !harmless.test(text)) return [passwordAt(0, text, `${name}=`)];
+  const found: Password[] = [];
+  for (const form of forms) {
+    for (const { index, 1: before = "", 2: written = "" } of text.matchAll(form)) {
+      const quote = /^\\?["']/.exec(written)?.[0].length ?? 0;
+      const value = written.slice(quote, written.length - quote);
+      if (!harmless.test(value)) found.push(passwordAt(index + before.length + quote, value, before));
+    }
+  }
+  return withoutOverlaps(found, text);
 }
 
-/** Whether a value is a password, judging by its name. */
-export function isPassword(name: string, text: string): boolean {
-  return passwordName.test(name) && !harmless.test(text);
+function passwordAt(start: number, text: string, before: string): Password {
+  // A word can be a keyword or a well-known default such as `changeit`, and `vault:db/main2` refers to a password.
+  const isArbitrary = /\d/.test(text) && /[a-z]/i.test(text) && !/^[$%<@]|^\w+[:(]|\//.test(text);
+  const isCertain = before === "://" || (isArbitrary && explicitStart.test(before));
+  return { start, end: start + text.length, text, isCertain };
 }
 
-/** Replaces the credentials in URLs, and the values of assignments such as `-Djavax.net.ssl.keyStorePassword=…`. */
-export function maskPlainPasswords(text: string): string {
-  return text.replaceAll(urlCredentials, "(secret)").replaceAll(assignment, (whole, start: string, quoted: string) => {
-    const quote = /^["']/.exec(quoted)?.[0] ?? "";
-    const bare = quote === "" ? quoted : quoted.slice(1, -1);
-    return harmless.test(bare) ? whole : `${start}${quote}(secret)${quote}`;
-  });
+function withoutOverlaps(found: readonly Password[], text: string): readonly Password[] {
+  const merged: Password[] = [];
+  for (const next of found.toSorted((left, right) => left.start - right.start)) {
+    const last = merged.at(-1);
+    if (last === undefined || last.end <= next.start) {
+      merged.push(next);
+      continue;
+    }
+    const [start, end] = [last.start, Math.max(last.end, next.end)];
+    merged[merged.length - 1] = {
+      start,
+      end,
+      text: text.slice(start, end),
+      isCertain: last.isCertain || next.isCertain,
+    };
+  }
+  return merged;
+}
+
+export function hasPassword(text: string, name?: string): boolean {
+  return findPasswords(text, name).length > 0;
+}
+
+/** Replaces each password with `(secret)`, or with the result of `replace`. */
+export function maskPasswords(
+  text: string,
+  name?: string,
+  replace: (password: string) => string = () => "(secret)",
+): string {
+  let [masked, done] = ["", 0];
+  for (const password of findPasswords(text, name)) {
+    masked += text.slice(done, password.start) + replace(password.text);
+    done = password.end;
+  }
+  return masked + text.slice(done);
+}
+
+/** In a directory of options, the name of a file is the key of its only line. */
+export function maskPasswordsInFile(content: string, path: string, replace?: (password: string) => string): string {
+  const [, line, ending = ""] = /^(.*)(\n?)$/.exec(content) ?? [];
+  return line === undefined ? maskPasswords(content, "", replace) : maskPasswords(line, path, replace) + ending;
+}
+
+/** Whether text that mesosc can't parse, such as a configuration file in any syntax, could contain a password. */
+export function mentionsPassword(text: string): boolean {
+  return mention.test(text);
+}
+
+/** Whether anything below a key of a data file could be a password. */
+export function isRelatedToPasswords(key: string): boolean {
+  return relatedWord.test(key);
 }

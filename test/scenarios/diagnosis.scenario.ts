@@ -156,6 +156,28 @@ scenario("the leader freezes, its port is blocked, and a server gets a wrong myi
   await follow(run, await statusWith(run, /myid has the ID 2, not 1/), "mesosc apply");
 });
 
+scenario("passwords are deployed, and then appear in the log", { baseline }, async ({ checkout, hosts }) => {
+  const secured = baseline.replace(
+    "environment {",
+    'users { kafka = "Users-222" }  environment { DB_PASSWORD = "Plain-333" ',
+  );
+  checkout.write("prod.mesos", secured);
+  const applied = await checkout.run(`mesosc apply --yes --format json ${ssh}`);
+  assertSucceeded(applied);
+  const history = await shell(hosts.z1, "cat /var/lib/mesosc/history-*");
+
+  const dropIn =
+    "[Service]\nRestart=no\nExecStartPre=/bin/sh -c 'echo ERROR tried Users-222 and Plain-333; exit 1'\n";
+  await writeOnHost(hosts.z1, "/run/systemd/system/zookeeper.service.d/fail.conf", dropIn);
+  await shell(hosts.z1, "systemctl daemon-reload; systemctl restart zookeeper || true");
+  // The checkout no longer has the passwords.
+  checkout.write("prod.mesos", baseline);
+  const status = await checkout.run(`mesosc status --ssh --node z1 ${ssh}`);
+  for (const text of [status.output, applied.output, history]) assert.notMatch(text, /Users-222|Plain-333/, text);
+  assert.include(history, "DB_PASSWORD = (secret)");
+  assert.include(status.output, "ERROR tried (not shown) and (not shown)", status.output);
+});
+
 scenario("a start is interrupted by a stop, and another by its timeout", { baseline }, async ({ checkout, hosts }) => {
   const startSlowly = async (...settings: readonly string[]): Promise<void> => {
     const dropIn = ["[Service]", "ExecStartPre=/bin/sleep 1000", ...settings, ""].join("\n");

@@ -1,6 +1,7 @@
 // An untyped value from a cluster file, with variables, interpolations and `secret(…)` resolved.
 import type { Secret } from "../../support/secret.ts";
 import { partOf, spanText, type Span } from "../text/source.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export type Datum =
   /** A bare word, verbatim. */
@@ -36,9 +37,9 @@ export function plainText(datum: Datum): string | undefined {
 export function showDatum(datum: Datum): string {
   switch (datum.kind) {
     case "word":
-      return `\`${shorten(datum.text)}\``;
+      return `\`${shorten(maskPasswords(datum.text))}\``;
     case "string":
-      return `\`${shorten(JSON.stringify(datum.text))}\``;
+      return `\`${shorten(JSON.stringify(maskPasswords(datum.text)))}\``;
     case "secret":
       return "a secret";
     case "file":

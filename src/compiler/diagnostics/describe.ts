@@ -1,28 +1,36 @@
 // Turns a diagnostic into text. Nothing else calls a code's `message`, `label` and `help`.
+import type { Span } from "../text/source.ts";
 import type { Diagnostic } from "./code.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export type Description = ReturnType<typeof describe>;
 
 /** A diagnostic as text, for all output formats and the editor. */
-export function describe({ code, data }: Diagnostic) {
+export function describe({ code, data, span }: Diagnostic) {
   // `diagnose` has checked that the data has the right type for the code.
   const given = data as never;
   const label = code.label?.(given);
+  const help = code.help?.(given);
   return {
     code: code.code,
     severity: code.severity,
     /** One line without a final period. Long values are abbreviated. */
-    message: abbreviate(code.message(given)),
+    message: abbreviate(maskPasswords(code.message(given))),
     /** A few words next to the carets. */
-    label: label === undefined ? undefined : abbreviate(label),
+    label: label === undefined ? undefined : abbreviate(maskPasswords(label)),
     /** What to do. Can have several lines if it contains text to paste. */
-    help: code.help?.(given),
+    help: help === undefined ? undefined : withoutPasswords(help, span),
   };
 }
 
 /** The complete message, which `describe` would abbreviate. */
 export function messageOf({ code, data }: Diagnostic): string {
-  return code.message(data as never);
+  return maskPasswords(code.message(data as never));
+}
+
+/** Masks what the help quotes from the source, but not an example such as `zk://USER:PASSWORD@…`. */
+function withoutPasswords(help: string, { source }: Span): string {
+  return maskPasswords(help, "", (password) => (source.text.includes(password) ? "(secret)" : password));
 }
 
 /** The message, label and help on separate lines, for output that has no carets to show the label. */

@@ -5,6 +5,7 @@ import { lineAt, lineStart, position } from "../text/line-column.ts";
 import type { Source, Span, Range } from "../text/source.ts";
 import { drawLine, type DrawnLine } from "./drawn-line.ts";
 import { visible } from "./visible.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export interface Pointer extends Pick<Mark, "kind" | "label"> {
   readonly span: Span;
@@ -39,7 +40,7 @@ export function snippetRows(source: Source, pointers: readonly Pointer[], paints
   const shown = source.readBy === undefined ? source.text : withMarkedValues(source, pointers);
   let previous: number | undefined;
   return fillGaps(source, [...lines.values()]).flatMap(({ line, marks }): Row[] => {
-    const drawn = drawLine(shown, line, marks);
+    const drawn = drawLine(withoutPasswords(shown, line), line, marks);
     const isGap = previous !== undefined && line.number > previous + 1;
     previous = line.number;
     return [
@@ -48,6 +49,12 @@ export function snippetRows(source: Source, pointers: readonly Pointer[], paints
       ...(marks.length === 0 ? [] : markRows(drawn, marks, paints).map((text) => ({ number: undefined, text }))),
     ];
   });
+}
+
+/** A line can have a password that no diagnostic reports, such as in a file with syntax errors. All offsets stay the same. */
+function withoutPasswords(text: string, { start, end }: Range): string {
+  const masked = maskPasswords(text.slice(start, end), "", (password) => "*".repeat(password.length));
+  return text.slice(0, start) + masked + text.slice(end);
 }
 
 const maskedText = memoize(({ text }: Source) => maskValues(text));

@@ -24,7 +24,7 @@ function changesBetween(before: readonly Entry[], after: readonly Entry[]): read
     const node = keyOf({ ...entry, kind: "node", name: "" });
     if (key !== node && old.has(node) !== fresh.has(node)) return [];
     const details = from?.details === to?.details ? [] : [`-${from?.details ?? ""}`, `+${to?.details ?? ""}`];
-    const hunks = to === undefined ? [] : hunkLines(from?.content ?? "", to.content, 0);
+    const hunks = to === undefined ? [] : hunkLines(entry.name, from?.content ?? "", to.content, 0);
     // Without the space, a sign would be merged as a part of the value after it.
     const lines = [...details.filter((line) => line.length > 1), ...hunks].map((line) =>
       line.replace(/^[+-](?=.)/s, "$& "),

@@ -3,11 +3,11 @@
 // Only headings start in the first column, so content can't imitate them, and Git shows them in the header of a hunk.
 import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
-import { maskPlainPasswords } from "../../support/plain-passwords.ts";
 import { mask } from "../../support/secret.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
 import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } from "./snapshot-lines.ts";
+import { maskWithChecksums, type MaskFile } from "./snapshot-masks.ts";
 
 const title = "# mesosc snapshot of cluster ";
 
@@ -29,8 +29,12 @@ interface Block {
 }
 
 /** With `selected`, has only those nodes. */
-export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string>): string {
-  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected));
+export function printSnapshot(
+  trees: ClusterTrees,
+  selected?: ReadonlySet<string>,
+  maskFile = maskWithChecksums,
+): string {
+  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected, maskFile));
 }
 
 /** The order of the nodes in `all` doesn't matter, and so neither does the order of their declarations. */
@@ -66,9 +70,15 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-function collectEntries(trees: ClusterTrees, selected: ReadonlySet<string> | undefined): readonly Entry[] {
+function collectEntries(
+  trees: ClusterTrees,
+  selected: ReadonlySet<string> | undefined,
+  maskFile: MaskFile,
+): readonly Entry[] {
   // The cache also makes equal files share one string.
-  const shown = memoizeText((content) => maskPlainPasswords(withoutCertificates(content)));
+  const maskerFor = memoizeText((name) => memoizeText((content) => maskFile(withoutCertificates(content), name)));
+  const shown = ({ path, content }: TreeFile): string =>
+    maskerFor(path.slice(path.lastIndexOf("/") + 1))(mask(content));
   const entries: Entry[] = [];
   for (const tree of trees.nodes()) {
     if (selected?.has(tree.node) === false) continue;
@@ -77,7 +87,7 @@ function collectEntries(trees: ClusterTrees, selected: ReadonlySet<string> | und
   return entries;
 }
 
-function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (content: string) => string): Entry[] {
+function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (file: TreeFile) => string): Entry[] {
   const entry = (kind: Entry["kind"], name: string, details = "", content = ""): Entry => ({
     host,
     kind,
@@ -85,9 +95,10 @@ function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (conten
     details: escapeText(details),
     content,
   });
-  const fileEntry = ({ kind, path, mode, owner, group, content, isLibrary }: TreeFile): Entry => {
+  const fileEntry = (file: TreeFile): Entry => {
+    const { kind, path, mode, owner, group, isLibrary } = file;
     const details = kind === "link" ? "" : `${mode.toString(8).padStart(4, "0")} ${owner}:${group}`;
-    return isLibrary === true ? entry("library", path, details) : entry(kind, path, details, shown(mask(content)));
+    return isLibrary === true ? entry("library", path, details) : entry(kind, path, details, shown(file));
   };
   const services = Object.entries(releases).map(([name, version]) => entry("service", name, version));
   return [entry("node", "", host.address), entry("os", os), ...services, ...files.map(fileEntry)];

@@ -1,6 +1,8 @@
 // Unified diffs of single files, for git and patch. For a file with secrets, the diff states only that it differs.
 import { structuredPatch } from "diff";
 import { tryTo } from "../../support/try-to.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
+import { withoutChecksums } from "./snapshot-masks.ts";
 
 export interface Side {
   readonly kind: "file" | "link" | "other";
@@ -28,7 +30,7 @@ export function unifiedDifference(
   const [from, to] = [before && quoted(`a/${path}`), after && quoted(`b/${path}`)];
   const lines = [`diff --git ${quoted(`a/${path}`)} ${quoted(`b/${path}`)}`, ...modeLines(before, after)];
   if (before === undefined || after === undefined || before.text !== after.text || visibility !== "shown") {
-    lines.push(...contentLines(from ?? "/dev/null", to ?? "/dev/null", before, after, visibility));
+    lines.push(...contentLines(path, from ?? "/dev/null", to ?? "/dev/null", before, after, visibility));
   }
   return lines.join("\n") + "\n";
 }
@@ -36,7 +38,7 @@ export function unifiedDifference(
 /** A diff of two files with the same name, without git's first line. */
 export function textDifference(path: string, before: string, after: string): string {
   const name = (side: string): string => quoted(`${side}/${path}`);
-  return [`--- ${name("a")}`, `+++ ${name("b")}`, ...hunkLines(before, after)].join("\n") + "\n";
+  return [`--- ${name("a")}`, `+++ ${name("b")}`, ...hunkLines("", before, after)].join("\n") + "\n";
 }
 
 /** Decodes bytes; undefined if they are not UTF-8 text. */
@@ -56,6 +58,7 @@ function gitMode({ kind, mode }: Side): string {
 }
 
 function contentLines(
+  path: string,
   from: string,
   to: string,
   before: Side | undefined,
@@ -65,14 +68,28 @@ function contentLines(
   if (visibility === "secret") return [`Secret files ${from} and ${to} differ`];
   const isBinary = [before, after].some((side) => side !== undefined && side.text === undefined);
   if (isBinary) return [`Binary files ${from} and ${to} differ`];
-  const hunks = hunkLines(before?.text ?? "", after?.text ?? "");
+  const hunks = hunkLines(path, before?.text ?? "", after?.text ?? "");
   return hunks.length === 0 ? [] : [`--- ${from}`, `+++ ${to}`, ...hunks];
 }
 
 // With more changed lines, the shortest diff takes long to find and is no easier to read.
 const MOST_EDITS = 4000;
 
-export function hunkLines(before: string, after: string, context = 3): readonly string[] {
+/** Compares the real lines, and then masks their passwords. In a directory of options, the file's path is the key of its line. */
+export function hunkLines(path: string, before: string, after: string, context = 3): readonly string[] {
+  const name = [before, after].some((text) => /\n./.test(text)) ? "" : path;
+  const removed = new Set<string>();
+  return unmaskedHunks(before, after, context).map((line) => {
+    if (!/^[ +-]/.test(line)) return line;
+    const [sign, text] = [line.charAt(0), line.slice(1)];
+    const masked = withoutChecksums(maskPasswords(text, name));
+    if (sign === "-") removed.add(masked);
+    const isOnlyChange = sign === "+" && masked !== text && removed.has(masked);
+    return sign + (isOnlyChange ? masked.replaceAll("(secret)", "(secret, changed)") : masked);
+  });
+}
+
+function unmaskedHunks(before: string, after: string, context: number): readonly string[] {
   const options = { context, maxEditLength: MOST_EDITS };
   const patch = structuredPatch("", "", before, after, "", "", options);
   if (patch === undefined) return wholeHunk(before, after);

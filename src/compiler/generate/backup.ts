@@ -152,8 +152,10 @@ function afterCommand(service: string, { after }: BackupSettings): string | unde
 
 function afterFiles({ member, layout }: Installation, { after, written }: BackupSettings): readonly BundleFile[] {
   if (!(after instanceof Secret) || member.role.kind !== "ensemble") return [];
-  const text = mapText(after, withArchive);
-  const origin = written.get("after")?.origin;
+  const { origin, secret } = written.get("after") ?? {};
+  const command = mapText(after, withArchive);
+  // If only a guess has made the command private, a snapshot still shows its other words.
+  const text = secret === undefined ? Secret.maskedLike(command, after) : command;
   return [{ path: afterCommandPath(layout.service.name), write: (quoter) => `${quoter.quote({ text, origin })}\n` }];
 }
 

@@ -6,6 +6,7 @@ import type { CheckedCluster, Node, Origin } from "../model/cluster.ts";
 import { isWithin, spanText } from "../text/source.ts";
 import { draftsOf, servicesOn } from "./node-drafts.ts";
 import { Quoter, readMarks } from "./quoter.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export interface FileOrigins {
   readonly kind: "file" | "link";
@@ -36,6 +37,8 @@ export function originsOf(
   const marked = readMarks(draft.write(quoter));
   const last = marked.at(-1);
   const lines = last?.text === "" && marked.length > 1 ? marked.slice(0, -1) : marked;
+  // In a directory of options, the path of a file is the key of its only line.
+  const name = lines.length === 1 ? path : "";
   const onLines = new Set(lines.flatMap(({ indices }) => indices));
   const expand = (origin: Origin, place: string): readonly Origin[] =>
     entryOrigins(origin, place).flatMap((each) => [
@@ -48,7 +51,7 @@ export function originsOf(
     secret: quoter.hasSecret,
     lines: lines.map(({ text, indices }, index) => ({
       line: index + 1,
-      text: quoter.hasUnmarkedSecret ? "(secret)" : text,
+      text: quoter.hasUnmarkedSecret ? "(secret)" : maskPasswords(text, name),
       origins: indices
         .flatMap((origin) => quoter.origins[origin] ?? [])
         .flatMap((origin) => expand(origin, `${path} ${text}`)),

@@ -707,7 +707,12 @@ agents on a[1..2] {
     `use an \`on\` block for settings that differ; to run a second service, give it a name: \`${role} NAME on …\``,
 });
 
-export const secretInSource = declare<{ readonly key: string; readonly advice?: "interpolate" | "remove" | "wrap" }>({
+interface HardCodedSecret {
+  readonly key: string;
+  readonly advice?: "interpolate" | "remove" | "wrap" | undefined;
+}
+
+export const secretInSource = declare<HardCodedSecret>({
   code: "secret-in-source",
   severity: "warning",
   title: "hard-coded secret",
@@ -719,15 +724,32 @@ masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
   context: { environment: { P_SECRET: "s3cr3t" } },
   message: ({ key }) => `\`${key}\` contains a hard-coded secret`,
   label: () => "visible to anyone who can read this file",
-  help: ({ key, advice }) => {
-    if (advice === "remove") return `remove the password: \`${key}\` is public, and can't contain a secret`;
-    if (advice === "wrap")
-      return 'the value looks like a reference, but is itself the password; to read a variable, write `secret("env:NAME")`';
-    if (advice === "interpolate")
-      return 'declare `let password = secret("env:NAME")`, and write `${password}` in its place, inside quotes';
-    return 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`';
-  },
+  help: adviceOnSecret,
 });
+
+export const secretSuspected = declare<HardCodedSecret>({
+  code: "secret-suspected",
+  severity: "information",
+  title: "possibly hard-coded secret",
+  why: `The name or the flag before this value suggests a password or a token, but the value could also be harmless. mesosc masks it in plans, diffs and snapshots. If it is a secret, it still reaches your repository, the state file, and files that every user on the host can read. Replace it with \`secret(…)\`, and then change it.`,
+  bad: `
+masters on m[1..3] { environment { API_TOKEN = "c0ffee42" } }
+                                               ^^^^^^^^^^ masked in plans, diffs and snapshots`,
+  good: ['"c0ffee42"', 'secret("env:API_TOKEN")'],
+  context: { environment: { API_TOKEN: "c0ffee42" } },
+  message: ({ key }) => `\`${key}\` may contain a hard-coded secret`,
+  label: () => "masked in plans, diffs and snapshots",
+  help: (data) => `if it is a secret, ${adviceOnSecret(data)}`,
+});
+
+function adviceOnSecret({ key, advice }: HardCodedSecret): string {
+  if (advice === "remove") return `remove the password: \`${key}\` is public, and can't contain a secret`;
+  if (advice === "wrap")
+    return 'the value looks like a reference, but is itself the password; to read a variable, write `secret("env:NAME")`';
+  if (advice === "interpolate")
+    return 'declare `let password = secret("env:NAME")`, and write `${password}` in its place, inside quotes';
+  return 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`';
+}
 
 export const secretMissing = declareError({
   code: "secret-missing",

@@ -9,6 +9,7 @@ import { joinTexts, mapText, Secret, type Text } from "../../support/secret.ts";
 import type { AnsibleParts, ServiceScript } from "../../compiler/emit/ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
+import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
 import { bundleLine, serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import {
@@ -53,7 +54,7 @@ function scriptOf(own: InstalledService, context: NodeContext): ServiceScript {
   const recordWith = (digest: DigestOf): string =>
     service === undefined ? "" : serviceLine(cluster.name, node, service, digest);
   const facts = factsOf(own, running);
-  return assemble({ name: own.service.name, facts, recordWith, secrets: secretsBySetting(service) }, context);
+  return assemble({ name: own.service.name, facts, recordWith, settings: settingsIn(service) }, context);
 }
 
 function bundleScript(bundle: Bundle, files: FileDigests, context: NodeContext): ServiceScript {
@@ -69,7 +70,7 @@ function bundleScript(bundle: Bundle, files: FileDigests, context: NodeContext):
   };
   const recordWith = (digest: DigestOf): string =>
     bundleLine(context.cluster.name, context.record, bundleRecord(bundle, files), digest);
-  return assemble({ name, facts, recordWith, secrets: withSecrets(Object.entries(settings)) }, context);
+  return assemble({ name, facts, recordWith, settings: Object.entries(settings) }, context);
 }
 
 function shellCode(commands: readonly Command[]): string {
@@ -80,11 +81,11 @@ interface ScriptParts {
   readonly name: string;
   readonly facts: Readonly<Record<string, Text>> & { readonly rewritten: string; readonly winning: string };
   readonly recordWith: (digest: DigestOf) => string;
-  readonly secrets: Secrets;
+  readonly settings: Settings;
 }
 
 function assemble(
-  { name, facts: own, recordWith, secrets }: ScriptParts,
+  { name, facts: own, recordWith, settings }: ScriptParts,
   { record: node, digestOf }: NodeContext,
 ): ServiceScript {
   const record = recordWith(digestOf);
@@ -94,11 +95,8 @@ function assemble(
     ...own,
     record,
     digest,
-    secret_digests: secretDigests(secrets),
-    secrets: joinTexts(
-      secrets.flatMap(([, each]) => each),
-      "\n",
-    ),
+    secret_digests: secretDigests(withSecrets(settings)),
+    secrets: joinTexts(loggedSecrets(settings), "\n"),
   };
   const header = `#!/bin/bash\n# Rolls out ${name} on ${node.name}, for rollout.yml.`;
   const assignments = Object.entries(facts).map(([variable, value]) =>
@@ -111,18 +109,15 @@ function assemble(
   };
 }
 
+type Settings = readonly (readonly [name: string, value: RecordValue])[];
 type Secrets = readonly (readonly [setting: string, secrets: readonly Secret[]])[];
 
-export function secretsBySetting(service: ServiceRecord | undefined): Secrets {
+export function settingsIn(service: ServiceRecord | undefined): Settings {
   if (service === undefined) return [];
-  return withSecrets([
-    ...Object.entries(service.options),
-    ...Object.entries(service.environment),
-    ["jvm", service.jvm],
-  ]);
+  return [...Object.entries(service.options), ...Object.entries(service.environment), ["jvm", service.jvm]];
 }
 
-function withSecrets(settings: readonly (readonly [string, RecordValue])[]): Secrets {
+function withSecrets(settings: Settings): Secrets {
   return settings.map(([name, value]) => [name, secretsIn(value)] as const).filter(([, own]) => own.length > 0);
 }
 

@@ -10,7 +10,7 @@ import { numericValue, optionOf } from "../../compiler/model/member-settings.ts"
 import { isSet } from "../../compiler/model/option-values.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
 import { memoize } from "../../support/memoize.ts";
-import { isPassword, maskPlainPasswords } from "../../support/plain-passwords.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 import { mask, Secret, type Text } from "../../support/secret.ts";
 
 type NamedValue = readonly [name: string, value: unknown];
@@ -104,8 +104,7 @@ export function environmentJson(member: Member): Readonly<Record<string, string>
 
 /** `name` is the key of the value, if it has one. */
 export function publicText(text: Text, name = ""): string {
-  const shown = mask(text);
-  return isPassword(name, shown) ? "(secret)" : maskPlainPasswords(shown);
+  return maskPasswords(mask(text), name);
 }
 
 /** The value of a property can contain spaces and quotes. */

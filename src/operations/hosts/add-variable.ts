@@ -8,6 +8,7 @@ import { fillNames, meansJvmArguments } from "./layouts/layouts.ts";
 import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
 import { addUnknown, noteSecret, resolveLayoutPath, type DaemonDraft, type Variable } from "./daemon-draft.ts";
 import { unknownText } from "./syntax/shell-words.ts";
+import { hasPassword } from "../../support/plain-passwords.ts";
 
 export function addVariable(daemon: DaemonDraft, given: Variable): void {
   const variable = { ...given, name: daemonVariableName(daemon, given.name) };
@@ -71,11 +72,9 @@ function addToEnvironment(daemon: DaemonDraft, { name, value, file }: Variable):
   const content = hasOmittedKey(text) ? undefined : text;
   daemon.environment.set(name, content ?? value);
   noteSecret(daemon, key, file);
-  if (content !== undefined || secretWord.test(name)) daemon.secrets.add(key);
+  // Passwords appear in world-readable units, and a process's variables have no source file.
+  if (content !== undefined || hasPassword(value, name)) daemon.secrets.add(key);
 }
-
-/** Detects secrets by name. Passwords appear in world-readable units, and a process's variables have no source file. */
-export const secretWord = /PASS|SECRET|TOKEN|CREDENTIAL|(?:API|PRIVATE|ACCESS)[_ ]?KEY/i;
 
 /** Records a variable that the start script interprets. `isFirst` is false if another script passed it on. */
 function addIfRead(daemon: DaemonDraft, variable: Variable, { instead }: ReservedVariable, isFirst: boolean): void {

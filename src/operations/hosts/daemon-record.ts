@@ -6,7 +6,7 @@ import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts
 import { hidePasswords, parseOptionValue } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { Secret } from "../../support/secret.ts";
-import { secretWord } from "./add-variable.ts";
+import { hasPassword } from "../../support/plain-passwords.ts";
 import { resolveOption, type ResolvedOption } from "./given-option.ts";
 import type { GivenOption, DaemonArguments } from "./daemon-arguments.ts";
 import { readLimits } from "./init/service-limits.ts";
@@ -78,8 +78,8 @@ function resolveInLatest(
 
 /** `-Djavax.net.ssl.keyStorePassword=…`, but not the path of a password file or a flag. */
 export function isSecretJvmOption({ secrets }: DaemonArguments, word: string): boolean {
-  const property = /^-D([^=]+)=(?!\/|file:|true$|false$)./s.exec(word)?.[1];
-  return secrets.has("jvm") || (property !== undefined && secretWord.test(property));
+  const [, property, value = word] = /^-D([^=]+)=(.*)/s.exec(word) ?? [];
+  return secrets.has("jvm") || hasPassword(value, property);
 }
 
 /** Wraps a string as a secret if it comes from a file that only its owner can read. */

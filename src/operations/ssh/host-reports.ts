@@ -1,9 +1,10 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { healthOf } from "../../compiler/model/health.ts";
+import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
 import { hostScript } from "../../compiler/workspace/builtin-targets.ts";
-import { ifKnown, reveal } from "../../support/secret.ts";
-import { secretsBySetting } from "../deploy/service-script.ts";
+import { reveal } from "../../support/secret.ts";
+import { settingsIn } from "../deploy/service-script.ts";
 import { withoutComments } from "../deploy/without-comments.ts";
 import type { InputPart, SharedCode } from "./session-input.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -69,7 +70,8 @@ function reportRequest(
 ): readonly InputPart[] {
   const calls = services.map((status) => {
     const { desired, member } = status.service;
-    const known = secretsBySetting(desired).flatMap(([, own]) => own.map((each) => ifKnown(() => reveal(each)) ?? ""));
+    // The host's files have the passwords that this checkout lacks, or has replaced.
+    const known = loggedSecrets([desired, status.record].flatMap(settingsIn)).map(reveal);
     // No daemon logs its keys, and sudo may record this input.
     const secrets = known.filter((each) => !each.includes("PRIVATE KEY"));
     const variables = `secrets=${quoteShell(secrets.join("\n"))} log_noise=${quoteShell(healthOf(member)?.log_noise ?? "")}`;

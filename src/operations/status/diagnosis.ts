@@ -4,6 +4,7 @@ import { majority } from "../../compiler/model/voters.ts";
 import { firstKnownMessage, remedyIn } from "../logs/known-messages.ts";
 import type { HostReport } from "./host-report.ts";
 import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "./status.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 /** Older crashes of a healthy service aren't reported. */
 export const recentHours = 24;
@@ -15,7 +16,8 @@ type Facts = (keyword: string) => readonly string[];
 
 /** `peers` are the other services of its role. */
 export function diagnosisOf(status: ServiceStatus, peers: readonly ServiceStatus[], report: HostReport): Diagnosis {
-  const facts: Facts = (keyword) => report.after("report", status.service.desired.name, keyword);
+  const facts: Facts = (keyword) =>
+    report.after("report", status.service.desired.name, keyword).map((line) => maskPasswords(line));
   // A service that restarts can be between its start and its process.
   const events = facts("ended")
     .map((line) => eventOf(line, report))

@@ -17,7 +17,7 @@ import {
   parseOptionValue,
 } from "../../compiler/record/value.ts";
 import { isSameText, mapText, Secret } from "../../support/secret.ts";
-import { secretWord } from "../hosts/add-variable.ts";
+import { mentionsPassword } from "../../support/plain-passwords.ts";
 import type { ProbeResult, ReportedOptions } from "./probe-service.ts";
 import type { LiveService } from "./service.ts";
 import type { ServiceStatus } from "./status.ts";
@@ -163,7 +163,7 @@ function canonicalHosts(text = ""): string {
 
 /** For a value that the option's type doesn't parse into parts: JSON, or a value that the type rejects. */
 function mayBeSecret({ facts }: Option, text: string): boolean {
-  return facts.sensitive === true || secretWord.test(text) || /:[^\s@]*@/.test(text);
+  return facts.sensitive === true || mentionsPassword(text);
 }
 
 /** Daemons report only the path of a file, and a path can't be compared with file contents. */

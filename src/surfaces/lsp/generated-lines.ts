@@ -9,6 +9,7 @@ import type { Span } from "../../compiler/text/source.ts";
 import { hidden } from "./node-files.ts";
 import type { Session } from "./session.ts";
 import { parseVirtualUri } from "./virtual-documents.ts";
+import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export interface GeneratedLine {
   readonly text: string;
@@ -65,7 +66,7 @@ export function originCard({ origins, ofFile }: GeneratedLine): string {
 
 function originText(origin: Origin): string {
   const written = sourceSpansOf(origin).map((span) => {
-    const text = textOfLine(span.source, position(span.source, span.start).line).trim();
+    const text = maskPasswords(textOfLine(span.source, position(span.source, span.start).line).trim());
     return `\`${formatPosition(span)}\`\n\n\`\`\`mesos\n${text}\n\`\`\``;
   });
   return [...(origin.kind === "written" ? [] : [summarizeOrigin(origin)]), ...written].join("\n\n");

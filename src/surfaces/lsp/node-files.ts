@@ -11,6 +11,7 @@ import { spanText } from "../../compiler/text/source.ts";
 import type { NodeFile } from "./commands.ts";
 import type { Session } from "./session.ts";
 import { nodeFileUri, parseVirtualUri } from "./virtual-documents.ts";
+import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
 
 /** Shown instead of a file with a secret. */
 export const hidden = "This file contains a secret and is not shown.";
@@ -50,7 +51,7 @@ function shown({ path, kind, mode, owner, content }: TreeFile): GeneratedFile {
     kind,
     mode: `0${mode.toString(8)}`,
     owner,
-    content: content instanceof Secret ? `${hidden}\n` : content,
+    content: content instanceof Secret ? `${hidden}\n` : maskPasswordsInFile(content, path),
   };
 }
 

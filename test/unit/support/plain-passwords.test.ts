@@ -1,28 +1,23 @@
 // Passwords that aren't declared as secrets.
 import { expect, test } from "vitest";
-import { maskPlainPasswords } from "../../../src/support/plain-passwords.ts";
+import { findPasswords, maskPasswords } from "../../../src/support/plain-passwords.ts";
+import { certainPasswords, harmlessTexts, suspectedPasswords, unmarked } from "../../helpers/password-cases.ts";
 
-test.each([
-  ["FLAGS='-Da.keyStorePassword=x -Xmx1g'", "FLAGS='-Da.keyStorePassword=(secret) -Xmx1g'"],
-  ["export DB_PASSWORD='x y'", "export DB_PASSWORD='(secret)'"],
-  ['  user_kafka="x\\"y";', '  user_kafka="(secret)";'],
-  ['{"password": "x", "port": 1}', '{"password": "(secret)", "port": 1}'],
-  ["-Djmxremote.pwd=x", "-Djmxremote.pwd=(secret)"],
-  ["/bin/register --db-password x --port 1", "/bin/register --db-password (secret) --port 1"],
-  ["curl -u admin:x -H 'Authorization: Bearer y'", "curl -u admin:(secret) -H 'Authorization: Bearer (secret)'"],
-  ["https://user:x@y@host/path", "https://(secret)@host/path"],
-])("%s is masked", (text, masked) => {
-  expect(maskPlainPasswords(text)).toBe(masked);
+test.each(certainPasswords.map(unmarked))("%s has a password", (text, masked) => {
+  expect(maskPasswords(text)).toBe(masked);
+  expect(findPasswords(text).filter(({ isCertain }) => !isCertain)).toEqual([]);
 });
 
-test.each([
-  "--credentials=file:///etc/mesos/credentials",
-  "password=''",
-  "/bin/register --ask-password --user 1000:1000",
-  "passwordPath=password",
-  "token=(secret env:TOKEN) -Xmx1g",
-  "zk://(secret env:A)@host:2181/mesos",
-  "ssh://git@host:22/path",
-])("%s is unchanged", (text) => {
-  expect(maskPlainPasswords(text)).toBe(text);
+test.each(suspectedPasswords.map(unmarked))("%s is masked as a guess", (text, masked) => {
+  expect(maskPasswords(text)).toBe(masked);
+  expect(findPasswords(text).filter(({ isCertain }) => isCertain)).toEqual([]);
+});
+
+test.each(harmlessTexts)("%s has no password", (text) => {
+  expect(maskPasswords(text)).toBe(text);
+});
+
+test("a value is masked as a whole if its name denotes a password", () => {
+  expect(maskPasswords("two words", "DB_PASSWORD")).toBe("(secret)");
+  expect(maskPasswords("/etc/db/password", "DB_PASSWORD")).toBe("/etc/db/password");
 });

@@ -1,5 +1,5 @@
 // Moves the secrets in a shell command, such as a backup's `after`, into shell variables, so that the shell never parses them as code.
-import { hasPlainPassword, maskPlainPasswords } from "../../../support/plain-passwords.ts";
+import { hasPassword } from "../../../support/plain-passwords.ts";
 import { joinTexts, Secret, type Text } from "../../../support/secret.ts";
 import type { Setting } from "../../model/cluster.ts";
 import { quoteFor, routesIn, singleQuoted } from "../../model/commands/nested-code.ts";
@@ -8,8 +8,8 @@ import { parseScript, type Place } from "../../model/commands/shell-script.ts";
 
 /** A secret that is the whole command stays code. Undefined if a secret is where the shell expands no variables. */
 export function shellCommand({ option, text, secret: command }: Setting): Text | undefined {
-  // `secret-in-source` reports a hard-coded password, which must still stay out of public files.
-  if (command === undefined) return hasPlainPassword(text) ? new Secret(text, () => maskPlainPasswords(text)) : text;
+  // A hard-coded password stays out of public files too. Outputs mask it as they do in any other public text.
+  if (command === undefined) return hasPassword(text) ? new Secret(text, () => text) : text;
   const outline = outlineOf(command);
   if (isHole(outline.text)) return command;
   let code = option.name === "after" ? withArchive(outline.text) : outline.text;

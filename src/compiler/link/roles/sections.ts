@@ -18,7 +18,7 @@ import { directiveReserved, nameMalformed, unknownSetting } from "../codes.ts";
 import { sectionOptions, type BuiltInSection } from "../values/language-settings.ts";
 import { isVariableName } from "../names/legal-name.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
-import { isCommand, reportUrlPasswords, readSetting } from "../values/read-setting.ts";
+import { isCommand, reportPasswords, readSetting } from "../values/read-setting.ts";
 import { unsetsVariable } from "../values/unset.ts";
 import { shellCommand } from "./after-command.ts";
 import { linkBackup } from "./backup.ts";
@@ -160,7 +160,7 @@ export function readEnvironment(
       rejectValue(datum, { name }, printableText, context.report);
       continue;
     }
-    reportUrlPasswords(datum, name, context.report);
+    reportPasswords(datum, name, context.report);
     // A secret can also be the path of an existing file on the node.
     const isContent = datum.kind === "file" || (datum.kind === "secret" && !/^\/\S*$/.test(revealOutline(datum.text)));
     const path = isContent ? variableFile(name, context) : undefined;

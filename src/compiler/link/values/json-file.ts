@@ -3,7 +3,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { JsonError, locateJson, maskValues, type JsonEntry, type JsonNode } from "../../../support/json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { hasPlainPassword } from "../../../support/plain-passwords.ts";
+import { hasPassword, isRelatedToPasswords } from "../../../support/plain-passwords.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { partSpan, plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
@@ -99,15 +99,13 @@ function adviceOn({ message }: JsonError, path: string): string {
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";
 }
 
-const secretKey = /pass|pwd|secret|token|credential|auth|key|hook/i;
-
 /** In source order. Not even a diagnostic about one of these values shows it. */
 function secretsIn(node: JsonNode): readonly JsonNode[] {
-  if (node.kind === "scalar") return hasPlainPassword(String(node.value)) ? [node] : [];
+  if (node.kind === "scalar") return hasPassword(String(node.value)) ? [node] : [];
   if (node.kind === "list") return node.items.flatMap(secretsIn);
   const isOutput = isSensitive(node);
   return node.entries.flatMap(({ key, value }) =>
-    (isOutput ? key === "value" : secretKey.test(key)) ? [value] : secretsIn(value),
+    (isOutput ? key === "value" : isRelatedToPasswords(key)) ? [value] : secretsIn(value),
   );
 }
 
@@ -224,7 +222,7 @@ export function keysAfter(pointer: string, text: string): readonly string[] {
   for (const written of pointer.split("/").filter((key) => key !== "")) {
     nodes = nodes
       .flatMap((node) => entriesIn(node, written))
-      .filter(({ key }) => !secretKey.test(key) && (written.includes("${") || key === unescapeKey(written)))
+      .filter(({ key }) => !isRelatedToPasswords(key) && (written.includes("${") || key === unescapeKey(written)))
       .map(({ value }) => value);
   }
   const readable = nodes.flatMap((node) => entriesIn(node)).filter(({ value }) => !isSensitive(value));

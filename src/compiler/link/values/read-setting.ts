@@ -1,18 +1,18 @@
 // Reads an entry of a block as the value of an option.
-import type { Datum } from "../../catalog/datum.ts";
+import { plainText, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { printValue, readValue } from "../../catalog/types.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { Setting, Origin } from "../../model/cluster.ts";
-import { secretInSource } from "../codes.ts";
+import { secretInSource, secretSuspected } from "../codes.ts";
 import type { Entry } from "./blocks.ts";
 import type { NodeView } from "./node-view.ts";
 import type { Resolver } from "./resolve.ts";
 import { jsonDatum } from "../../catalog/json-datum.ts";
 import { JsonError } from "../../../support/json.ts";
-import { hasPlainPassword, hasUrlPassword } from "../../../support/plain-passwords.ts";
+import { findPasswords } from "../../../support/plain-passwords.ts";
 import { mapText, Secret } from "../../../support/secret.ts";
 import type { Span } from "../../text/source.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
@@ -54,16 +54,25 @@ export function reportLiteralSecrets(datum: Datum, option: Option, report: Repor
     );
   }
   if (whole.length > 0) return;
-  for (const { span } of stringsWith(datum, isCommand(key) ? hasPlainPassword : hasUrlPassword)) {
-    const isAccepted = interpret === undefined || interpret(asSecret(datum, span), () => undefined) !== undefined;
-    report(diagnose(secretInSource, span, { key, advice: isAccepted ? "interpolate" : "remove" }, { redact: [span] }));
-  }
+  const acceptsSecret = (span: Span): boolean =>
+    interpret === undefined || interpret(asSecret(datum, span), () => undefined) !== undefined;
+  reportPasswords(datum, key, report, acceptsSecret);
 }
 
-/** For values that aren't options, such as environment variables. */
-export function reportUrlPasswords(datum: Datum, key: string, report: Report): void {
-  for (const { span } of stringsWith(datum, hasUrlPassword))
-    report(diagnose(secretInSource, span, { key, advice: "interpolate" }, { redact: [span] }));
+/** Reports the passwords in the strings of a value. Only the certain ones are warnings. */
+export function reportPasswords(
+  datum: Datum,
+  key: string,
+  report: Report,
+  acceptsSecret: (span: Span) => boolean = () => true,
+): void {
+  for (const { name, text, span } of namedStrings(datum, key)) {
+    const passwords = findPasswords(text, name);
+    if (passwords.length === 0) continue;
+    const code = passwords.some(({ isCertain }) => isCertain) ? secretInSource : secretSuspected;
+    const advice = !acceptsSecret(span) ? "remove" : passwords[0]?.text === text ? undefined : "interpolate";
+    report(diagnose(code, span, { key, advice }, { redact: [span] }));
+  }
 }
 
 /** The datum with a secret in place of the string at a span. */
@@ -76,10 +85,16 @@ function asSecret(datum: Datum, span: Span): Datum {
   return { kind: "secret", text: new Secret(datum.text.replace(/^[-+!]+(?=\/)/, "")), span };
 }
 
-function stringsWith(datum: Datum, hasPassword: (text: string) => boolean): readonly Datum[] {
-  if (datum.kind === "list") return datum.items.flatMap((item) => stringsWith(item, hasPassword));
-  if (datum.kind === "map") return datum.entries.flatMap(({ value }) => stringsWith(value, hasPassword));
-  return isPlain(datum) && hasPassword(datum.text) ? [datum] : [];
+/** The plain strings in a value, each with its key. */
+function namedStrings(datum: Datum, name: string): readonly { name: string; text: string; span: Span }[] {
+  if (isPlain(datum)) return [{ name, text: datum.text, span: datum.span }];
+  if (datum.kind === "list") return datum.items.flatMap((item) => namedStrings(item, name));
+  if (datum.kind !== "map") return [];
+  // Mesos lists variables and parameters as `{ name, value }` or `{ key, value }`.
+  const label = datum.entries.find(({ key }) => key === "name" || key === "key")?.value;
+  return datum.entries.flatMap(({ key, value }) =>
+    namedStrings(value, key === "value" && label !== undefined ? (plainText(label) ?? key) : key),
+  );
 }
 
 /** Creates a setting with its formatted value. `spans` is omitted for settings that aren't in the cluster file. */

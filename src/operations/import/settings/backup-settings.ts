@@ -4,7 +4,7 @@ import { afterCommandPath, backupScriptPath } from "../../../compiler/generate/b
 import { sectionOptions } from "../../../compiler/link/values/language-settings.ts";
 import { backupIntervals, formatInterval } from "../../../compiler/model/backup.ts";
 import { valueOf } from "../../../compiler/syntax/write-value.ts";
-import { hasPlainPassword } from "../../../support/plain-passwords.ts";
+import { hasPassword } from "../../../support/plain-passwords.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import type { NodeFiles } from "../../hosts/files/node-files.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
@@ -40,7 +40,7 @@ export function deployedBackupOf(daemon: DaemonArguments, files: NodeFiles): Dep
   if (variables.get("after") === `. ${commandFile}`) {
     secretCommand = files.read(commandFile)?.replace(/\n$/, "");
     if (secretCommand === undefined) return undefined;
-  } else if (hasPlainPassword(variables.get("after") ?? "")) secretCommand = variables.get("after");
+  } else if (hasPassword(variables.get("after") ?? "")) secretCommand = variables.get("after");
   if (secretCommand !== undefined) variables.delete("after");
 
   const settings: Setting[] = [];

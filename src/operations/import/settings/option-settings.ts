@@ -10,7 +10,7 @@ import { isServerList } from "../../../compiler/record/value.ts";
 import { valueOf, wordOf, type NewValue } from "../../../compiler/syntax/write-value.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { Secret } from "../../../support/secret.ts";
-import { secretWord } from "../../hosts/add-variable.ts";
+import { mentionsPassword } from "../../../support/plain-passwords.ts";
 import { resolveOption, type ResolvedOption } from "../../hosts/given-option.ts";
 import { givenValue } from "../../hosts/daemon-record.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
@@ -100,9 +100,6 @@ function hasSecret(value: RecordValue): boolean {
   return value instanceof Secret || (isServerList(value) && value.login !== undefined);
 }
 
-/** A JAAS file lists a user's password as `user_NAME="…"`. */
-const jaasUser = /\buser_\S+\s*=/;
-
 /** Converts the contents of the file that an option references. */
 function contentValue(
   option: Option,
@@ -115,7 +112,7 @@ function contentValue(
   if (hosts !== null) return listOf(hosts);
   const isConfiguration = option.type === "path" && option.facts.certificates === undefined;
   // The file is already readable by other users, and contains no passwords.
-  const isPublic = isConfiguration && !isPrivate && !secretWord.test(content) && !jaasUser.test(content);
+  const isPublic = isConfiguration && !isPrivate && !mentionsPassword(content);
   return isPublic ? files.addFile(name, content) : files.addSecret(name, content);
 }
 

@@ -16,7 +16,6 @@ import {
 } from "../../../compiler/record/record.ts";
 import { groupBy, without } from "../../../support/group-by.ts";
 import { memoizeLast, memoizeText } from "../../../support/memoize.ts";
-import { maskPlainPasswords } from "../../../support/plain-passwords.ts";
 import { missingIn, Secret } from "../../../support/secret.ts";
 import { fileReasons, type Row } from "../output/change-table.ts";
 import { describeSetting } from "../output/describe-change.ts";
@@ -132,7 +131,7 @@ export function bundleRows(changes: readonly BundleChange[], services: readonly 
   // Thousands of agents can share a rule that lists all of them.
   const describerOf = memoizeText(() => memoizeLast(describeRule));
   const describe = (change: BundleChange, each: Difference): readonly string[] =>
-    isFirewall(change) ? describerOf(each.name)(each) : describeSetting(each.name, withoutPassword(each));
+    isFirewall(change) ? describerOf(each.name)(each) : describeSetting(each.name, each);
   const rows = changes.map((change) => ({
     node: change.node,
     service: visible(change.name),
@@ -147,11 +146,6 @@ export function bundleRows(changes: readonly BundleChange[], services: readonly 
     const [{ service, lines, effect }] = group;
     return { nodes: joinNames(group.map(({ node }) => node)), service, lines, effect };
   });
-}
-
-/** mesosc 0.5 recorded an `after` command with its password. */
-function withoutPassword({ before, ...difference }: Difference): Difference {
-  return { ...difference, before: typeof before === "string" ? maskPlainPasswords(before) : before };
 }
 
 /** Shows only the ports and the sources that differ. */

@@ -5,14 +5,17 @@ import type { Member, Setting } from "../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
 import type { Change, NotCompared } from "../../../compiler/record/compare.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
-import { isList } from "../../../compiler/record/value.ts";
-import { maskPlainPasswords } from "../../../support/plain-passwords.ts";
+import { isList, isRecordText } from "../../../compiler/record/value.ts";
 import { Secret, SecretDigest } from "../../../support/secret.ts";
-import { secretWord } from "../../hosts/add-variable.ts";
+import { maskPasswords, mentionsPassword } from "../../../support/plain-passwords.ts";
 
 /** Records also hide the contents of files, and all values in a private file. These aren't printed, but they aren't secrets. */
 export function withHiddenValues(change: Change, member: Member): Change {
-  const masked = { ...change, before: withoutPasswords(change.before), after: withoutPasswords(change.after) };
+  const masked = {
+    ...change,
+    before: withoutPasswords(change.before, change.name),
+    after: withoutPasswords(change.after, change.name),
+  };
   if (!isOrdinarySetting(change, member)) return masked;
   const [before, after] = [masked.before, masked.after].map((value) =>
     value instanceof Secret || value instanceof SecretDigest ? "a hidden value" : value,
@@ -21,16 +24,19 @@ export function withHiddenValues(change: Change, member: Member): Change {
 }
 
 /** Masks hard-coded passwords, because plans are posted on pull requests. */
-export function withoutPasswords(value: RecordValue | undefined): RecordValue | undefined {
-  if (typeof value === "string") return maskPlainPasswords(value);
-  if (value === undefined || !isList(value)) return value;
-  return value.map((item) => (typeof item === "string" ? maskPlainPasswords(item) : item));
+export function withoutPasswords(value: RecordValue | undefined, name: string): RecordValue | undefined {
+  if (typeof value === "string") return maskPasswords(value, name);
+  if (value === undefined || isRecordText(value)) return value;
+  if (isList(value)) return value.map((item) => (typeof item === "string" ? maskPasswords(item) : item));
+  if (!("parts" in value)) return value;
+  const parts = Object.entries(value.parts).map(([key, text]) => [key, maskPasswords(text, key)] as const);
+  return { parts: Object.fromEntries(parts) };
 }
 
 function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
   if (kind === "variable") {
     const variable = member.environment.find((each) => each.name === name);
-    return !((variable?.content ?? variable?.text) instanceof Secret) && !secretWord.test(name);
+    return !((variable?.content ?? variable?.text) instanceof Secret) && !mentionsPassword(name);
   }
   const option = kind === "option" ? optionOf(member, name) : undefined;
   if (option === undefined || option.facts.sensitive === true || option.type === "credentials") return false;

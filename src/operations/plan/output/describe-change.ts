@@ -52,19 +52,20 @@ function withoutRole(server: RecordValue = ""): string {
 }
 
 export function describeSetting(name: string, change: Pick<Change, "before" | "after">): readonly string[] {
-  const [before, after] = [change.before, change.after].map(withoutPasswords);
+  // The parts are compared before they are masked.
+  if (hasParts(change.before) && hasParts(change.after)) return changedParts(name, change.before, change.after);
+  const [before, after] = [change.before, change.after].map((value) => withoutPasswords(value, name));
   if (after === undefined) return [`${name} removed`];
   if (before === undefined) return [isSecret(after) ? `${name} added` : `${name} = ${shorten(after)}`];
   if (isSecret(before) || isSecret(after)) return [`${name} changed`];
   const isHidden = printRecordValue(before) === printRecordValue(after);
   if (isHidden) return [`${name} changed`];
   if (isServerList(before) && isServerList(after)) return [`${name} ${changedServers(before, after)}`];
-  if (hasParts(before) && hasParts(after)) return changedParts(name, before, after);
   if (isList(before) && isList(after)) return [`${name} ${changedWords(before, after)}`];
   return [`${name} ${fromTo(before, after)}`];
 }
 
-function hasParts(value: RecordValue): value is Parts {
+function hasParts(value: RecordValue | undefined): value is Parts {
   return typeof value === "object" && "parts" in value;
 }
 

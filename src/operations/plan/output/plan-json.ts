@@ -1,12 +1,13 @@
 // The output of `mesosc plan --format json`. `npm run generate` derives its JSON Schema from these types.
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import type { RecordValue } from "../../../compiler/record/record.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import { abandonedDataText, type AbandonedData } from "../changes/abandoned-data.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
 import { manualActionText } from "../steps/citations.ts";
 import { clientChangeText, type ClientChange } from "../clients/client-change.ts";
-import { withHiddenValues } from "../changes/hidden-values.ts";
+import { withHiddenValues, withoutPasswords } from "../changes/hidden-values.ts";
 import type { ManualAction, Risk, Step } from "../steps/step.ts";
 import type { Plan } from "../plan.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
@@ -151,8 +152,8 @@ function changeJson({ node, kind, service, previous, target, changes, files, mem
   const shown = changes.map((change) => (member === undefined ? change : withHiddenValues(change, member)));
   const differences = shown.map(({ before, after, ...setting }) => ({
     name: printSettingName(setting, target),
-    before: before === undefined ? undefined : printRecordValue(before),
-    after: after === undefined ? undefined : printRecordValue(after),
+    before: valueJson(before, setting.name),
+    after: valueJson(after, setting.name),
   }));
   const predecessor = previous?.predecessor;
   return {
@@ -170,10 +171,15 @@ function changeJson({ node, kind, service, previous, target, changes, files, mem
 function bundleJson({ node, name, kind, differences, files, reloads }: BundleChange): BundleJson {
   const shown = differences.map(({ name: setting, before, after }) => ({
     name: setting,
-    before: before === undefined ? undefined : printRecordValue(before),
-    after: after === undefined ? undefined : printRecordValue(after),
+    before: valueJson(before, setting),
+    after: valueJson(after, setting),
   }));
   return { node, name, kind, differences: shown, ...(files !== undefined && { files }), reloads };
+}
+
+function valueJson(value: RecordValue | undefined, name: string): string | undefined {
+  const shown = withoutPasswords(value, name);
+  return shown === undefined ? undefined : printRecordValue(shown);
 }
 
 function stepJson(step: Step): StepJson {

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
+import { maskAsVersion07 } from "../../../compiler/emit/snapshot-masks.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";
@@ -34,7 +35,8 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
     shell.messages.write(`nothing was ${isCheck ? "compared" : "written"}\n`);
     return 1;
   }
-  const text = printSnapshot(generate(analysis.checked), selectedNodes(repeated(flags, "node"), analysis));
+  const [trees, nodes] = [generate(analysis.checked), selectedNodes(repeated(flags, "node"), analysis)];
+  const text = printSnapshot(trees, nodes);
   if (output === undefined) {
     shell.results.write(text);
     return 0;
@@ -42,6 +44,11 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
   const [name, path] = [visible(output), resolve(shell.folder, output)];
   if (text === existing) {
     shell.messages.write(`${name} is up to date\n`);
+    return 0;
+  }
+  if (isCheck && existing === printSnapshot(trees, nodes, maskAsVersion07)) {
+    const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
+    shell.messages.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
     return 0;
   }
   if (isCheck) {

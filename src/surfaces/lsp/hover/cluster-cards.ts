@@ -15,6 +15,7 @@ import {
 } from "../../../compiler/model/cluster.ts";
 import type { Span } from "../../../compiler/text/source.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
+import { maskPasswords } from "../../../support/plain-passwords.ts";
 
 /** Markdown, and the span that it describes. */
 export interface HoverText {
@@ -82,14 +83,14 @@ function nodeCard(node: Node, cluster: Cluster): string {
 
 /** The effective value of a setting, unless it is secret. */
 export function shownText({ secret, option, text }: Setting): string {
-  return secret !== undefined || option.facts.sensitive === true ? "secret" : inlineCode(text);
+  return secret !== undefined || option.facts.sensitive === true ? "secret" : inlineCode(text, option.name);
 }
 
 const maxCharacters = 120;
 
-/** Formats a value as inline code: its first line, shortened, and the number of further lines. */
-export function inlineCode(text: string): string {
-  const [line = "", ...more] = text.trimEnd().split(/\r?\n/);
+/** Formats a value as inline code: its first line, shortened, and the number of further lines. `name` is its key. */
+export function inlineCode(text: string, name?: string): string {
+  const [line = "", ...more] = maskPasswords(text, name).trimEnd().split(/\r?\n/);
   const shown = line.length > maxCharacters ? `${line.slice(0, maxCharacters)}…` : line;
   const quoted = shown.includes("`") ? `\`\` ${shown} \`\`` : `\`${shown}\``;
   return more.length === 0 ? quoted : `${quoted} and ${pluralize(more.length, "more line")}`;

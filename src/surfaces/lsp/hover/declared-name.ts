@@ -9,6 +9,7 @@ import { clientOf, roleOf, type BlockContext } from "../block-context.ts";
 import { clientCard, clusterCard, inlineCode, nodesCard, roleCard, type HoverText } from "./cluster-cards.ts";
 import { declaredNodes, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
+import { maskPasswords } from "../../../support/plain-passwords.ts";
 
 export function hoverName(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { declaration, path, leaf } = context;
@@ -62,10 +63,10 @@ function nodesNamed(text: string, { nodes }: Cluster): readonly Node[] {
 
 /** The declaration, and the value from the editor's settings if there is one. */
 function letCard({ definitions }: Analysis, { name, span }: LetSyntax): string {
-  const written = `\`\`\`mesos\n${spanText(span)}\n\`\`\``;
+  const written = `\`\`\`mesos\n${maskPasswords(spanText(span))}\n\`\`\``;
   const given = name === undefined ? undefined : definitions.get(name.text);
   if (given === undefined) return written;
-  const text = inlineCode(spanText(given.span));
+  const text = inlineCode(spanText(given.span), name?.text);
   return `${written}\n\nOverridden by the editor setting \`mesosc.definitions\`: ${text}`;
 }
 

@@ -12,6 +12,7 @@ import type { RecordValue } from "../../../../compiler/record/record.ts";
 import { isUnknownText, printRecordValue } from "../../../../compiler/record/value.ts";
 import { Secret } from "../../../../support/secret.ts";
 import { alignColumns, paragraphs } from "../../../../compiler/text/columns.ts";
+import { maskPasswords } from "../../../../support/plain-passwords.ts";
 
 export interface WrittenFiles {
   /** The cluster file. */
@@ -133,14 +134,14 @@ function describe(
   const changed = [...uncompared].map((name) => `${name} = ?`);
   const added: string[] = [];
   for (const { name, before, after } of differences) {
-    const now = printOnNode(after ?? "", node, address);
+    const now = printOnNode(after ?? "", name, node, address);
     // Each server has a different `server.N` key for itself.
     const shownName = /^server\.\d+$/.test(name) && now.startsWith("the node's") ? "its own server" : name;
     if (before === undefined) {
       added.push(`+ ${shownName} = ${now}`);
       continue;
     }
-    const old = printOnNode(before, node, address);
+    const old = printOnNode(before, name, node, address);
     // The new value depends on an open question.
     if (open.has(name)) changed.push(isUnknownText(before) ? `${name} = ?` : `${name} = ${old} → ?`);
     else if (after === undefined) changed.push(`- ${name} = ${old}`);
@@ -150,8 +151,8 @@ function describe(
 }
 
 /** Replaces the node's own name and address with placeholders, so that nodes with the same difference share a line. */
-function printOnNode(value: RecordValue, node: string, address: string | undefined): string {
-  const text = printRecordValue(value);
+function printOnNode(value: RecordValue, name: string, node: string, address: string | undefined): string {
+  const text = maskPasswords(printRecordValue(value), name);
   if (address !== undefined && (text === address || text.startsWith(`${address}:`)))
     return `the node's address${text.slice(address.length)}`;
   return text === node ? "the node's name" : text;

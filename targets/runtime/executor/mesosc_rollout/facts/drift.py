@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
+from ..base.passwords_generated import RELATED_WORD
 from .report import words_after
 
 _JVM_SIZE = re.compile(r"(-Xm[xsn]|-Xss)\d+[kKmMgGtT]?\b")
@@ -18,7 +19,6 @@ _ASSIGNMENT = re.compile(r"(?:export |env )?(\w[\w.-]*) ?= ?([^=].*)")
 _FLAG = re.compile(r"""(?<![\w-])((?:--|-D|-XX:)\w[\w.-]*)=([^\s"']+)""")
 _PLAIN = re.compile(r"-?[0-9.]{1,15}(?:[kmgt]b?|[mnu]?s|secs|mins|hrs|days|weeks)?|true|false", re.IGNORECASE)
 _QUANTITY = re.compile(r"max|(?<![a-z])min|limit|time|interval|size|count|port|enable|threads|delay", re.IGNORECASE)
-_SECRET = re.compile(r"pass|pwd|secret|token|key|cred|digest|account|user_|pin(?!g)", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -91,5 +91,5 @@ def _settings(path: str, text: str) -> dict[str, list[str]]:
 def _shown(name: str, values: Sequence[str] | None, *, is_own: bool) -> str:
     if values is None:
         return "unset"
-    is_harmless = (is_own or _QUANTITY.search(name)) and not _SECRET.search(name)
+    is_harmless = (is_own or _QUANTITY.search(name)) and not RELATED_WORD.search(name)
     return ", ".join(values) if is_harmless and all(map(_PLAIN.fullmatch, values)) else "(not shown)"

@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from ..base.errors import RolloutError, UnreachableError
+from ..base.passwords import mask_passwords
 from ..decisions.gate import Permit
 from ..facts.drift import FileDrift, parse_drift
 from ..facts.facts import Facts, parse_facts
@@ -109,9 +110,12 @@ class Host:
     def note_logged(self, service: str, lines: Sequence[str]) -> list[str]:
         """Stores the logged errors in a command's output for the summary, and returns the messages for the operator."""
         for command in words_after(f"report {service} log", lines) if self.run.logged_errors.get() is None else ():
-            errors = LoggedErrors(host=self.name, service=service, lines=words_after("logged", lines), command=command)
+            logged = [mask_passwords(line) for line in words_after("logged", lines)]
+            errors = LoggedErrors(host=self.name, service=service, lines=logged, command=command)
             self.run.logged_errors.put(errors)
-        return [line for line in lines if line and not line.startswith(("logged ", "report ", "backup "))]
+        return [
+            mask_passwords(line) for line in lines if line and not line.startswith(("logged ", "report ", "backup "))
+        ]
 
     def disrupt(self, permit: Permit, command: Command) -> Reply:
         """The only way to stop a service or to touch its data. The host refuses if the permit has expired."""

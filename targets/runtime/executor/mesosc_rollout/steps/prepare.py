@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
+from ..base.passwords import mask_passwords
 from ..base.wording import listed
 from ..facts.report import words_after
 from ..inputs.records import BUNDLE, incomparable_secrets
@@ -117,6 +118,14 @@ def _compare_secrets(task: Task, service: str) -> None:
         )
 
 
+def _masked(line: str, mask: str) -> str:
+    path, separator, text = line.partition(": ")
+    return line if text == "(not shown)" else path + separator + mask_passwords(text, path, mask)
+
+
 def _difference(title: str, lines: Sequence[str]) -> Difference:
-    before, after = ("".join(f"{line[4:]}\n" for line in lines if line.startswith(side)) for side in ("old ", "new "))
+    old, new = ([line[4:] for line in lines if line.startswith(side)] for side in ("old ", "new "))
+    before = "".join(f"{_masked(line, '(secret)')}\n" for line in old)
+    # Equal masks would hide the change of a password.
+    after = "".join(f"{_masked(line, '(secret)' if line in old else '(new secret)')}\n" for line in new)
     return {"before_header": title, "after_header": title, "before": before, "after": after}

@@ -1,0 +1,26 @@
+"""Masks passwords that aren't declared as secrets, as src/support/plain-passwords.ts does. Both pass the same test cases."""
+
+from __future__ import annotations
+
+import re
+
+from .passwords_generated import FORMS, HARMLESS, PASSWORD_NAME
+
+
+def mask_passwords(text: str, name: str = "", mask: str = "(secret)") -> str:
+    """`name` is the key or the file of which the text is the value."""
+    if PASSWORD_NAME.search(name) and not HARMLESS.search(text):
+        return mask
+    spans = []
+    for match in (each for form in FORMS for each in form.finditer(text)):
+        quote = re.match(r"""\\?["']""", match[2])
+        width = quote.end() if quote else 0
+        start, end = match.start(2) + width, match.end(2) - width
+        if not HARMLESS.search(text[start:end]):
+            spans.append((start, end))
+    masked, done = "", 0
+    for start, end in sorted(spans):
+        if start >= done:
+            masked += text[done:start] + mask
+        done = max(done, end)
+    return masked + text[done:]
