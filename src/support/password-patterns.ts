@@ -19,7 +19,7 @@ const doubleQuoted = String.raw`"(?:[^"\\\n]|\\.)*"`;
 /** JSON inside a quoted string. */
 const escapedQuoted = String.raw`\\"(?:[^"\\\n]|\\\\\\.|\\[^"\n])*\\"`;
 const singleQuoted = String.raw`'(?:'\\''|[^'\n])*'`;
-const unquoted = String.raw`(?:\(secret[^)\n]*\)|\\[^"\n]|[^\s"'\x60\\])+`;
+const unquoted = String.raw`(?:\(secret[^)\n]{0,200}\)|\\[^"\n]|[^\s"'\x60\\])+`;
 const quoted = `${doubleQuoted}|${escapedQuoted}|${singleQuoted}`;
 const value = `(${quoted}|${unquoted})`;
 const quote = String.raw`\\?["']`;
@@ -46,6 +46,9 @@ export const forms: readonly RegExp[] = [
     String.raw`(Authorization: (?:Bearer|Basic|Token) |(?:-H|--header) ${quote}[\w-]{0,40}?${name}: )${value}`,
   ].map((form) => new RegExp(form, "gi")),
 ];
+
+/** Every form contains one of these. Most texts have none, which is much faster to test. */
+export const cue = new RegExp(`${word}|@|user|curl | -u |authorization`, "i");
 
 /** A name whose whole value is a password. */
 export const passwordName = new RegExp(`${name}$`, "i");

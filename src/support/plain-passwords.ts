@@ -1,5 +1,5 @@
 // Finds passwords that aren't declared as secrets. Every diagnostic and every output uses `findPasswords`.
-import { explicitStart, forms, harmless, mention, passwordName, relatedWord } from "./password-patterns.ts";
+import { cue, explicitStart, forms, harmless, mention, passwordName, relatedWord } from "./password-patterns.ts";
 
 export interface Password {
   /** The offsets in the text, without quotes. */
@@ -12,6 +12,7 @@ export interface Password {
 
 /** The passwords in a text, in order. `name` is the key, the variable or the file of which the text is the value. */
 export function findPasswords(text: string, name = ""): readonly Password[] {
+  if (!cue.test(text) && !cue.test(name)) return [];
   if (passwordName.test(name) && !harmless.test(text)) return [passwordAt(0, text, `${name}=`)];
   const found: Password[] = [];
   for (const form of forms) {

@@ -166,8 +166,7 @@ scenario("passwords are deployed, and then appear in the log", { baseline }, asy
   assertSucceeded(applied);
   const history = await shell(hosts.z1, "cat /var/lib/mesosc/history-*");
 
-  const dropIn =
-    "[Service]\nRestart=no\nExecStartPre=/bin/sh -c 'echo ERROR tried Users-222 and Plain-333; exit 1'\n";
+  const dropIn = "[Service]\nRestart=no\nExecStartPre=/bin/sh -c 'echo ERROR tried Users-222 and Plain-333; exit 1'\n";
   await writeOnHost(hosts.z1, "/run/systemd/system/zookeeper.service.d/fail.conf", dropIn);
   await shell(hosts.z1, "systemctl daemon-reload; systemctl restart zookeeper || true");
   // The checkout no longer has the passwords.

@@ -12,7 +12,9 @@ import { settingsIn } from "../../../src/operations/deploy/service-script.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
+import { goldenCaseInputs } from "../../helpers/corpus.ts";
 import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
+import { someOf } from "../../helpers/fuzz.ts";
 import { startEditorInProcess } from "../surfaces/lsp/editor.ts";
 
 /** Each `%` becomes a different password that contains "planted". */
@@ -173,4 +175,13 @@ test("a snapshot of mesosc 0.7 passes until a visible value changes, and is repl
     exitCode: 1,
     results: expect.stringContaining("--no-ask-password stop x"),
   });
+});
+
+test("the snapshots of the golden cases are the same as with the masks of mesosc 0.7", () => {
+  for (const { name, files, given } of someOf(goldenCaseInputs())) {
+    const { checked } = analysisOf(files, given);
+    if (checked === undefined) continue;
+    const trees = generate(checked);
+    expect.soft(printSnapshot(trees), name).toBe(printSnapshot(trees, undefined, maskAsVersion07));
+  }
 });
