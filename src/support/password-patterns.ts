@@ -54,7 +54,7 @@ export const cue = new RegExp(`${word}|@|user|curl | -u |authorization`, "i");
 export const passwordName = new RegExp(`${name}$`, "i");
 
 const reference = String.raw`\$\$?(?:[({].*|[A-Z_][A-Z\d_]*|[a-z_]+|\d)|\(secret[^)]*\)`;
-const path = String.raw`(?:@|file:(?://)?)?(?:(?:/[a-z][a-z\d._-]*|~|\.\.?|%[a-zA-Z])(?:/[\w.-]+)+|[\w./-]+\.(?:json|ya?ml|toml|xml|txt|ini|cfg|conf|env|properties|pem|key|p12|jks|keytab))`;
+const path = String.raw`(?:@|file:(?://)?|[\w.-]+:(?=/))?(?:(?:/[a-z][a-z\d._-]*|~|\.\.?|%[a-zA-Z])(?:/[\w.-]+)+|[\w./-]+\.(?:json|ya?ml|toml|xml|txt|ini|cfg|conf|env|properties|pem|key|p12|jks|keytab))`;
 const setting = String.raw`\d{0,2}|[Tt]rue|[Ff]alse|TRUE|FALSE|yes|no|on|off|none|null|unset`;
 /** The start of a list, a map or a function call. */
 const syntax = String.raw`[\[{](?:\s*["\[{].*)?|(?:secret|file|json)\(.*`;

@@ -33,6 +33,7 @@ export const harmlessTexts: readonly string[] = [
   "--credentials=file:///etc/mesos/credentials",
   "docker login --password-stdin registry2 --token-ttl 1h",
   "docker run registry/token:v2 --add-host token:8080",
+  "LoadCredential=db:/etc/credstore/db",
   "psql --no-password db2",
   "gh auth login --with-token <x",
   "/bin/register --ask-password --user 1000:1000",

@@ -15,21 +15,26 @@ export function describe({ code, data, span }: Diagnostic) {
     code: code.code,
     severity: code.severity,
     /** One line without a final period. Long values are abbreviated. */
-    message: abbreviate(maskPasswords(code.message(given))),
+    message: abbreviate(withoutPasswords(code.message(given))),
     /** A few words next to the carets. */
-    label: label === undefined ? undefined : abbreviate(maskPasswords(label)),
+    label: label === undefined ? undefined : abbreviate(withoutPasswords(label)),
     /** What to do. Can have several lines if it contains text to paste. */
-    help: help === undefined ? undefined : withoutPasswords(help, span),
+    help: help === undefined ? undefined : helpWithoutPasswords(help, span),
   };
 }
 
 /** The complete message, which `describe` would abbreviate. */
 export function messageOf({ code, data }: Diagnostic): string {
-  return maskPasswords(code.message(data as never));
+  return withoutPasswords(code.message(data as never));
 }
 
-/** Masks what the help quotes from the source, but not an example such as `zk://USER:PASSWORD@…`. */
-function withoutPasswords(help: string, { source }: Span): string {
+/** A message can quote a value from the source, the state file or a host. It can also describe the syntax of a URL. */
+function withoutPasswords(sentence: string): string {
+  return maskPasswords(sentence, "", (password) => (/^user:password$/i.test(password) ? password : "(secret)"));
+}
+
+/** Help has examples, so only values from the source are masked. */
+function helpWithoutPasswords(help: string, { source }: Span): string {
   return maskPasswords(help, "", (password) => (source.text.includes(password) ? "(secret)" : password));
 }
 

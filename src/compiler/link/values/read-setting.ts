@@ -70,7 +70,11 @@ export function reportPasswords(
     const passwords = findPasswords(text, name);
     if (passwords.length === 0) continue;
     const code = passwords.some(({ isCertain }) => isCertain) ? secretInSource : secretSuspected;
-    const advice = !acceptsSecret(span) ? "remove" : passwords[0]?.text === text ? undefined : "interpolate";
+    const advice = !acceptsSecret(span)
+      ? "remove"
+      : passwords[0]?.text === text && !text.includes("://")
+        ? undefined
+        : "interpolate";
     report(diagnose(code, span, { key, advice }, { redact: [span] }));
   }
 }

@@ -12,7 +12,7 @@ import type { RecordValue } from "../../../../compiler/record/record.ts";
 import { isUnknownText, printRecordValue } from "../../../../compiler/record/value.ts";
 import { Secret } from "../../../../support/secret.ts";
 import { alignColumns, paragraphs } from "../../../../compiler/text/columns.ts";
-import { maskPasswords } from "../../../../support/plain-passwords.ts";
+import { withoutPasswords } from "../../../../operations/plan/changes/hidden-values.ts";
 
 export interface WrittenFiles {
   /** The cluster file. */
@@ -152,7 +152,7 @@ function describe(
 
 /** Replaces the node's own name and address with placeholders, so that nodes with the same difference share a line. */
 function printOnNode(value: RecordValue, name: string, node: string, address: string | undefined): string {
-  const text = maskPasswords(printRecordValue(value), name);
+  const text = printRecordValue(withoutPasswords(value, name) ?? "");
   if (address !== undefined && (text === address || text.startsWith(`${address}:`)))
     return `the node's address${text.slice(address.length)}`;
   return text === node ? "the node's name" : text;
