@@ -144,7 +144,11 @@ export const releaseCheck: readonly Part[] = [
     isSerial: true,
     usesRealMesos: true,
   },
-  { name: "teams", contents: "hosts that other checkouts or versions deploy", ...scenarios("previous-release teams") },
+  {
+    name: "teams",
+    contents: "hosts that other checkouts or versions deploy",
+    ...scenarios("previous-release stale-checkouts teams"),
+  },
 ];
 
 const executor = "targets/runtime/executor/mesosc_rollout";

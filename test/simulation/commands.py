@@ -296,6 +296,11 @@ class Shell:
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
                 self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
+        if any(line.startswith("ended ") for line in self.lines):
+            found = [
+                re.match(r'1 (\S+) .*"goal":"([0-9a-f.]+)".*"commit":"([0-9a-f]*)"', each) for each in host.history
+            ]
+            self.lines += sorted({f"earlier {' '.join(each.groups())}" for each in found if each})
         latest = {each.split(" ", 2)[1]: each for each in host.history if each.split(" ", 4)[3] != "undone"}
         self.lines += [f"history {each}" for each in latest.values()]
         self.lines += [f"released {holder}" for holder in host.released]

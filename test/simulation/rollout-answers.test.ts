@@ -44,6 +44,8 @@ interface Event {
   readonly shell?: string;
   /** A replacement in the hosts' history. */
   readonly historyEdit?: readonly [from: string, to: string];
+  /** Restores a backup with `source`, instead of rolling it out. */
+  readonly restores?: true;
   /** Uses the loop of `mesosc apply` instead of the playbook. */
   readonly isApply?: boolean;
   /** With `isApply`: a review without the lock comes first. */
@@ -150,6 +152,25 @@ const uncommitted: readonly Event[] = [{ ...deployed, shell: "commit" }, backedU
 const oldClone: Event = { ...deployed, by: "bob", shell: "base_on ~1" };
 const newClone: Event = { ...rescheduled, by: "bob", shell: "base_on" };
 const stale = { ...refused("would revert the last change (alice, 1970-"), bundles: [], locked: [], keptState: true };
+const restoredBy = (by: string, { source = "" }: Event): Event => ({ by, source, restores: true });
+/** Bob lacks Alice's change of the schedule. */
+const staleBob: readonly Event[] = [backedUp, { ...bob, ...backedUp }, rescheduled];
+const editedByBob: Event = { by: "bob", source: cluster(`${backup()}  maxClientCnxns = 7`) };
+const serversOn = (...ids: readonly number[]): Event => ({
+  source: cluster(`ids = { ${ids.map((id) => `z${id}: ${id}`).join(", ")} }`, "c", `z[${ids}] at 10.0.0.[${ids}]`),
+});
+const firstServers = serversOn(1, 2, 3);
+const moves = [serversOn(1, 2, 3, 4, 5), serversOn(3, 4, 5), serversOn(4, 5, 6)];
+/** Bob has a checkout from before the ensemble left all of its first hosts. */
+const movedAway: readonly Event[] = [firstServers, { ...bob, ...firstServers }, ...moves];
+const movedInGit: readonly Event[] = [firstServers, ...moves].map((each) => ({ ...each, shell: "commit" }));
+const decommissioned: Event = { source: "cluster c { os = debian12 }", variables: { mesosc_confirm: "main" } };
+const secondEnsemble = {
+  ...refused("z1, z2 and z3 left main, which runs on 10.0.0.4 and 10.0.0.5 now, so this run would start a second"),
+  locked: [],
+  keptState: true,
+};
+const started = { status: 0, changed: ["change z1", "change z2", "change z3"] };
 const withoutHistory = { z1: { history: [] }, z2: { history: [] }, z3: { history: [] } };
 const all = ["z1", "z2", "z3"];
 const delivered = (...hosts: string[]): Partial<Result> => ({
@@ -1103,6 +1124,109 @@ const cases: Readonly<Record<string, Case>> = {
   "without a state file and Git, staleness is unknown": [
     [backedUp, { ...rescheduled, by: "bob", check: true }, { ...rescheduled, by: "bob" }],
     { ...delivered(...all), ...saying("Warning: Neither a state file nor Git") },
+  ],
+  "a stale checkout stays stale after its restore": [
+    [...staleBob, restoredBy("bob", backedUp), { ...backedUp, by: "bob" }],
+    stale,
+  ],
+  "a stale checkout stays stale after a restore that was killed and repeated": [
+    [
+      ...staleBob,
+      { ...restoredBy("bob", editedByBob), killed: "after the restore_swap on z1" },
+      restoredBy("bob", editedByBob),
+      editedByBob,
+    ],
+    stale,
+  ],
+  "a restore from a stale checkout leaves a colleague current": [
+    [...team, { source: changed }, restoredBy("bob", deployed), { source: changed }, { source: changed }],
+    restarted,
+  ],
+  "a restore that deploys an edit makes a colleague stale": [
+    [...staleBob, restoredBy("bob", editedByBob), rescheduled],
+    refused("would revert the last change (bob"),
+  ],
+  "a restore that doesn't deploy an edit leaves a colleague current": [
+    [
+      ...team,
+      restoredBy("bob", { source: `${cluster()}node z4 at 10.0.0.4\nmasters on z4\n`.replace("z*", "z[1..3]") }),
+      { source: changed },
+    ],
+    restarted,
+  ],
+  "a checkout that is updated after its restore is current": [
+    [...staleBob, restoredBy("bob", editedByBob), { ...bob, source: cluster(`${backup("2h")}  maxClientCnxns = 7`) }],
+    delivered(...all),
+  ],
+  "a restore without a state file and Git leaves the answer unknown": [
+    [rescheduled, restoredBy("bob", editedByBob), editedByBob],
+    { status: 0, ...saying("Warning: Neither a state file nor Git") },
+  ],
+  "a stale checkout starts no second ensemble, even with the consent to revert": [
+    [...movedAway, { by: "bob", variables: { mesosc_revert: true } }],
+    secondEnsemble,
+  ],
+  "a review reports a stale checkout on hosts that have left": [
+    [...movedAway, { by: "bob", ...reviewed }],
+    { ...secondEnsemble, stale: expect.stringContaining("This checkout is stale") as string },
+  ],
+  "a stale checkout restores no second ensemble": [[...movedAway, restoredBy("bob", firstServers)], secondEnsemble],
+  "a stale checkout restores no second ensemble after a restore on other hosts": [
+    [
+      firstServers,
+      { ...bob, ...firstServers },
+      restoredBy("alice", serversOn(4, 5, 6)),
+      restoredBy("bob", firstServers),
+    ],
+    refused("which may run on other hosts now"),
+  ],
+  "an old cluster file starts no second ensemble": [[...movedAway, { ...firstServers, by: "carol" }], secondEnsemble],
+  "an edited clone without a state file starts no second ensemble": [
+    [...movedInGit, { by: "bob", source: changed, shell: "base_on ~3" }],
+    secondEnsemble,
+  ],
+  "a current clone without a state file starts no second ensemble": [
+    [...movedInGit, { by: "bob", source: changed, shell: "base_on; commit" }],
+    { ...secondEnsemble, ...saying("Declare main on its current hosts") },
+  ],
+  "an ensemble that can't be reached may still run": [
+    [...movedAway, { ...firstServers, by: "carol", hosts: { z4: { has_ssh: false }, z5: { has_ssh: false } } }],
+    refused("which may run on 10.0.0.4 and 10.0.0.5 now"),
+  ],
+  "a colleague with a current state file restores a destroyed ensemble on its first hosts": [
+    [
+      ...movedAway,
+      { source: cluster("maxClientCnxns = 7  ids = { z4: 4, z5: 5, z6: 6 }", "c", "z[4..6] at 10.0.0.[4..6]") },
+      {
+        ...restoredBy("carol", firstServers),
+        stateOf: "alice",
+        hosts: { z4: { has_ssh: false }, z5: { has_ssh: false }, z6: { has_ssh: false } },
+        stopped: ["z4", "z5", "z6"],
+        after: 60,
+        variables: { mesosc_gone: "10.0.0.4,10.0.0.5,10.0.0.6" },
+      },
+    ],
+    { status: 0, ...saying("Restored ensemble main") },
+  ],
+  "a separate cluster adopts the hosts that have left": [
+    [...movedAway, { ...firstServers, by: "carol", variables: { mesosc_adopt: "z1,z2,z3" } }],
+    started,
+  ],
+  "an unrelated cluster with the same name reuses the hosts that have left": [
+    [...movedAway, { by: "carol", source: changed }],
+    { ...started, ...saying("left main of a cluster that is also named c") },
+  ],
+  "that cluster isn't compared with the history of its namesake, even after a kill": [
+    [
+      ...movedAway,
+      { by: "carol", source: changed, killed: "before the start of zookeeper on z1" },
+      { by: "carol", source: changed },
+    ],
+    started,
+  ],
+  "a cluster returns to its first hosts after it was decommissioned": [
+    [...movedInGit, { ...decommissioned, shell: "commit" }, { ...firstServers, shell: "commit" }],
+    started,
   ],
   "hosts without a history": [[deployed, { ...bob, stateEdit: ['"seen"', '"x"'], hosts: withoutHistory }], restarted],
   "a state file from before the history is stale": [[deployed, { ...bob, stateEdit: ['"seen"', '"x"'] }], stale],

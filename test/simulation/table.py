@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import json
 import shutil
 import subprocess
 from contextlib import nullcontext
@@ -24,6 +25,7 @@ from .compiler import Compiled, LoadedProject, compile_cached, compile_in
 from .maintenance import Maintain, request_for
 from .moments import Moments
 from .operators import holder_for
+from .restore_invariants import RestoredEnsemble, RestoreWatch
 from .world import World
 
 BUNDLE_COMMANDS = ("deliver", "remove_bundle", "open_ports", "close_ports")
@@ -52,9 +54,9 @@ class Case:
         self.folder, self.world = folder, World(nodes)
         self.projects: dict[str, LoadedProject] = {}
 
-    def _compile(self, name: str, source: str, state: str) -> Compiled:
-        if state or name in self.projects:
-            return compile_in(self.folder / name, source, state)
+    def _compile(self, name: str, source: str, state: str, playbook: str) -> Compiled:
+        if state or name in self.projects or playbook != "rollout":
+            return compile_in(self.folder / name, source, state, playbook)
         # Most cases start with the same cluster file, so a new checkout is a copy.
         original = self.folder.with_name(f"{name}-{sha256(source.encode()).hexdigest()}")
         compiled = compile_cached(original, source, state)
@@ -94,14 +96,20 @@ class Case:
                 self.projects[event.get("stateOf", name)].state if name in self.projects or "stateOf" in event else ""
             )
             state = state.replace(*event.get("stateEdit", ("", "")))
-            self.projects[name] = LoadedProject(self.folder / name / "out", self._compile(name, event["source"], state))
+            compiled = self._compile(name, event["source"], state, "restore" if "restores" in event else "rollout")
+            self.projects[name] = LoadedProject(self.folder / name / "out", compiled)
         if "shell" in event:
             subprocess.run(
                 ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
             )
         self._disturb(event)
+        variables = dict(event.get("variables", {}))
+        if "restores" in event:
+            world.ensemble = RestoredEnsemble(world, backup=world.ensemble.acknowledged)
+            archive = json.loads(self.projects[name].compiled.files["restore.json"])["archive"]
+            variables["mesosc_confirm_restore"] = archive["sha256"][:12]
         flags = Flags(
-            event.get("variables", {}),
+            variables,
             tuple(event.get("limit", ())),
             tuple(event.get("tags", ())),
             check=event.get("check", False),
@@ -112,6 +120,8 @@ class Case:
         run = (Maintain if flags.maintenance else Apply if event.get("isApply") else Invocation)(
             name, world, self.projects[name], holder_for(name, world), flags
         )
+        if "restores" in event:
+            run.watch = RestoreWatch(run)
         if "killed" in event:
             world.moments.on(event["killed"], run.kill)
         # File permissions would not stop root.

@@ -81,7 +81,7 @@ export function deployedRecord(lines: readonly StateLine[]): ClusterRecord | und
 }
 
 /** The goal of the latest deployment that the checkout includes, or "unknown" if the file was rebuilt from the hosts. */
-export function seenIn(lines: readonly StateLine[]): string | undefined {
+function seenIn(lines: readonly StateLine[]): string | undefined {
   return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
 }
 

@@ -12,7 +12,7 @@ import { destinationOf } from "./run-scripts.ts";
 import type { Sessions } from "./sessions.ts";
 import { diagnosisOf } from "../status/diagnosis.ts";
 import { parseReport, type HostReport } from "../status/host-report.ts";
-import { historyIn, lastChangeIn, unfinishedIn } from "../status/runs.ts";
+import { historyIn, unfinishedIn } from "../status/runs.ts";
 import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
 
 interface Request {
@@ -55,11 +55,10 @@ export async function explainStatus(
     return report === undefined ? each : { ...each, diagnosis: diagnosisOf(each, peers, report) };
   });
   const entries = historyIn(reports, cluster.name);
-  // A few hosts may have missed the last change.
-  const lastChange = reports.size > cluster.nodes.length / 2 ? lastChangeIn(entries) : undefined;
+  const membership = new Map([...reports].map(([node, report]) => [node, report.after("fact")]));
   const history = request.hasHistory ? entries.map(({ run }) => run) : undefined;
   const unfinished = unfinishedIn(reports, entries, Date.now());
-  return { ...withServices(status, explained), unreported, unfinished, lastChange, history };
+  return { ...withServices(status, explained), unreported, unfinished, membership, history };
 }
 
 /** The script's last line runs its arguments. The host hides the secrets that it has deployed, and these. */

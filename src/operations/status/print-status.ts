@@ -34,7 +34,9 @@ export function printStatus(status: ClusterStatus, palette: Palette): string {
   const paragraphs = [
     lines.join("\n"),
     alignColumns(detailRows(open)).join("\n"),
-    ...(open.length > 0 && isBlank(status) ? [applyFirst] : explanations(status, palette)),
+    ...(open.length > 0 && isBlank(status)
+      ? [status.isStale === true ? updateFirst : applyFirst]
+      : explanations(status, palette)),
     ...(status.unfinished ?? []).map(({ message }) => visible(message)),
     summary(status, open, palette),
   ];
@@ -42,6 +44,8 @@ export function printStatus(status: ClusterStatus, palette: Palette): string {
 }
 
 const applyFirst = "None of these services is enabled. If they are new, run `mesosc apply`.";
+
+const updateFirst = "For advice on these problems, update this checkout, and run `mesosc status --ssh` again.";
 
 function isBlank({ from, services }: ClusterStatus): boolean {
   const isDisabled = ({ probe, next, stop }: ServiceStatus): boolean =>
@@ -62,7 +66,13 @@ function explanations(status: ClusterStatus, palette: Palette): readonly string[
   const unreported = [...groupBy(status.unreported ?? [], ([, reason]) => reason)].map(([reason, same]) =>
     visible(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`),
   );
-  return [...diagnosisParagraphs(shown, palette), ...[...roles.values()].flatMap(repairAdvice), ...unreported];
+  const advice = [...roles.values()].flatMap(repairAdvice);
+  if (status.isStale !== true) return [...diagnosisParagraphs(shown, palette), ...advice, ...unreported];
+  // Advice that follows from an outdated cluster file can revert a colleague's change.
+  const causes = shown.flatMap((each) =>
+    each.diagnosis ? { ...each, diagnosis: { ...each.diagnosis, remedy: null } } : [],
+  );
+  return [...diagnosisParagraphs(causes, palette), ...(failing.size > 0 ? [updateFirst] : []), ...unreported];
 }
 
 /** A line about the settings whose secrets are missing; empty if there are none. */

@@ -4,7 +4,6 @@ import { groupBy } from "../../support/group-by.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { isObject, parseJson } from "../../support/json.ts";
 import { formatAgo } from "../backup/amounts.ts";
-import { queryWorkTree } from "../hosts/stores/work-tree.ts";
 import type { HostReport } from "./host-report.ts";
 import type { HistoryEntry, Unfinished } from "./status.ts";
 
@@ -32,27 +31,9 @@ export function historyIn(reports: Reports, cluster: string): readonly HistoryEn
       changes: text("changes").split("\t").filter(Boolean),
       steps: text("steps"),
     };
-    const [number, wasCommitted] = [Number(fields["number"]), !text("uncommitted")];
-    runs.set(id, { run, number, goal: text("goal"), wasCommitted, command: text("command") });
+    runs.set(id, { run, command: text("command") });
   }
   return [...runs.values()].toSorted((left, right) => left.run.time.localeCompare(right.run.time));
-}
-
-export function lastChangeIn(history: readonly HistoryEntry[]): HistoryEntry | undefined {
-  const changes = history.filter(({ run }) => !run.isMaintenance && run.result !== "undone");
-  return changes.toSorted((left, right) => left.number - right.number).at(-1);
-}
-
-/** Only on evidence: `seen` from the state file, or else a complete Git history. A pipeline needn't commit its state file. */
-export function isStale(directory: string, seen: string | undefined, last: HistoryEntry): boolean {
-  const commit = /^[0-9a-f]+$/.exec(last.run.commit ?? "")?.[0];
-  const hasCommit =
-    commit !== undefined && queryWorkTree(directory, ["rev-list", "--count", `HEAD..${commit}`]) === "0\n";
-  if (hasCommit && last.wasCommitted) return false;
-  // The rest of a goal depends on the checkout's key.
-  if (seen !== undefined && seen !== "unknown") return seen.split(".")[0] !== last.goal.split(".")[0];
-  if (commit === undefined || hasCommit) return false;
-  return queryWorkTree(directory, ["rev-parse", "--is-shallow-repository"]) === "false\n";
 }
 
 export function unfinishedIn(reports: Reports, history: readonly HistoryEntry[], now: number): readonly Unfinished[] {

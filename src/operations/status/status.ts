@@ -79,14 +79,8 @@ export interface RecordedRun {
   readonly steps: string;
 }
 
-/** With the fields that show whether a checkout includes the run. */
 export interface HistoryEntry {
   readonly run: RecordedRun;
-  /** Orders the rollouts, because the controllers' clocks can differ. */
-  readonly number: number;
-  /** The digest of the configuration, which the state file has as `seen`. */
-  readonly goal: string;
-  readonly wasCommitted: boolean;
   /** `restart`, `stop` or `start`. Empty for a rollout, and in the records of 0.6. */
   readonly command: string;
 }
@@ -124,7 +118,10 @@ export interface ClusterStatus {
   /** With `--ssh`: why a reachable host has no diagnoses and no runs, by node. */
   readonly unreported?: ReadonlyMap<string, string>;
   readonly unfinished?: readonly Unfinished[];
-  readonly lastChange?: HistoryEntry | undefined;
+  /** With `--ssh`: what shows whether the checkout is stale, by node. */
+  readonly membership?: ReadonlyMap<string, readonly string[]>;
+  /** If set, the cluster file is no basis for advice. */
+  readonly isStale?: boolean;
   /** With `--history`; oldest first. */
   readonly history?: readonly RecordedRun[] | undefined;
 }

@@ -1,13 +1,13 @@
 // `mesosc status`: checks the running services for health problems and drift from the cluster file.
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Option } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { readState, updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
+import { updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
 import { allowProblems, type AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
 import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
@@ -19,9 +19,8 @@ import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus, summarySentence } from "../../../operations/status/print-status.ts";
 import { withStatus } from "../../../operations/status/save-status.ts";
-import { formatTime, isStale } from "../../../operations/status/runs.ts";
-import { seenIn } from "../../../compiler/record/state-file.ts";
-import { tryTo } from "../../../support/try-to.ts";
+import { judgeCheckout } from "../../../operations/rollout/staleness.ts";
+import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { statusJson } from "../../../operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/status/status.ts";
 import { statusMetrics, withCounters } from "../../../operations/status/monitoring/status-metrics.ts";
@@ -98,8 +97,12 @@ export const status: CliCommand = {
     try {
       if (flags["watch"] === true) return await watchStatus(probe, shell.results);
       const result = await probe();
-      if (single(flags, "format") !== "prometheus")
-        return report(result, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
+      if (single(flags, "format") !== "prometheus") {
+        // A few selected hosts may have missed the last change.
+        const isRepresentative = nodes === undefined || nodes.size > cluster.nodes.length / 2;
+        const judged = isRepresentative ? await withStaleness(result, { analysis, cluster, file }, shell) : result;
+        return report(judged, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
+      }
       shell.results.write(statusMetrics(await withCounters(result.status, milliseconds), Date.now()));
       // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
       return 0;
@@ -149,7 +152,6 @@ function report(
   scope: "cluster" | "nodes",
 ): ExitCode {
   const { results, messages } = shell;
-  messages.write(printStaleness(found, shell, dirname(file)));
   if (scope === "cluster") messages.write(printText(unused, messages.palette));
   if (single(flags, "format") === "json") {
     results.write(`${JSON.stringify(statusJson(found), undefined, 2)}\n`);
@@ -164,20 +166,24 @@ function report(
   const deployed = deployedState(shell, output ?? join(dirname(file), defaultOutputDirectory), found.cluster.name);
   messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
   if (found.from === "programs") messages.write(printPendingHandovers(deployed, messages.palette));
-  messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
+  if (found.isStale !== true) messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
   if (output !== undefined) save(shell, output, file, found);
   return openProblems(found).every(isAdvisory) ? 0 : 1;
 }
 
-/** A stale checkout is the likely cause of any problem that follows. */
-function printStaleness(found: ClusterStatus, shell: Shell, directory: string): string {
-  if (found.lastChange === undefined || openProblems(found).every(isAdvisory)) return "";
-  const lines = tryTo(() => readState(locationOf(shell, join(directory, defaultOutputDirectory)))) ?? [];
-  const seen = seenIn(lines.filter(({ cluster }) => cluster === found.cluster.name));
-  if (!isStale(resolve(shell.folder, directory), seen, found.lastChange)) return "";
-  const { by, time } = found.lastChange.run;
-  const advice = "Update the cluster file and the state file, for example with `git pull`.";
-  return `This checkout is stale: it lacks the last change (${visible(by)}, ${formatTime(time)}). ${advice}\n\n`;
+/** Prints the verdict first, because a stale checkout is the likely cause of any problem that follows. */
+async function withStaleness(
+  result: AnnotatedStatus,
+  { file, ...project }: { readonly analysis: Analysis; readonly cluster: CheckedCluster; readonly file: string },
+  shell: Shell,
+): Promise<AnnotatedStatus> {
+  const facts = result.status.membership;
+  if (facts === undefined) return result;
+  const output = locationOf(shell, join(dirname(file), defaultOutputDirectory), file);
+  const hasProblems = !openProblems(result.status).every(isAdvisory);
+  const { stale, warnings } = await judgeCheckout({ ...project, output, facts, hasProblems }, shell);
+  for (const line of [stale, ...warnings].filter(Boolean)) shell.messages.write(`${visible(line)}\n\n`);
+  return { ...result, status: { ...result.status, isStale: stale !== "" } };
 }
 
 function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analysis, messages: Stream): void {

@@ -12,7 +12,7 @@ from .maintenance import actions, maintenance_summary, maintenance_survey
 from .mesos import jobs, registration, skipped
 from .restore import restore_summary, restore_survey, restore_tasks, undo
 from .rollout import host_records, rollout_summary, rollout_survey
-from .run import preflight
+from .run import moved_cluster, preflight
 from .run.run import Run
 from .run.task import Result, Task
 from .stages import gather, release, summary, survey
@@ -35,6 +35,7 @@ Function = Callable[[Task], Optional[Result]]
 BEFORE_STEPS: dict[str, Function] = {
     "gather": gather.gather,
     "gather_late": partial(gather.gather, has_seen_others=True),
+    "read_successor": moved_cluster.read_successor,
     "find_registered": skipped.find_registered,
     "list_jobs": jobs.list_jobs,
     "preflight": preflight.check,

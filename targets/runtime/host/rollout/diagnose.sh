@@ -14,6 +14,15 @@ describe_host() {
   can_take_lock
   ! is_busy 0 || echo "busy $(describe_busy)"
   if [ "${1-}" = all ]; then cat history-* 2>/dev/null | sed 's/^/history /'; else list_history; fi
+  list_membership | sed 's/^/fact /'
+}
+
+# The lines of `gather` from which the executor decides whether a checkout is stale. The lists of hosts are long, and only
+# identify the cluster of a host without services.
+list_membership() {
+  list_owners
+  compgen -G '*.program' >/dev/null || list_hosts
+  list_history
 }
 
 # diagnose SERVICE healthy|unhealthy: prints lines `report SERVICE …`:

@@ -68,6 +68,7 @@ as_deployed() {
 #   machine [OWNER] NAME ADDRESS    a host of a cluster after its last rollout
 #   intended OWNER NAME ADDRESS     the same for a rollout that hasn't finished
 #   history …                       the latest deployment of a cluster (history.sh)
+#   earlier CLUSTER GOAL [COMMIT]   any of its deployments, if a service was removed from this host
 #   progress …                      how far a recent restart has come (maintenance.sh)
 #   displaced VERSION JSON          the tasks that have to return after a drain (masters.sh)
 #   here INODE BOOT                 the same at all addresses of this host, and different on all others
@@ -101,6 +102,7 @@ gather() {
   list_obstacles
   if [ -e "$records" ]; then
     cd "$records" || exit
+    list_owners
     list_services
     list_bundles
     list_restores
@@ -144,20 +146,28 @@ compare_with_project() {
   fi
 }
 
-list_services() {
-  local service file owner
+list_owners() {
+  local file owner
   for file in *.program; do
     [ -e "$file" ] || continue
-    service=${file%.program} owner=
-    [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
-    echo "record $service $owner"
+    owner=
+    [ ! -e "${file%.program}.owner" ] || read -r owner <"${file%.program}.owner"
+    echo "record ${file%.program} $owner"
+  done
+  for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended} $(<"$file")"; done
+}
+
+list_services() {
+  local service file
+  for file in *.program; do
+    [ -e "$file" ] || continue
+    service=${file%.program}
     [[ $same == *" $service "* ]] || as_deployed print_record deployed
     [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
     [ "${with_storage-}" != True ] || with_facts "$service.facts" list_volatile_data
     if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
   done
   for file in *.displaced; do [ ! -e "$file" ] || echo "displaced $(<"$file")"; done
-  for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended} $(<"$file")"; done
 }
 
 print_record() {

@@ -17,9 +17,11 @@ updated_history() {
   print "$1" | grep -avF "$2" | tail -n 99 && printf '%s\n' "$deployment"
 }
 
-# The latest deployment of each cluster that had an effect.
+# The latest deployment of each cluster that had an effect. After a removal, only the earlier ones may link a checkout to this host.
 list_history() {
   local file
+  ! compgen -G '*.ended' >/dev/null ||
+    sed -n 's/^1 \([^ ]*\) .*"goal":"\([0-9a-f.]\{1,\}\)".*"commit":"\([0-9a-f]*\)".*/earlier \1 \2 \3/p' history-* 2>/dev/null | sort -u
   for file in history-*; do
     # shellcheck disable=SC2016 # For sed, $ is the last line.
     if [ -e "$file" ] && [[ $file != *.part ]]; then sed -n '/^1 [^ ]* [^ ]* undone /!h; ${g; s/^./history &/p;}' "$file"; fi

@@ -239,11 +239,10 @@ test("merges the hosts' histories, without those of other clusters", async () =>
     /^TIME .*\n.* ann@pc +- +finished +a step\n.* 41c9e07 +finished +zookeeper on z\[1\.\.3]: tickTime 2000 → 3000\n +backup on z1: keep 2 → 4\n\n$/,
   );
 });
-
-test("finds the last change by its number, whatever the controllers' clocks", async () => {
-  const { status } = await statusOf(
-    ["working", run("c", "a", "finished", 5, { number: 1 }), run("c.maintenance", "m", "finished", 1, { number: 3 })],
-    ["working", run("c", "b", "finished", 60, { number: 2, goal: "new" })],
-  );
-  expect(status.lastChange?.goal).toBe("new");
+test("a stale checkout gets the causes, but no advice that follows from its cluster file", async () => {
+  const { status, text } = await statusOf(outOfMemory, healthy, healthy);
+  const stale = printStatus({ ...status, isStale: true }, plain);
+  expect(text).toContain("mesosc apply");
+  expect(stale).toMatch(/cause .*update this checkout/s);
+  expect(stale).not.toContain("mesosc apply");
 });

@@ -158,6 +158,8 @@ class Facts:
     """On a master: the version and the JSON of the record in steps/relocation.py."""
     deployments: tuple[Deployment, ...] = ()
     """The latest one of each cluster."""
+    earlier_deployments: tuple[Deployment, ...] = ()
+    """On a host from which a service was removed: the cluster, the goal and the commit of all recorded deployments."""
     connections: tuple[tuple[int, str], ...] | None = ()
     """Before a firewall changes: the port and the source of each connection from another host. None if they are unknown."""
     source_addresses: frozenset[str] = frozenset()
@@ -223,6 +225,9 @@ def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
         marks=marks,
         displaced=max(displaced, default=(0, "[]")),
         deployments=deployments,
+        earlier_deployments=tuple(
+            Deployment(cluster, goal=goal, commit="".join(commit)) for cluster, goal, *commit in words("earlier")
+        ),
         held=names("held"),
         bundles={
             name: DeployedBundle(state, " ".join(owner), bundles.get(name), temporary.get(name))

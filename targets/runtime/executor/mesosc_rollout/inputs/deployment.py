@@ -11,6 +11,8 @@ from .records import NewerFormatError
 
 FORMAT = 1
 """Of everything in /var/lib/mesosc. Increment it if an older mesosc must no longer change a host."""
+MAINTENANCE = ".maintenance"
+"""Follows the cluster in the history of the runs that deploy nothing, and so make no checkout stale."""
 
 
 class Deployment(NamedTuple):
@@ -46,6 +48,16 @@ class Deployment(NamedTuple):
     """`restart`, `stop` or `start` for a maintenance."""
     joining: str = ""
     """`SERVICE@ADDRESS` for each voter that it may have added, separated by spaces. The state file lacks one whose reply was lost."""
+    retains: str = ""
+    """For a restore: the lines of the earlier deployments that it doesn't supersede, separated by line breaks."""
+    adds_nothing: bool = False
+    """Whether it is a restore that brings no configuration of its own, so that only the retained deployments count."""
+
+    @property
+    def in_force(self) -> tuple[Deployment, ...]:
+        """What a checkout has to include while this deployment is the latest, newest first. Raises ValueError."""
+        retained = tuple(map(Deployment.parse, self.retains.splitlines()))
+        return retained if retained and self.adds_nothing else (self, *retained)
 
     @property
     def line(self) -> str:
@@ -75,11 +87,13 @@ class Deployment(NamedTuple):
             # Version 0.6 doesn't record why it has paused.
             fields: dict[str, object] = {"awaited_clients": outcome == "paused"}
             fields.update(client_advice="", changes="", confirmed="", command="", joining="")
+            fields.update(retains="", adds_nothing=False)
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
             # The commit becomes an argument of git.
-            if is_typed and re.fullmatch("[0-9a-f]*", found.commit) and (found.describe() + found.steps).isprintable():
+            is_valid = is_typed and re.fullmatch("[0-9a-f]*", found.commit)
+            if is_valid and all((each.describe() + each.steps).isprintable() for each in (found, *found.in_force)):
                 return found
         except (ValueError, TypeError, KeyError, OverflowError, OSError):
             pass

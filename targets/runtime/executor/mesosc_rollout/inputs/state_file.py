@@ -18,7 +18,7 @@ class State:
     def __init__(self) -> None:
         self._records: dict[tuple[str, str], dict[tuple[object, ...], Record]] = {}
         self.seen = ""
-        """See `Standing` in history.py. The first line stores it."""
+        """See `Verdict` in staleness.py. The first line stores it."""
 
     def __iter__(self) -> Iterator[Record]:
         return iter([record for instances in self._records.values() for record in instances.values()])

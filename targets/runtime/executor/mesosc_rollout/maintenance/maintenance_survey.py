@@ -11,10 +11,11 @@ from ..base.advice import offer, start_command
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..facts.report import NOT_RUNNING
+from ..inputs.deployment import MAINTENANCE
 from ..inputs.kinds import Action
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
-from ..run import history, restart_progress, review, stopped
+from ..run import restart_progress, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Run
 from ..run.task import Result
@@ -330,7 +331,7 @@ class _Survey:
     def _is_from_older_version(self, host: str, group: Group) -> bool:
         """The scripts of a service with pending edits can't be compared, but 0.5 and older wrote no history."""
         facts = self.facts[host]
-        has_history = any(not each.cluster.endswith(history.MAINTENANCE) for each in facts.deployments)
+        has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.deployments)
         return group.service in facts.old_scripts or (facts.files[group.service] != "same" and not has_history)
 
     def _has_quorum(self, group: Group) -> bool:

@@ -318,7 +318,7 @@ class RestoreSurvey:
         """A stale checkout must not revert a colleague's change, such as how many backups to keep, unless the server needs that."""
         is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
         is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
-        return is_restored and (is_needed or not history.standing(self.run).stale)
+        return is_restored and (is_needed or not history.standing(self.run).lacking)
 
     def _checked(self, rollout: Rollout) -> Rollout:
         preflight.compare_clocks(self.run)

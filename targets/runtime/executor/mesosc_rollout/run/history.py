@@ -1,43 +1,35 @@
-"""Records each deployment on the hosts, and detects a checkout that lacks the latest one. docs/reference/state.md lists the rules."""
+"""Records each deployment on the hosts, and refuses a rollout from a stale checkout."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
-from hashlib import sha256
 from typing import NamedTuple
 
 from ..base.advice import offer
 from ..base.errors import RolloutError
 from ..base.store import Table
+from ..cluster.staleness import UNKNOWN, Staleness, digest, is_same_goal, latest_in
 from ..inputs.checkout import Checkout
-from ..inputs.deployment import Deployment
+from ..inputs.deployment import MAINTENANCE, Deployment
 from ..inputs.plan import Step
-from ..inputs.state_file import State
 from . import clients, schedule
 from .run import Run, RunTable
-
-UNKNOWN = "unknown"
-"""In place of a goal: the state file was rebuilt from the hosts, so it doesn't show what the cluster file is based on."""
-MAINTENANCE = ".maintenance"
-"""Follows the cluster in the history of the runs that deploy nothing, and so make no checkout stale."""
-_KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
 
 _standings: RunTable[Standing] = RunTable("standing")
 
 
 class Standing(NamedTuple):
-    """How this checkout relates to the hosts' latest deployment."""
+    """How this checkout relates to the hosts' latest deployment. `Verdict` describes the fields that both have."""
 
     own: Deployment = Deployment()
     latest: Deployment | None = None
     seen: str = ""
-    """The goal of the latest deployment that the checkout is known to include."""
+    lacking: tuple[Deployment, ...] = ()
     reverts: str = ""
-    """Why a change from this checkout would undo somebody's work; empty if it wouldn't."""
+    """Only set for a rollout. A restore or a maintenance continues with a stale checkout."""
     warnings: tuple[str, ...] = ()
     stale: str = ""
-    """The first message for a stale checkout. A restore or a maintenance continues with such a checkout."""
+    """The first message for a stale checkout."""
 
 
 def standing(run: Run) -> Standing:
@@ -45,49 +37,62 @@ def standing(run: Run) -> Standing:
 
 
 def latest_of(run: Run, owner: str) -> Deployment | None:
-    cluster = owner.replace(" ", "-")
-    found = [each for host in run.cluster.facts.values() for each in host.deployments if each.cluster == cluster]
-    return max(found, key=lambda each: (each.number, each.time, each.outcome != "started")) if found else None
+    return latest_in(run.cluster.facts, owner)
 
 
-def inspect(run: Run, state: State) -> None:
-    """Precedes every write of the state file, because a modified file would block the `git pull` that a refusal advises."""
-    checkout, cluster = Checkout(run.project.directory), run.cluster.ownership.owner.replace(" ", "-")
+def former_hosts(run: Run) -> list[str]:
+    """The nodes from which a service was removed."""
+    return [host for host, facts in run.cluster.facts.items() if facts.ended and host in run.plan.nodes]
+
+
+def adopts_former_hosts(run: Run) -> bool:
+    names = set(run.options.names("adopt"))
+    return bool(names) and ("all" in names or names.issuperset(former_hosts(run)))
+
+
+def staleness(run: Run) -> Staleness:
+    records = [run.project.record(host, group.service) for group in run.plan.groups for host in group.members]
+    records += [each for host in run.plan.nodes for each in run.project.bundles(host).values()]
+    checkout, state = Checkout(run.project.directory), run.project.read_state()
+    planned = tuple(each for each in records if each)
+    return Staleness(run.plan, run.cluster.facts, checkout, state, run.holder.name, planned, adopts_former_hosts(run))
+
+
+def inspect(run: Run) -> None:
+    found, owner = staleness(run), run.cluster.ownership.owner
     # An operator who reviews the run sees what was compiled.
     if not run.scope.has_review:
-        checkout.require_compiled()
-    latest = latest_of(run, run.cluster.ownership.owner)
+        found.checkout.require_compiled()
+    latest, verdict = latest_of(run, owner), found.verdict
     unfinished = latest if latest and latest.outcome != "finished" else Deployment()
-    own = Deployment(
-        cluster=cluster,
+    own = found.own._replace(
+        cluster=owner.replace(" ", "-"),
         run=run.holder.token,
         number=latest.number + 1 if latest else 1,
         time=int(run.controller.now()),
         by=_printable(run.holder.name),
-        mesosc=run.plan.mesosc,
-        goal=_goal(run),
-        checkout=_digest(f"{run.holder.name} {checkout.directory}"),
-        commit=checkout.commit,
-        uncommitted=" ".join(checkout.uncommitted),
-        overrides=checkout.overrides,
         client_advice=unfinished.client_advice or _client_advice(run),
         joining=unfinished.joining,
     )
-    if latest and _is_same_goal(own.goal, latest.goal):
+    if latest and is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
-    result = _compare(checkout, own, latest, state) if latest else Standing(own, seen=state.seen)
-    stale = result.reverts
-    if latest and stale and run.scope.operation != "rollout":
-        stale = f"This checkout is stale: it lacks the last change ({latest.describe()})."
+    result = Standing(own, latest, verdict.seen, verdict.lacking, warnings=verdict.warnings, stale=verdict.stale)
     if run.scope.maintenance:
-        own = own._replace(cluster=cluster + MAINTENANCE, command=run.maintenance["command"])
-        result = Standing(own, latest, state.seen)
-    elif stale and run.scope.is_restore:
+        own = own._replace(cluster=own.cluster + MAINTENANCE, command=run.maintenance["command"])
+        result = result._replace(own=own, seen=found.state.seen, warnings=())
+    elif not run.scope.is_restore:
+        result = result._replace(reverts=verdict.reverts, stale=verdict.reverts)
+    elif verdict.stale:
         # The recovery from an outage must not depend on a colleague's checkout.
-        result = result._replace(reverts="", warnings=(result.reverts,))
-    _standings(run).put(result._replace(stale=stale))
-    if result.reverts and not run.scope.has_review and not run.options.flag("revert"):
-        raise RolloutError(f"{result.reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
+        result = result._replace(warnings=(verdict.reverts,))
+    _standings(run).put(result)
+
+
+def require_current(run: Run) -> None:
+    """A review asks for the consent instead."""
+    reverts = standing(run).reverts
+    if reverts and not run.scope.has_review and not run.options.flag("revert"):
+        raise RolloutError(f"{reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
 
 
 def begin(run: Run, steps: Sequence[str]) -> None:
@@ -98,6 +103,7 @@ def begin(run: Run, steps: Sequence[str]) -> None:
         changes = "\t".join(map(_printable, run.plan.changed_settings if run.scope.operation == "rollout" else ()))
         own = own._replace(changes=changes if len(changes) <= 1000 else f"{changes[:1000]}…")
         own = own._replace(joining=_joining(run, run.rollout.steps))
+        own = _as_restore(run, own) if run.scope.is_restore else own
         run.deployment.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
 
 
@@ -130,32 +136,33 @@ def inherited_advice(run: Run) -> list[str]:
 
 
 def seen(run: Run) -> str:
-    own = run.deployment.get()
-    return own.goal if own and _has_effect(run) else standing(run).seen
+    own, before = run.deployment.get(), standing(run).seen
+    # A restore doesn't settle what the cluster file is based on.
+    if own is None or own.adds_nothing or (own.retains and before == UNKNOWN):
+        return before
+    return own.goal if _has_effect(run) else before
 
 
-def _compare(checkout: Checkout, own: Deployment, latest: Deployment, state: State) -> Standing:
-    # Only a rollout records `files`. If it noted no goal, it preceded the hosts' history.
-    base = state.seen or ("" if any("files" in each.service for each in state) else UNKNOWN)
-    change = f"({latest.describe()}): {latest.steps}."
-    if _is_same_goal(own.goal, latest.goal):
-        return Standing(own, latest, base if _is_same_goal(base, latest.goal) else latest.goal)
-    if _minor_version(latest) > _minor_version(own):
-        reason = f"mesosc {own.mesosc} would revert the files of a newer version {change} Upgrade mesosc."
-        return Standing(own, latest, base, reason)
-    has_git = bool(own.commit and latest.commit)
-    is_own, has_seen = own.checkout == latest.checkout, _is_same_goal(base, latest.goal)
-    continues_own_work = is_own and (has_seen or not has_git or checkout.descends_from(latest.commit))
-    if continues_own_work or (has_seen and not checkout.is_behind(latest.commit)) or checkout.contains(latest):
-        return Standing(own, latest, latest.goal)
-    if base == UNKNOWN and not has_git:
-        warning = f"Neither a state file nor Git shows whether this checkout includes the last change {change}"
-        return Standing(own, latest, base, warnings=(warning,))
-    command = "git pull --unshallow" if checkout.is_shallow() else "git pull"
-    advice = f"Update the cluster file and the state file{f' with `{command}`' if own.commit else ''}."
-    if latest.uncommitted:
-        advice += " If that change is still uncommitted, its author has to commit and push it first."
-    return Standing(own, latest, base, f"This checkout is stale, and would revert the last change {change} {advice}")
+def _as_restore(run: Run, own: Deployment) -> Deployment:
+    """A restore needs no consent to revert, so it doesn't supersede the deployments that its checkout lacks."""
+    found = standing(run)
+    # Without edits since its last deployment, a stale checkout only brings back older files.
+    is_old = bool(found.lacking) and is_same_goal(own.goal, found.seen)
+    if found.latest and (is_old or not _changes_files(run)):
+        return own._replace(retains=_lines(found.latest.in_force), adds_nothing=True)
+    return own._replace(retains=_lines(found.lacking))
+
+
+def _changes_files(run: Run) -> bool:
+    for step in run.rollout.steps:
+        states = {run.cluster.facts_of(host).files.get(step.service) for host in step.hosts}
+        if step.leftovers or (step.kind.starts and states - {"same"}):
+            return True
+    return bool(run.rollout.bundles)
+
+
+def _lines(deployments: Sequence[Deployment]) -> str:
+    return "\n".join(each._replace(retains="", changes="").line for each in deployments)
 
 
 def _joining(run: Run, steps: Sequence[Step]) -> str:
@@ -174,32 +181,9 @@ def _has_effect(run: Run) -> bool:
     return not run.has_failed and (is_outdated or (is_open(run) and not schedule.pending_groups(run)))
 
 
-def _goal(run: Run) -> str:
-    """`SETTINGS`, or `SETTINGS.KEY.SECRETS`: digests of secrets are only comparable if they have the same key."""
-    records = [run.project.record(host, group.service) for group in run.plan.groups for host in group.members]
-    records += [each for host in run.plan.nodes for each in run.project.bundles(host).values()]
-    text = "\n".join(sorted(each.line for each in records if each))
-    settings, secret = _digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
-    return f"{settings}.{secret[1]}.{_digest(text)}" if secret else settings
-
-
 def _client_advice(run: Run) -> str:
     lines = clients.final_lines(run)
-    return _digest("\n".join(lines)) if lines else ""
-
-
-def _is_same_goal(left: str, right: str) -> bool:
-    """With different keys, prepare.py compares the secrets on the hosts."""
-    ours, theirs = left.split("."), right.split(".")
-    return ours == theirs or (ours[0] == theirs[0] and ours[1:2] != theirs[1:2])
-
-
-def _minor_version(deployment: Deployment) -> list[int]:
-    return [int(each) for each in re.findall("[0-9]+", deployment.mesosc)[:2]]
-
-
-def _digest(text: str) -> str:
-    return sha256(text.encode(errors="backslashreplace")).hexdigest()[:16]
+    return digest("\n".join(lines)) if lines else ""
 
 
 def _printable(text: str) -> str:

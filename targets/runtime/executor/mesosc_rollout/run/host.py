@@ -65,6 +65,15 @@ class Host:
         except UnreachableError as error:
             return Facts(unreachable=str(error)), None
 
+    def read_facts(self) -> Facts:
+        """For a host that takes no part in the run, so it isn't locked."""
+        variables = {"holder": "", "replaces": "", "unchecked": ""}
+        try:
+            reply = self.connection.run(Command(ANY_SERVICE, ("gather",), variables, COMMAND_SECONDS))
+        except UnreachableError as error:
+            return Facts(unreachable=str(error))
+        return parse_facts(self.name, reply.lines, self.run.controller.now())
+
     def preflight(self) -> Results:
         return self._with_preflight(Command(ANY_SERVICE, ("preflight",), self._common(), COMMAND_SECONDS))[1]
 

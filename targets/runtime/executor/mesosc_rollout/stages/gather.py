@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ..base.errors import RolloutError
 from ..cluster.ownership import Ownership, ownership
 from ..facts.facts import Facts
 from ..facts.lock import Lock
+from ..inputs.state_file import State
 from ..mesos import jobs, skipped
-from ..run import preflight
+from ..run import moved_cluster, preflight
 from ..run.run import Run
 from ..run.task import Call, Result, Task
 
@@ -41,15 +42,10 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
 
 def departed_hosts(run: Run) -> list[dict[str, object]]:
     """For Ansible's `add_host`. Connection settings often come from the groups that a node was in."""
-    if not run.cluster.gathered.names() or run.has_failed:
-        return []
-    try:
-        state = run.project.read_state()
-    except RolloutError:
-        # The survey reports it.
-        return []
+    departed, successors = _other_hosts(run)
+    state = run.project.read_state() if departed else State()
     hosts: list[dict[str, object]] = []
-    for address in find_ownership(run).departed:
+    for address in [*departed, *successors]:
         groups = [each for each in run.plan.groups if state.find(address, each.service)] or run.plan.groups
         names = [each.inventory_group for each in groups]
         hosts.append({"name": address, "groups": [*names, f"ssh_{run.plan.inventory}"]})
@@ -63,9 +59,22 @@ def gather_calls(run: Run) -> list[Call]:
         return []
     left_out = [host for host in run.plan.nodes if host not in facts]
     stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
-    departed = [str(host["name"]) for host in departed_hosts(run)]
+    departed, successors = _other_hosts(run)
     late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
-    return [*late, *skipped.calls(run), *jobs.calls(run)]
+    return [*late, *(Call("read_successor", host) for host in successors), *skipped.calls(run), *jobs.calls(run)]
+
+
+def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
+    """The addresses of the departed hosts, and of the hosts to which the cluster may have moved."""
+    if not run.cluster.gathered.names() or run.has_failed:
+        return (), ()
+    try:
+        run.project.read_state()
+    except RolloutError:
+        # The survey reports it.
+        return (), ()
+    found = find_ownership(run)
+    return found.departed, moved_cluster.successors(run, found)
 
 
 def find_ownership(run: Run) -> Ownership:

@@ -14,7 +14,7 @@ from ..decisions.after_restore import mark_late_members, require_finished_restor
 from ..decisions.bundles import BundleChange
 from ..inputs.plan import Step
 from ..mesos import jobs
-from ..run import history, state_sync
+from ..run import history, moved_cluster, state_sync
 from ..run.run import Rollout, Run
 from ..run.task import Result, Task
 from .gather import find_ownership
@@ -34,7 +34,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
         steps=tuple(steps),
         # Ansible also lists the departed hosts that the play has added, whatever --limit says.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
-        warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings),
+        warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings, *moved_cluster.warnings(run)),
         bundles=tuple(bundles),
     )
 
@@ -60,7 +60,10 @@ def _inspect_hosts(run: Run) -> None:
         former_voters.mark_reinstalled(cluster, state)
     mark_late_members(cluster)
     _require_usable_hosts(cluster)
-    history.inspect(run, state)
+    history.inspect(run)
+    # These precede every write of the state file, because a modified file would block the `git pull` that they advise.
+    moved_cluster.require_no_successor(run)
+    history.require_current(run)
     state_sync.save_facts(run)
     if not run.scope.is_restore:
         require_finished_restores(cluster)

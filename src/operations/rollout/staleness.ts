@@ -1,0 +1,84 @@
+// Asks the executor whether a checkout is stale, so that `status` gives the same answer as `apply` and `restore`.
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import type { Analysis } from "../../compiler/analysis.ts";
+import { createKey, digestWith, readKey, secretDigests } from "../../compiler/emit/digest.ts";
+import { STATE_SUFFIX } from "../../compiler/emit/output.ts";
+import { fileDigests, treeOf } from "../../compiler/emit/service-files.ts";
+import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
+import type { CheckedCluster } from "../../compiler/model/cluster.ts";
+import { lineOfOtherCluster } from "../../compiler/record/state-file.ts";
+import { sshAdapter } from "../../compiler/workspace/builtin-targets.ts";
+import { tryTo } from "../../support/try-to.ts";
+import { version } from "../../support/version.ts";
+import { serviceScripts } from "../deploy/service-script.ts";
+import { recordSources } from "../output/sources.ts";
+import { UsageError, type Shell } from "../shell.ts";
+import { findPrerequisites } from "./executor.ts";
+import { withTemporaryDirectory } from "./temporary-directory.ts";
+
+/** `Verdict` in the executor's staleness.py. */
+export interface Verdict {
+  /** The message for a stale checkout; empty for any other. */
+  readonly stale: string;
+  /** Why the answer is unknown. */
+  readonly warnings: readonly string[];
+}
+
+interface Request {
+  readonly analysis: Analysis;
+  readonly cluster: CheckedCluster;
+  readonly output: OutputLocation;
+  /** By node: the lines of `list_membership` in diagnose.sh. */
+  readonly facts: ReadonlyMap<string, readonly string[]>;
+  /** Whether any service differs from the cluster file, or is unhealthy. */
+  readonly hasProblems: boolean;
+}
+
+const current: Verdict = { stale: "", warnings: [] };
+
+export async function judgeCheckout(request: Request, shell: Shell): Promise<Verdict> {
+  const { analysis, cluster, output, facts, hasProblems } = request;
+  if (![...facts.values()].flat().some((line) => line.startsWith("history "))) return current;
+  const records = analysis.missingSecrets.length > 0 ? undefined : recordLines(cluster, output);
+  // Without the secrets, only the services show that the cluster file has the deployed configuration.
+  if (records === undefined && !hasProblems) return current;
+  const state = tryTo(() => readState(output));
+  const isOwnState = state !== undefined && lineOfOtherCluster(state, cluster.name) === undefined;
+  const verdict = await withTemporaryDirectory(shell, (project) => {
+    recordSources(project, analysis, {});
+    const input = {
+      mesosc: version,
+      cluster: cluster.name,
+      nodes: Object.fromEntries(cluster.nodes.map(({ name, address }) => [name, address?.text ?? name])),
+      records: records ?? [],
+      facts: Object.fromEntries(facts),
+      state: isOwnState ? output.root + STATE_SUFFIX : "",
+      project,
+    };
+    return Promise.resolve(ask(JSON.stringify(input), shell));
+  });
+  return hasProblems ? verdict : { ...verdict, warnings: [] };
+}
+
+/** As a rollout would store them. With any other key, the digests of secrets aren't compared. */
+function recordLines(cluster: CheckedCluster, output: OutputLocation): readonly string[] {
+  const digestOf = secretDigests(digestWith(tryTo(() => readKey(output)) ?? createKey()));
+  const scriptsOf = serviceScripts(cluster);
+  const scripts = cluster.nodes.flatMap((node) => [
+    ...scriptsOf(node.name, digestOf, fileDigests(treeOf(cluster, node))).values(),
+  ]);
+  return scripts.map(({ record }) => record).filter(Boolean);
+}
+
+function ask(input: string, shell: Shell): Verdict {
+  const python = findPrerequisites(shell);
+  if (python instanceof UsageError) return unknown(python.message);
+  const options = { input, cwd: shell.folder, env: shell.environment, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync(python, ["-I", "-B", join(sshAdapter, "checkout.py")], options);
+  return status === 0 ? (JSON.parse(stdout) as Verdict) : unknown(stderr.trim().split("\n").at(-1) ?? "");
+}
+
+function unknown(reason: string): Verdict {
+  return { stale: "", warnings: [`It is unknown whether this checkout is stale: ${reason}.`] };
+}

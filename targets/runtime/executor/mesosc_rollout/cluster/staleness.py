@@ -1,0 +1,162 @@
+"""Decides whether a checkout is stale, for every operation and for `mesosc status`. docs/reference/state.md lists the rules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from hashlib import sha256
+from typing import NamedTuple
+
+from ..facts.facts import Facts
+from ..inputs.checkout import Checkout
+from ..inputs.deployment import MAINTENANCE, Deployment
+from ..inputs.plan import Plan
+from ..inputs.records import Record
+from ..inputs.state_file import State
+from .ownership import stored_owner
+
+UNKNOWN = "unknown"
+"""In place of a goal: the state file was rebuilt from the hosts, so it doesn't show what the cluster file is based on."""
+_KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
+
+
+class Verdict(NamedTuple):
+    seen: str = ""
+    """The goal of the latest deployment that the checkout is known to include."""
+    lacking: tuple[Deployment, ...] = ()
+    """The deployments in force that the checkout isn't known to include."""
+    stale: str = ""
+    """The message for a stale checkout; empty for any other."""
+    reverts: str = ""
+    """The same, for an operation that would undo somebody's work."""
+    warnings: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Staleness:
+    plan: Plan
+    facts: Mapping[str, Facts]
+    checkout: Checkout
+    state: State
+    operator: str
+    records: tuple[Record, ...]
+    """Of all services and bundles in the cluster file."""
+    is_adopting: bool = False
+    """Whether the operator has declared that the hosts belong to this cluster, whatever they belonged to before."""
+
+    @cached_property
+    def own(self) -> Deployment:
+        """What identifies a deployment from this checkout."""
+        return Deployment(
+            mesosc=self.plan.mesosc,
+            goal=_goal(self.records),
+            checkout=digest(f"{self.operator} {self.checkout.directory}"),
+            commit=self.checkout.commit,
+            uncommitted=" ".join(self.checkout.uncommitted),
+            overrides=self.checkout.overrides,
+        )
+
+    @cached_property
+    def owner(self) -> str:
+        """The cluster that the checkout describes, even if all hosts have left it. Empty for a new cluster."""
+        stored = stored_owner(self.plan, self.facts)
+        if stored or self.is_adopting:
+            return stored
+        return next(filter(self._is_origin, self.namesakes), "")
+
+    @cached_property
+    def namesakes(self) -> list[str]:
+        """The clusters with this name in the hosts' histories, the most recently deployed first."""
+        found = sorted((each for host in self.facts.values() for each in host.deployments), key=lambda each: -each.time)
+        names = [each.cluster.rpartition("-") for each in found if not each.cluster.endswith(MAINTENANCE)]
+        return list(dict.fromkeys(f"{name} {key}" for name, _, key in names if name == self.plan.cluster))
+
+    @cached_property
+    def verdict(self) -> Verdict:
+        latest, own = latest_in(self.facts, self.owner), self.own
+        if latest is None:
+            return Verdict(self.state.seen)
+        if not is_same_goal(own.goal, latest.goal) and _minor_version(latest) > _minor_version(own):
+            reverts = f"mesosc {own.mesosc} would revert the files of a newer version {_change(latest)} Upgrade mesosc."
+            return Verdict(self.base, latest.in_force, f"{_lacks(latest)} Upgrade mesosc.", reverts)
+        lacking = tuple(each for each in latest.in_force if not self._includes(each))
+        if not lacking:
+            goals = [each.goal for each in latest.in_force]
+            is_deployed = is_same_goal(own.goal, goals[0]) and is_same_goal(self.base, goals[0])
+            return Verdict(self.base if is_deployed else goals[0])
+        missed = next((each for each in lacking if self.base != UNKNOWN or (own.commit and each.commit)), None)
+        if missed is None:
+            warning = "Neither a state file nor Git shows whether this checkout includes the last change"
+            return Verdict(self.base, lacking, warnings=(f"{warning} {_change(lacking[0])}",))
+        command = "git pull --unshallow" if self.checkout.is_shallow() else "git pull"
+        advice = f"Update the cluster file and the state file{f' with `{command}`' if own.commit else ''}."
+        if missed.uncommitted:
+            advice += " If that change is still uncommitted, its author has to commit and push it first."
+        reverts = f"This checkout is stale, and would revert the last change {_change(missed)} {advice}"
+        return Verdict(self.base, lacking, f"{_lacks(missed)} {advice}", reverts)
+
+    @cached_property
+    def base(self) -> str:
+        """The goal that the state file is based on. Only a rollout records `files`; without a goal, it preceded the history."""
+        return self.state.seen or ("" if any("files" in each.service for each in self.state) else UNKNOWN)
+
+    def _includes(self, other: Deployment) -> bool:
+        own, checkout = self.own, self.checkout
+        if is_same_goal(own.goal, other.goal):
+            return True
+        has_git, has_seen = bool(own.commit and other.commit), is_same_goal(self.base, other.goal)
+        if own.checkout == other.checkout and (has_seen or not has_git or checkout.descends_from(other.commit)):
+            return True
+        return (has_seen and not checkout.is_behind(other.commit)) or checkout.contains(other)
+
+    def _is_origin(self, owner: str) -> bool:
+        """Two clusters can have one name, so a former cluster only counts if something links the checkout to it."""
+        name = owner.replace(" ", "-")
+        earlier = {each for host in self.facts.values() for each in host.earlier_deployments if each.cluster == name}
+        if any(is_same_goal(goal, each.goal) for each in earlier for goal in (self.own.goal, self.base)):
+            return True
+        removed = [(self.plan.address(host), service) for host, each in self.facts.items() for service in each.ended]
+        if any(
+            "files" in record.service for address, service in removed for record in self.state.find(address, service)
+        ):
+            return True
+        commits = {each.commit for each in earlier if each.commit}
+        # A shallow clone lacks the commits that would link it.
+        return bool(commits) and (self.checkout.is_shallow() or any(map(self.checkout.descends_from, commits)))
+
+
+def latest_in(facts: Mapping[str, Facts], owner: str) -> Deployment | None:
+    cluster = owner.replace(" ", "-")
+    found = [each for host in facts.values() for each in host.deployments if each.cluster == cluster]
+    return max(found, key=lambda each: (each.number, each.time, each.outcome != "started")) if found else None
+
+
+def is_same_goal(left: str, right: str) -> bool:
+    """With different keys, prepare.py compares the secrets on the hosts."""
+    ours, theirs = left.split("."), right.split(".")
+    return ours == theirs or (ours[0] == theirs[0] and ours[1:2] != theirs[1:2])
+
+
+def digest(text: str) -> str:
+    return sha256(text.encode(errors="backslashreplace")).hexdigest()[:16]
+
+
+def _goal(records: Iterable[Record]) -> str:
+    """`SETTINGS`, or `SETTINGS.KEY.SECRETS`: digests of secrets are only comparable if they have the same key."""
+    text = "\n".join(sorted(each.line for each in records))
+    settings, secret = digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
+    return f"{settings}.{secret[1]}.{digest(text)}" if secret else settings
+
+
+def _lacks(deployment: Deployment) -> str:
+    return f"This checkout is stale: it lacks the last change ({deployment.describe()})."
+
+
+def _change(deployment: Deployment) -> str:
+    return f"({deployment.describe()}): {deployment.steps}."
+
+
+def _minor_version(deployment: Deployment) -> list[int]:
+    return [int(each) for each in re.findall("[0-9]+", deployment.mesosc)[:2]]

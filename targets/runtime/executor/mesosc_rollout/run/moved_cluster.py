@@ -1,0 +1,94 @@
+"""Keeps a run from starting a second ensemble, or second masters, on hosts that the cluster has left."""
+
+from __future__ import annotations
+
+from ..base.advice import flag
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.ownership import Ownership
+from ..facts.facts import Facts
+from ..inputs.plan import Group
+from . import history
+from .run import Run, RunTable
+from .task import Task
+
+_successors: RunTable[Facts] = RunTable("successors")
+
+
+def successors(run: Run, ownership: Ownership) -> list[str]:
+    """The hosts that may run a vacated group now. Those of an unrelated cluster with the same name aren't contacted."""
+    owner = history.staleness(run).owner if _vacated(run, ownership) else ""
+    if not owner:
+        return []
+    facts = run.cluster.facts
+    known = {each for host in facts.values() for each in (*host.hosts.get(owner, ()), *host.intended.get(owner, ()))}
+    # Other guards cover the hosts that take part in the run.
+    others = known - {*run.plan.nodes.values(), *ownership.departed, *ownership.removed, *facts}
+    return sorted(address for address in others if not run.cluster.is_gone(address))
+
+
+def read_successor(task: Task) -> None:
+    _successors(task.run).put(task.host.read_facts(), task.host.name)
+
+
+def require_no_successor(run: Run) -> None:
+    """The consent to revert doesn't help, because a group without its data is no revert."""
+    for group, left in _vacated(run, run.cluster.ownership):
+        owner, is_stale = history.staleness(run).owner, bool(history.standing(run).stale)
+        running = [host for host, each in _successors(run).all().items() if each.owners.get(group.service) == owner]
+        adopt = flag("adopt", *history.former_hosts(run))
+        if running:
+            place = f"runs on {listed(running)} now"
+            way_out = "" if is_stale else f" If this is a separate cluster with the same name, add {adopt}"
+        elif _may_run_elsewhere(run, group):
+            place = f"may run on {listed(successors(run, run.cluster.ownership)) or 'other hosts'} now"
+            way_out = f" If {group.role} can never start there again, add {adopt}"
+        else:
+            continue
+        remedy = f"Declare {group.role} on its current hosts, and change its members in a later rollout."
+        raise RolloutError(
+            f"{listed(left)} left {group.role}, which {place}, so this run would start {_second(group)}. "
+            f"{'Update this stale checkout first.' if is_stale else remedy}{way_out}"
+        )
+
+
+def _may_run_elsewhere(run: Run, group: Group) -> bool:
+    cluster, service = run.cluster, group.service
+    if any(each.ended.get(service) for each in _successors(run).all().values()):
+        return False
+    # The state file has followed the group to hosts that are unreachable now, and other guards cover those.
+    members = {each.address for each in run.project.read_state() if each.name == service and "ended" not in each.fields}
+    if members and members.isdisjoint(map(run.plan.address, cluster.facts)):
+        return False
+    # A host that still has a service of the cluster would list the members.
+    return bool(history.standing(run).stale or (successors(run, cluster.ownership) and not cluster.ownership.own))
+
+
+def warnings(run: Run) -> list[str]:
+    vacated = _vacated(run, run.cluster.ownership)
+    found = history.staleness(run) if vacated else None
+    if found is None or found.owner or not found.namesakes:
+        return []
+    return [
+        f"{listed(left)} left {group.role} of a cluster that is also named {run.plan.cluster}. Neither a state file nor "
+        f"Git links this checkout to that cluster, so this run starts {_second(group)}."
+        for group, left in vacated
+    ]
+
+
+def _vacated(run: Run, ownership: Ownership) -> list[tuple[Group, list[str]]]:
+    """The groups without a member among the hosts of the run, each with the nodes that left while it may have gone on."""
+    if run.scope.maintenance or history.adopts_former_hosts(run):
+        return []
+    facts, result = run.cluster.facts, []
+    for group in [each for each in run.plan.groups if each.voters]:
+        left = [host for host in history.former_hosts(run) if group.service in facts[host].ended]
+        # A member records a quorum only if the whole group is removed.
+        has_ended = any(each.ended.get(group.service) for each in facts.values())
+        if left and not has_ended and all(service != group.service for _, service in ownership.own):
+            result.append((group, left))
+    return result
+
+
+def _second(group: Group) -> str:
+    return "a second ensemble" if group.is_ensemble else "a second Mesos cluster"
