@@ -33,5 +33,6 @@ scenario("a password stays text in a unit's shell commands", {}, async ({ checko
 
   const failed = await checkout.rollOut(fileWith([`/bin/sh -c 'echo pw=\${p} "\${awkward}"; exit 1'`]));
   assertFailed(failed);
-  assert.notMatch(failed.output, /Xk7|Qm2|a'b/);
+  assert.include(failed.output, "pw=(not shown)");
+  assert.notMatch(failed.output, /Xk7|Qm2|a'b|x,y/);
 });

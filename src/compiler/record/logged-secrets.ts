@@ -14,7 +14,11 @@ export function loggedSecrets(settings: readonly (readonly [name: string, value:
     .flatMap(([name, text]) => {
       const secrets = [text, ...Secret.partsOf(text)].filter((part) => part instanceof Secret);
       const revealed = secrets.flatMap((secret) => ifKnown(() => reveal(secret)) ?? []);
-      return [...revealed, ...passwordsIn(ifKnown(() => reveal(text)) ?? "", name)];
+      // The `echo` of dash replaces escape sequences, and prints the text between them.
+      const pieces = revealed.flatMap((each) =>
+        each.split(/\\(?:[\\abcefnrtv]|[0-7]{1,4})/).map((piece) => piece.trim()),
+      );
+      return [...revealed, ...pieces, ...passwordsIn(ifKnown(() => reveal(text)) ?? "", name)];
     });
   return Array.from(new Set(found), (text) => new Secret(text));
 }
